@@ -8,13 +8,14 @@ use std::borrow::Cow;
 
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use booking::ids::EventId;
 use booking::plan::Plan;
 use booking::{Rejection, Thing, limits};
 use raft::Answer;
 use serde_json::{Map, Value, json};
 
 use crate::rates::Standing;
-use crate::reasons::readable;
+use crate::reasons;
 use crate::time::Time;
 
 /// What a kind of problem says of itself.
@@ -229,6 +230,18 @@ impl Problem {
             .with("errors", json!([{ "in": part, "pointer": at, "detail": detail }]))
     }
 
+    fn because(self, reason: &str) -> Self {
+        self.with("reason", reasons::code(reason))
+    }
+
+    fn wrong_answer(event: EventId, question: &str, ticket: Option<u16>, why: &str) -> Self {
+        Kind::AnswerWrong
+            .detail(format!("question {question}: {why}"))
+            .with("event", event.to_string())
+            .with("question", question)
+            .with("ticket", ticket)
+    }
+
     /// What a rule said, in terms of the plan that seat numbers are of.
     pub(crate) fn rejected(rejection: &Rejection, plan: Option<&Plan>) -> Self {
         match rejection {
@@ -250,7 +263,7 @@ impl Problem {
             Rejection::HoldExpired(id) => {
                 Kind::HoldExpired.detail(format!("{id} has expired")).with("hold", id.to_string())
             }
-            Rejection::Conflict(why) => Kind::Conflict.detail(readable(why).into_owned()),
+            Rejection::Conflict(why) => Kind::Conflict.detail(why.to_string()),
             Rejection::VersionConflict { version } => {
                 Kind::PreconditionFailed.detail("it has been changed in the meantime").with("version", *version)
             }
@@ -258,7 +271,7 @@ impl Problem {
                 Kind::TooManyPlaces.detail(format!("you can ask for at most {max} places at once")).with("max", *max)
             }
             Rejection::InvalidPlan(why) => Kind::InvalidPlan.detail(why.to_string()).with("pointer", ""),
-            Rejection::RuleViolated(why) => Kind::RuleViolated.detail(readable(why).into_owned()),
+            Rejection::RuleViolated(why) => Kind::RuleViolated.detail(why.to_string()),
             Rejection::IdempotencyKeyReused => {
                 Kind::IdempotencyKeyReused.detail("the key has already been used for a different request")
             }
@@ -288,11 +301,17 @@ impl Problem {
                 let missing: Vec<Value> = gaps.iter().map(crate::events::check::show).collect();
                 Kind::Conflict.detail("the event cannot be published yet: `missing` says why").with("missing", missing)
             }
-            Rejection::AnswerWrong { event, question, ticket, why } => Kind::AnswerWrong
-                .detail(format!("question {question}: {}", readable(why)))
-                .with("event", event.to_string())
-                .with("question", &**question)
-                .with("ticket", *ticket),
+            Rejection::AnswerWrong { event, question, ticket, why } => {
+                Self::wrong_answer(*event, question, *ticket, why)
+            }
+            Rejection::BadAnswer { event, question, ticket, why } => {
+                Self::wrong_answer(*event, question, *ticket, &why.to_string()).because(why.name())
+            }
+            Rejection::Conflicting(why) => Kind::Conflict.detail(why.to_string()).because(why.name()),
+            Rejection::Violating(why) => Kind::RuleViolated.detail(why.to_string()).because(why.name()),
+            Rejection::BadPlan(why) => {
+                Kind::InvalidPlan.detail(why.to_string()).with("pointer", "").because(why.name())
+            }
             Rejection::TooManyForBuyer { showtime, max, has } => Kind::TooManyForBuyer
                 .detail(format!(
                     "one buyer can have at most {max} tickets for this showtime, and this buyer already has {has}"

@@ -13,7 +13,7 @@ use crate::limits;
 use crate::orders::{OrderStep, Ticket};
 use crate::payments::reports::{change, tell};
 use crate::refunds::find;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -272,16 +272,16 @@ fn pass_on(
     let order = find(state, order, organization).map_err(|_| Rejection::NotFound(Thing::Ticket))?;
     let ticket = order.ticket(id).ok_or(Rejection::NotFound(Thing::Ticket))?;
     if held.is_some_and(|generation| generation != ticket.generation || ticket.holder.is_none()) {
-        return Err(Rejection::Conflict("the ticket has been transferred to somebody else".into()));
+        return Err(Conflict::TicketTransferred.into());
     }
     if !ticket.is_valid() {
-        return Err(Rejection::Conflict("the ticket was given back".into()));
+        return Err(Conflict::TicketRefunded.into());
     }
     if ticket.admission.is_some() {
-        return Err(Rejection::Conflict("the ticket was used already".into()));
+        return Err(Conflict::TicketUsed.into());
     }
     if ticket.generation >= limits::TRANSFERS_PER_TICKET_MAX {
-        return Err(Rejection::Conflict("the ticket was passed on as often as it may be".into()));
+        return Err(Conflict::TooManyTransfers.into());
     }
     alter(state, cx, order.id, id, |ticket| {
         ticket.generation += 1;

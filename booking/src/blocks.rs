@@ -13,7 +13,7 @@ use crate::ids::{BlockId, OrganizationId, PlanId, ShowtimeId};
 use crate::inventory::PlaceState;
 use crate::limits;
 use crate::orders::TicketPlace;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
@@ -85,16 +85,16 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
     }
     text::at_most("reason", &c.reason, limits::NAME_CHARS_MAX)?;
     if c.seats.is_empty() && c.areas.is_empty() || c.areas.iter().any(|a| a.quantity == 0) {
-        return Err(text::violated("a block needs at least one place".to_owned()));
+        return Err(Violation::EmptyBlock.into());
     }
     if c.seats.len().saturating_add(c.areas.len()) > limits::PLACES_PER_BLOCK_MAX {
         return Err(Rejection::TooManyPlaces { max: limits::PLACES_PER_BLOCK_MAX as u32 });
     }
     if state.blocks.contains(&c.id) {
-        return Err(Rejection::Conflict("a block with this id exists".into()));
+        return Err(Conflict::BlockIdTaken.into());
     }
     if state.blocks_of(c.showtime).count() >= limits::BLOCKS_PER_SHOWTIME_MAX {
-        return Err(text::violated(format!("a showtime can have {} blocks", limits::BLOCKS_PER_SHOWTIME_MAX)));
+        return Err(Violation::TooManyBlocks { max: limits::BLOCKS_PER_SHOWTIME_MAX }.into());
     }
     let inventory = state.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     check_seats(inventory, &c.seats, |_| false)?;

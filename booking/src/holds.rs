@@ -24,11 +24,10 @@ use crate::payments::reports;
 use crate::prices::places::PricedPlaces;
 use crate::privacy;
 use crate::refunds;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::rounds;
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
-use crate::text;
 use crate::vouchers::redemption::Redemption;
 use crate::waitlist::{inviting, joining};
 
@@ -171,7 +170,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         return Err(Rejection::PlanChanged);
     }
     if state.holds.contains(&c.id) {
-        return Err(Rejection::Conflict("a hold with this id exists".into()));
+        return Err(Conflict::HoldIdTaken.into());
     }
     let redemption = Redemption::for_hold(state, &showtime, c.voucher.as_deref(), cx.now_ms)?;
     let chooser = Chooser {
@@ -288,7 +287,7 @@ pub(crate) fn check_seats(inventory: &Inventory, seats: &[u32], opens: impl Fn(u
     let mut sorted = seats.to_vec();
     sorted.sort_unstable();
     if sorted.windows(2).any(|pair| matches!(pair, [a, b] if a == b)) {
-        return Err(text::violated("a place is named twice".to_owned()));
+        return Err(Violation::DuplicatePlace.into());
     }
     let opened = |seat: u32| inventory.seat(seat).is_some_and(|c| c.state() == PlaceState::Blocked && opens(c.owner()));
     let taken: Vec<u32> = seats.iter().copied().filter(|s| !inventory.is_free(*s) && !opened(*s)).collect();
@@ -300,7 +299,7 @@ pub(crate) fn check_areas(inventory: &Inventory, areas: &[AreaQuantity]) -> Resu
     for (i, wanted) in areas.iter().enumerate() {
         let counts = inventory.area(wanted.area).ok_or(Rejection::NotFound(Thing::Place))?;
         if areas.iter().skip(i + 1).any(|other| other.area == wanted.area) {
-            return Err(text::violated("an area is named twice".to_owned()));
+            return Err(Violation::DuplicateArea.into());
         }
         if wanted.quantity > counts.free {
             return Err(Rejection::NotEnoughPlaces { wanted: wanted.quantity, free: counts.free });
@@ -338,8 +337,8 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
     match hold.state {
         HoldState::Active => {}
         HoldState::Expired => return Err(Rejection::HoldExpired(c.id)),
-        HoldState::Released => return Err(Rejection::Conflict("the hold was released".into())),
-        HoldState::Confirmed(_) => return Err(Rejection::Conflict("an order took the hold over".into())),
+        HoldState::Released => return Err(Conflict::HoldReleased.into()),
+        HoldState::Confirmed(_) => return Err(Conflict::HoldOrdered.into()),
     }
     let of = state.showtimes.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     if of.details.state == ShowtimeState::Cancelled {
@@ -349,7 +348,7 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
     let old = hold.expires_at_ms;
     let new = (cx.now_ms + ttl_ms).min(hold.extended_until_ms);
     if hold.extensions_left == 0 || old >= hold.extended_until_ms {
-        return Err(Rejection::Conflict("the hold has no extension left".into()));
+        return Err(Conflict::NoExtensionLeft.into());
     }
     if new <= old {
         // Asked within the same millisecond, or after the showtime's TTL was shortened: nothing is gained, nor used up.
@@ -377,7 +376,7 @@ pub(crate) fn release(state: &mut State, cx: &mut Context, c: &ReleaseHold) -> R
         HoldState::Active => {}
         // Giving back what is over already is no mistake: the places are free.
         HoldState::Expired | HoldState::Released => return reply(state, c.id),
-        HoldState::Confirmed(_) => return Err(Rejection::Conflict("an order took the hold over".into())),
+        HoldState::Confirmed(_) => return Err(Conflict::HoldOrdered.into()),
     }
     end(state, cx, c.id, HoldState::Released);
     cx.changes.push(Change::HoldReleased(c.id));

@@ -11,7 +11,7 @@ use crate::chunks::ChunkMap;
 use crate::command::AddImage;
 use crate::ids::{ImageId, OrganizationId};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
@@ -71,12 +71,12 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<R
     if !state.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
-    text::between("the number of files", c.files.len(), 1, limits::FILES_PER_IMAGE_MAX)?;
+    text::count("files", c.files.len(), 1, limits::FILES_PER_IMAGE_MAX)?;
     if !c.files.windows(2).all(|pair| matches!(pair, [a, b] if a.width < b.width)) {
-        return Err(Rejection::RuleViolated("the files of an image must be of growing width".into()));
+        return Err(Violation::ImageWidths.into());
     }
     if state.images.contains(&c.id) {
-        return Err(Rejection::Conflict("an image with this id exists".into()));
+        return Err(Conflict::ImageIdTaken.into());
     }
     state.images.index().census.room_for::<Image>(c.organization, 1)?;
     let image = Arc::new(Image {
@@ -95,7 +95,7 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<R
 
 /// Refuses pictures that are not there, too many of them, and descriptions without bounds.
 pub(crate) fn check(state: &State, organization: OrganizationId, images: &[EventImage]) -> Result<(), Rejection> {
-    text::between("the number of images", images.len(), 0, limits::IMAGES_PER_EVENT_MAX)?;
+    text::count("images", images.len(), 0, limits::IMAGES_PER_EVENT_MAX)?;
     images.iter().try_for_each(|shown| check_one(state, organization, shown))
 }
 

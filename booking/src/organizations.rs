@@ -11,7 +11,7 @@ use crate::ids::{KeyId, OrganizationId};
 use crate::images::{self, EventImage};
 use crate::keys::ApiKey;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -70,7 +70,7 @@ pub struct Texts {
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization) -> Result<Reply, Rejection> {
     text::name("name", &c.name)?;
     if state.organizations.contains(&c.id) {
-        return Err(Rejection::Conflict("an organization with this id exists".into()));
+        return Err(Conflict::OrganizationIdTaken.into());
     }
     let organization = Organization {
         id: c.id,
@@ -118,7 +118,7 @@ pub(crate) fn rotate_ticket_key(state: &mut State, cx: &mut Context, c: &RotateT
     let mut organization =
         state.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
     let after = Arc::make_mut(&mut organization);
-    let used_up = || Rejection::Conflict("the ticket key was changed as often as it can be".into());
+    let used_up = || Rejection::from(Conflict::TooManyTicketKeys);
     after.ticket_key = after.ticket_key.checked_add(1).ok_or_else(used_up)?;
     state.organizations.insert(&mut cx.journal, c.organization, organization);
     Ok(Reply::Organization(c.organization))
@@ -130,10 +130,10 @@ pub(crate) fn create_key(state: &mut State, cx: &mut Context, c: &CreateApiKey) 
     }
     text::name("name", &c.name)?;
     if c.scopes.is_empty() {
-        return Err(Rejection::RuleViolated("scopes must name at least one scope".into()));
+        return Err(Violation::NoScopes.into());
     }
     if state.api_keys.contains(&c.id) || state.api_key_by_hash(&c.hash).is_some() {
-        return Err(Rejection::Conflict("an API key with this id exists".into()));
+        return Err(Conflict::ApiKeyIdTaken.into());
     }
     state.api_keys.index().census.room_for::<ApiKey>(c.organization, 1)?;
     let mut scopes = c.scopes.clone();

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::digest;
 use crate::ids::{OrganizationId, PlanId, VenueId};
 use crate::limits;
+use crate::rejection::PlanDefect;
 
 /// What makes a seat special. Bits of [`Seat::attributes`].
 pub mod attribute {
@@ -248,9 +249,9 @@ impl Plan {
     }
 
     /// Names the first thing about the plan that breaks a rule, if any: what `ImportPlan` refuses.
-    pub fn defect(&self) -> Option<String> {
+    pub fn defect(&self) -> Option<PlanDefect> {
         let over = |what: &str, n: usize, max: usize| {
-            (n > max).then(|| format!("the plan has {n} {what}, at most {max} are allowed"))
+            (n > max).then(|| PlanDefect::TooLarge { of: what.into(), count: n, max })
         };
         let places: u64 = self.seats.len() as u64 + self.areas.iter().map(|a| u64::from(a.capacity)).sum::<u64>();
         over("places", places as usize, limits::PLAN_PLACES_MAX as usize)
@@ -258,70 +259,70 @@ impl Plan {
             .or_else(|| over("rows", self.rows.len(), limits::PLAN_ROWS_MAX))
             .or_else(|| over("areas", self.areas.len(), limits::PLAN_AREAS_MAX))
             .or_else(|| over("categories", self.categories.len(), limits::PLAN_CATEGORIES_MAX))
-            .or_else(|| (places == 0).then(|| "the plan has no place to sell".to_owned()))
+            .or_else(|| (places == 0).then_some(PlanDefect::NothingToSell))
             .or_else(|| self.defect_of_seats())
             .or_else(|| self.defect_of_runs())
             .or_else(|| self.defect_of_areas())
     }
 
-    fn defect_of_seats(&self) -> Option<String> {
+    fn defect_of_seats(&self) -> Option<PlanDefect> {
         let mut next = 0_u32;
         for (i, row) in self.rows.iter().enumerate() {
             if row.first != next || usize::from(row.section) >= self.sections.len() {
-                return Some(format!("row {i} ({}) does not follow the row before it", row.label));
+                return Some(PlanDefect::RowOutOfOrder { row: i, label: row.label.clone() });
             }
             let Some(end) = next.checked_add(row.len) else {
-                return Some(format!("row {i} ({}) is too long", row.label));
+                return Some(PlanDefect::RowTooLong { row: i, label: row.label.clone() });
             };
             next = end;
         }
         if next as usize != self.seats.len() || self.by_id.len() != Self::slots_for(self.seats.len()) {
-            return Some("rows and seats do not agree".to_owned());
+            return Some(PlanDefect::RowsAndSeatsDiffer);
         }
         for (number, seat) in self.seats.iter().enumerate() {
             let of_row = |row: &Row| (row.first..row.first + row.len).contains(&(number as u32));
             if !self.row_of(seat).is_some_and(of_row) || usize::from(seat.category) >= self.categories.len() {
-                return Some(format!("seat {} names a row or category that is not there", seat.id));
+                return Some(PlanDefect::SeatMisplaced { id: seat.id.clone() });
             }
             if seat.id.is_empty() || seat.id.chars().count() > limits::LABEL_CHARS_MAX {
-                return Some(format!("seat {number} needs an id of 1 to {} characters", limits::LABEL_CHARS_MAX));
+                return Some(PlanDefect::BadSeatId { seat: number, max: limits::LABEL_CHARS_MAX });
             }
         }
         if self.by_id.iter().any(|n| *n as usize > self.seats.len()) {
-            return Some("the index of seat ids names a seat that is not there".to_owned());
+            return Some(PlanDefect::BadSeatIndex);
         }
         let mut numbered = (0_u32..).zip(&self.seats);
         let twice = numbered.find(|(number, seat)| self.seat_number(&seat.id) != Some(*number));
-        twice.map(|(_, seat)| format!("two seats have the id {}", seat.id))
+        twice.map(|(_, seat)| PlanDefect::DuplicateSeat { id: seat.id.clone() })
     }
 
     /// Runs ascend, do not overlap, and each lies within one row.
-    fn defect_of_runs(&self) -> Option<String> {
+    fn defect_of_runs(&self) -> Option<PlanDefect> {
         let mut next = 0_u32;
         for run in &self.runs {
             let row = self.seats.get(run.first as usize).and_then(|seat| self.row_of(seat));
             let end = run.first.checked_add(run.len);
             let within = row.zip(end).is_some_and(|(row, end)| end <= row.first + row.len);
             if run.len == 0 || run.first < next || !within {
-                return Some(format!("the seats from {} on are no run of neighbours in a row", run.first));
+                return Some(PlanDefect::BadRun { first: run.first });
             }
             next = run.first + run.len;
         }
         None
     }
 
-    fn defect_of_areas(&self) -> Option<String> {
+    fn defect_of_areas(&self) -> Option<PlanDefect> {
         self.areas.iter().enumerate().find_map(|(i, area)| {
             if self.areas.iter().skip(i + 1).any(|other| other.id == area.id) {
-                return Some(format!("two areas have the id {}", area.id));
+                return Some(PlanDefect::DuplicateArea { id: area.id.clone() });
             }
             if area.id.is_empty() || area.id.chars().count() > limits::LABEL_CHARS_MAX {
-                return Some(format!("area {i} needs an id of 1 to {} characters", limits::LABEL_CHARS_MAX));
+                return Some(PlanDefect::BadAreaId { area: i, max: limits::LABEL_CHARS_MAX });
             }
             let known = area.category.is_none_or(|c| usize::from(c) < self.categories.len());
             let sold = area.capacity == 0 || area.category.is_some();
             (!known || !sold || usize::from(area.section) >= self.sections.len())
-                .then(|| format!("area {} names a category or section that is not there", area.id))
+                .then(|| PlanDefect::AreaMisplaced { id: area.id.clone() })
         })
     }
 }

@@ -15,7 +15,7 @@ use crate::ids::{EntryId, OrderId, OrganizationId, ShowtimeId};
 use crate::limits;
 use crate::orders::Order;
 use crate::orders::desk::{self, Holders};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Rejection, Thing, Violation};
 use crate::rounds::timetable::Turn;
 use crate::state::{Context, MESSAGES, State};
 use crate::text;
@@ -72,7 +72,7 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
         return Err(Rejection::NotFound(Thing::Organization));
     }
     if text::address_key(&c.email).is_none() {
-        return Err(text::violated("email must be an e-mail address".to_owned()));
+        return Err(Violation::NotAnEmailAddress { member: "email".into() }.into());
     }
     let rest = state.orders.index().behind(c.organization, c.after);
     let some: Vec<OrderId> = rest.take(limits::ORDERS_SEARCHED_MAX).collect();

@@ -1,11 +1,22 @@
-//! Why a rule refused a command. Deliberately not here: HTTP statuses and the texts that callers read (see `api/problem`).
-//! Rejections are part of recorded answers, so they are append-only, and a released text never changes (`api/reasons`
-//! shows a better one).
+//! Why a rule refused a command. Rejections are part of recorded answers, so they are append-only. Deliberately not here:
+//! HTTP statuses (see `api/problem`).
+//!
+//! | file | what |
+//! |---|---|
+//! | `conflict` `violation` | reasons, each with its values and its sentence |
+//! | `table` | how they are declared |
 
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::completeness::Gap;
 use crate::ids::{EventId, HoldId, ShowtimeId};
+
+mod conflict;
+mod table;
+mod violation;
+
+pub use conflict::Conflict;
+pub use violation::{AnswerFault, PlanDefect, Violation};
 
 /// A kind of thing that was not found.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -67,7 +78,7 @@ pub enum Rejection {
         from_ms: Option<u64>,
     },
     HoldExpired(HoldId),
-    /// The command does not fit the current state.
+    /// [`Self::Conflicting`] as older rules record it.
     Conflict(Box<str>),
     /// There have been changes since the version that the caller named.
     VersionConflict {
@@ -77,8 +88,9 @@ pub enum Rejection {
     TooManyPlaces {
         max: u32,
     },
+    /// [`Self::BadPlan`] as older rules record it.
     InvalidPlan(Box<str>),
-    /// A value is not allowed.
+    /// [`Self::Violating`] as older rules record it.
     RuleViolated(Box<str>),
     /// The idempotency key was used for a different request. Never recorded.
     IdempotencyKeyReused,
@@ -104,12 +116,10 @@ pub enum Rejection {
     },
     /// The event lacks something that it needs for publication.
     EventIncomplete(Vec<Gap>),
-    /// An answer is missing or not valid.
+    /// [`Self::BadAnswer`] as older rules record it.
     AnswerWrong {
         event: EventId,
-        /// The question's id.
         question: Box<str>,
-        /// The number of the ticket, if the question is asked for each ticket.
         ticket: Option<u16>,
         why: Box<str>,
     },
@@ -127,4 +137,49 @@ pub enum Rejection {
     },
     /// There is no need to wait: such seats are on sale.
     SeatsFree,
+    /// The command does not fit the current state.
+    Conflicting(Conflict),
+    /// A value is not allowed.
+    Violating(Violation),
+    BadPlan(PlanDefect),
+    /// An answer is missing or not valid.
+    BadAnswer {
+        event: EventId,
+        /// The question's id.
+        question: Box<str>,
+        /// The number of the ticket, if the question is asked for each ticket.
+        ticket: Option<u16>,
+        why: AnswerFault,
+    },
+}
+
+impl Rejection {
+    /// The same with a sentence for its reason, which is all that nodes with older rules can read.
+    #[expect(
+        clippy::wildcard_enum_match_arm,
+        reason = "older rules do not change, so these four are all there will be"
+    )]
+    pub(crate) fn for_older_rules(self) -> Self {
+        match self {
+            Self::Conflicting(why) => Self::Conflict(why.first_wording()),
+            Self::Violating(why) => Self::RuleViolated(why.first_wording()),
+            Self::BadPlan(why) => Self::InvalidPlan(why.first_wording()),
+            Self::BadAnswer { event, question, ticket, why } => {
+                Self::AnswerWrong { event, question, ticket, why: why.first_wording() }
+            }
+            other => other,
+        }
+    }
+}
+
+impl From<Conflict> for Rejection {
+    fn from(why: Conflict) -> Self {
+        Self::Conflicting(why)
+    }
+}
+
+impl From<Violation> for Rejection {
+    fn from(why: Violation) -> Self {
+        Self::Violating(why)
+    }
 }

@@ -58,13 +58,15 @@ use crate::waitlist::{Waitlists, delaying, inviting, joining};
 mod reading;
 
 /// The newest rules version that this program knows.
-pub const RULES_VERSION: u32 = 3;
+pub const RULES_VERSION: u32 = 4;
 /// From these rules on, what a voucher's bearer had out of a block goes back there when a ticket is given back.
 pub(crate) const BLOCKS_GET_BACK: u32 = 2;
 /// From these rules on there are waitlists.
 pub(crate) const WAITLISTS: u32 = 2;
 /// From these rules on there are messages by occasion, to audiences and by other ways than e-mail.
 pub(crate) const MESSAGES: u32 = 3;
+/// From these rules on, the reason for a rejection is recorded as a value and not as a sentence.
+const REASONS: u32 = 4;
 /// The rules that every log begins under, whatever program reads it: newer ones come into force by a logged command.
 pub const FIRST_RULES_VERSION: u32 = 1;
 
@@ -195,6 +197,7 @@ impl State {
         }
         let draft = audit::drafts::draft(self, &request.command);
         let reply = self.dispatch(&mut cx, request.actor, &request.command);
+        let reply = if self.follows(REASONS) { reply } else { reply.map_err(Rejection::for_older_rules) };
         sharing::settle(self, &mut cx);
         if let Some(draft) = draft {
             audit::write(self, &mut cx, request, draft, &reply);

@@ -17,7 +17,7 @@ use crate::orders::tickets::nth;
 use crate::payments::Input;
 use crate::payments::reports;
 use crate::refunds;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 
 /// What is to be done. Append-only.
@@ -124,21 +124,18 @@ pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryTask) -> Resul
 pub(crate) fn resolve(state: &mut State, cx: &mut Context, actor: Actor, c: &ResolveTask) -> Result<Reply, Rejection> {
     let task = find(state, c.id, c.organization)?.clone();
     if task.trouble.is_none() {
-        return Err(Rejection::Conflict("the task is being carried out: there is nothing to resolve yet".into()));
+        return Err(Conflict::TaskInProgress.into());
     }
     let order = task.order;
     let fate = match (task.duty, c.done) {
         (Duty::Capture, true) => Some((Input::Captured, None)),
         (Duty::CreateIntent, true) => {
-            let why = "an intent that was made is found by itself; resolve as not done, or retry";
-            return Err(Rejection::Conflict(why.into()));
+            return Err(Conflict::IntentWillBeFound.into());
         }
         (Duty::CreateIntent, false) => Some((Input::Refused, Some(&*c.note))),
         (Duty::Capture, false) | (Duty::Settle | Duty::Void, true) => Some((Input::Cancelled, Some(&*c.note))),
         (Duty::Settle | Duty::Void, false) => {
-            let why = "an intent that is not cancelled may still bring money: cancel it at the provider and resolve as \
-                       done; if its money came, retry: it is found by itself";
-            return Err(Rejection::Conflict(why.into()));
+            return Err(Conflict::IntentNotCancelled.into());
         }
         (Duty::Refund(_), _) => None,
     };

@@ -2,7 +2,7 @@
 
 use crate::digest;
 use crate::limits;
-use crate::rejection::Rejection;
+use crate::rejection::{Rejection, Violation};
 
 /// E-mail addresses by which they are found, whatever the case of their letters and the blanks around them; none if it is
 /// empty. Two may have the same: compare them.
@@ -16,20 +16,15 @@ pub(crate) fn is_same_address(a: &str, b: &str) -> bool {
     a.trim_ascii().eq_ignore_ascii_case(b.trim_ascii())
 }
 
-/// A rule about a value was broken.
-pub(crate) fn violated(what: String) -> Rejection {
-    Rejection::RuleViolated(what.into())
-}
-
-/// There are as many of something as there may be.
-pub(crate) fn too_many(what: &str, max: usize) -> Rejection {
-    violated(format!("an organization can have at most {max} {what}"))
+/// An organization has reached its limit of something.
+pub(crate) fn too_many(of: &str, max: usize) -> Rejection {
+    Violation::OrganizationLimit { of: of.into(), max }.into()
 }
 
 /// A name: not blank, not too long.
 pub(crate) fn name(member: &str, value: &str) -> Result<(), Rejection> {
     if value.trim().is_empty() {
-        return Err(violated(format!("{member} must not be empty")));
+        return Err(Violation::Empty { member: member.into() }.into());
     }
     at_most(member, value, limits::NAME_CHARS_MAX)
 }
@@ -37,20 +32,24 @@ pub(crate) fn name(member: &str, value: &str) -> Result<(), Rejection> {
 /// A text that may be empty.
 pub(crate) fn at_most(member: &str, value: &str, max: usize) -> Result<(), Rejection> {
     if value.chars().count() > max {
-        return Err(violated(format!("{member} must have at most {max} characters")));
+        return Err(Violation::TooLong { member: member.into(), max }.into());
     }
     Ok(())
 }
 
 /// A number within bounds.
-pub(crate) fn between<N: PartialOrd + Copy + std::fmt::Display>(
-    member: &str,
-    value: N,
-    min: N,
-    max: N,
-) -> Result<(), Rejection> {
+pub(crate) fn between<N: Into<i128>>(member: &str, value: N, min: N, max: N) -> Result<(), Rejection> {
+    let [value, min, max] = [value, min, max].map(Into::into);
     if value < min || value > max {
-        return Err(violated(format!("{member} must be {min} to {max}, not {value}")));
+        return Err(Violation::OutOfRange { member: member.into(), min, max, value }.into());
+    }
+    Ok(())
+}
+
+/// The length of a list within bounds.
+pub(crate) fn count(of: &str, count: usize, min: usize, max: usize) -> Result<(), Rejection> {
+    if count < min || count > max {
+        return Err(Violation::WrongCount { of: of.into(), min, max, count }.into());
     }
     Ok(())
 }

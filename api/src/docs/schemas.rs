@@ -76,6 +76,7 @@ fn problem() -> Value {
             "areas": places(), "lost": places(), "repriced": places(), "seats": places(), "suggestion": places(),
             "column": text(), "event": text(), "hold": text(), "pointer": text(), "question": text(), "scope": text(),
             "showtime": text(), "word": text(),
+            "reason": { "type": "string", "description": "Which rule refused, such as `hold-released`." },
             "free": number(), "has": number(), "line": number(), "max": number(), "version": number(),
             "from": { "type": "string", "format": "date-time" },
             "missing": { "type": "array", "items": { "$ref": "#/components/schemas/Gap" } },

@@ -45,7 +45,11 @@ struct Given {
 /// A refusal; that of an answer points to where the body has it, or should have it.
 pub(crate) fn refusal(action: &Action, rejection: &Rejection) -> Problem {
     let problem = Problem::rejected(rejection, None);
-    let Rejection::AnswerWrong { event, question, ticket, .. } = rejection else { return problem };
+    let (Rejection::BadAnswer { event, question, ticket, .. } | Rejection::AnswerWrong { event, question, ticket, .. }) =
+        rejection
+    else {
+        return problem;
+    };
     let given = action.json::<Given>().unwrap_or_default().answers;
     let at = given.iter().position(|one| (one.event, &one.question, one.ticket) == (*event, question, *ticket));
     problem.with("pointer", at.map_or_else(|| "/answers".to_owned(), |at| format!("/answers/{at}/answer")))

@@ -476,7 +476,7 @@ pub(crate) fn of_hall(
     (plan.id, plan.organization, plan.venue) = (id, organization, venue);
     plan.index();
     match plan.defect() {
-        Some(defect) => Err(Kind::InvalidPlan.detail(defect).with("pointer", "/areas")),
+        Some(defect) => Err(Kind::InvalidPlan.detail(defect.to_string()).with("pointer", "/areas")),
         None => Ok(plan),
     }
 }

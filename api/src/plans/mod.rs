@@ -246,7 +246,7 @@ async fn take(
         (plan.id, plan.organization, plan.venue) = (id, organization, venue);
         plan.index();
         match plan.defect() {
-            Some(defect) => Err(Kind::InvalidPlan.detail(defect).with("pointer", "")),
+            Some(defect) => Err(Kind::InvalidPlan.detail(defect.to_string()).with("pointer", "")),
             None => Ok((plan, warnings)),
         }
     };

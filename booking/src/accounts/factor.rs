@@ -9,7 +9,7 @@ use crate::command::{RemoveSecondFactor, SetSecondFactor};
 use crate::ids::UserId;
 use crate::letters::{self, Letter};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 
 /// What is kept of a second factor.
@@ -45,7 +45,7 @@ impl SecondFactor {
     }
 
     fn taken(&self, proof: Proof) -> Result<Self, Rejection> {
-        let used = || Rejection::Conflict("this code was used already: wait for the next".into());
+        let used = || Rejection::from(Conflict::CodeUsed);
         let after = Self { tries_free_at_ms: 0, ..self.clone() };
         match proof {
             Proof::Step(step) if step > self.step => Ok(Self { step, ..after }),
@@ -78,7 +78,7 @@ pub(crate) fn check(state: &State, id: UserId, proof: Option<Proof>) -> Result<O
     match (factor, proof) {
         (None, _) => Ok(None),
         (Some(factor), Some(proof)) => factor.taken(proof).map(Some),
-        (Some(_), None) => Err(Rejection::Conflict("a code of the second factor is needed".into())),
+        (Some(_), None) => Err(Conflict::CodeRequired.into()),
     }
 }
 
@@ -101,7 +101,7 @@ fn change(state: &mut State, cx: &mut Context, id: UserId, change: impl FnOnce(&
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSecondFactor) -> Result<Reply, Rejection> {
     let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.second_factor.is_some() {
-        return Err(Rejection::Conflict("there is a second factor already: turn it off first".into()));
+        return Err(Conflict::SecondFactorExists.into());
     }
     let (seed, step) = (c.seed, c.step);
     let factor = SecondFactor { seed, set_at_ms: cx.now_ms, step, recovered: 0, tries_free_at_ms: 0 };
@@ -114,7 +114,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSecondFactor) -> R
 pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemoveSecondFactor) -> Result<Reply, Rejection> {
     let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.second_factor.is_none() {
-        return Err(Rejection::Conflict("there is no second factor".into()));
+        return Err(Conflict::NoSecondFactor.into());
     }
     if c.proof.is_some() {
         check(state, c.user, c.proof)?;

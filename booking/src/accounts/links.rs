@@ -10,7 +10,7 @@ use crate::command::{AskLink, FollowLink, Invite, RevokeInvitation};
 use crate::ids::{LinkId, OrganizationId};
 use crate::letters::{self, Letter};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
@@ -34,12 +34,10 @@ pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<
     state.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
     check_email("email", &c.email)?;
     if state.user_by_address(&c.email).is_some_and(|user| user.role(c.organization).is_some()) {
-        return Err(Rejection::Conflict(
-            "a member of the organization has this address: change the role instead".into(),
-        ));
+        return Err(Conflict::AlreadyMember.into());
     }
     if state.invitations_of(c.organization).any(|link| text::is_same_address(&link.email, &c.email)) {
-        return Err(Rejection::Conflict("this address is invited already: take that invitation back first".into()));
+        return Err(Conflict::AlreadyInvited.into());
     }
     if members::count(state, c.organization) + state.invitations_of(c.organization).count() >= limits::MEMBERS_MAX {
         return Err(text::too_many("members and invitations", limits::MEMBERS_MAX));
@@ -56,7 +54,7 @@ fn send(
     for_ms: u64,
 ) -> Result<(), Rejection> {
     if state.links.contains(&id) {
-        return Err(Rejection::Conflict("a link with this id exists".into()));
+        return Err(Conflict::LinkIdTaken.into());
     }
     let email: Box<str> = email.trim_ascii().into();
     let link = Link { id, email: email.clone(), purpose, sent_at_ms: cx.now_ms, ends_at_ms: cx.now_ms + for_ms };
@@ -85,7 +83,7 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Res
     let known = state.user_by_address(&link.email).cloned();
     let user = match (link.purpose, known) {
         (Purpose::Account, Some(user)) => {
-            let password = c.password.as_deref().ok_or_else(|| text::violated("password is needed".to_owned()))?;
+            let password = c.password.as_deref().ok_or(Violation::PasswordRequired)?;
             users::replace_password(state, cx, user.id, password)?;
             // Whoever had the account before may have left a way back in.
             users::change(state, cx, user.id, |user| user.passkeys.clear());
@@ -104,7 +102,7 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Res
             user
         }
         (Purpose::Address(user), Some(other)) if other.id != user => {
-            return Err(Rejection::Conflict("another account has this address".into()));
+            return Err(Conflict::AddressTaken.into());
         }
         (Purpose::Address(user), _) if users::change_address(state, cx, user, &link.email)? => user,
         (Purpose::Address(_), _) => return Ok(Reply::Link(link.id)),

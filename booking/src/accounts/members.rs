@@ -8,15 +8,14 @@ use crate::command::{Actor, SetOperator, SetRole, TransferOwnership};
 use crate::ids::{OrganizationId, UserId};
 use crate::keys::Scope;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
 
 pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Result<Reply, Rejection> {
     let user = state.users.get(&c.user).filter(|user| user.role(c.organization).is_some());
     let user = user.ok_or(Rejection::NotFound(Thing::User))?;
     if c.role != Some(Role::Owner) && user.is_last_owner(state, c.organization) {
-        return Err(Rejection::Conflict("this is the organization's last owner: make somebody else one first".into()));
+        return Err(Conflict::LastOwner.into());
     }
     users::change(state, cx, c.user, |user| {
         user.roles.retain(|(organization, _)| *organization != c.organization);
@@ -30,11 +29,11 @@ pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Resu
 pub(crate) fn transfer(state: &mut State, cx: &mut Context, c: &TransferOwnership) -> Result<Reply, Rejection> {
     let role = |id| state.users.get(&id).and_then(|user| user.role(c.organization));
     if role(c.from) != Some(Role::Owner) {
-        return Err(Rejection::Conflict("only an owner can hand the organization over".into()));
+        return Err(Conflict::NotAnOwner.into());
     }
     role(c.to).ok_or(Rejection::NotFound(Thing::User))?;
     if c.from == c.to {
-        return Err(Rejection::Conflict("this is the owner already".into()));
+        return Err(Conflict::AlreadyOwner.into());
     }
     for (user, role) in [(c.to, Role::Owner), (c.from, Role::Staff)] {
         set_role(state, cx, &SetRole { organization: c.organization, user, role: Some(role) })?;
@@ -61,7 +60,7 @@ pub(crate) fn join(
     }
     if user.role(organization).is_none() && user.roles.len() >= limits::ROLES_PER_USER_MAX {
         let max = limits::ROLES_PER_USER_MAX;
-        return Err(text::violated(format!("a user can be a member of at most {max} organizations")));
+        return Err(Violation::TooManyMemberships { max }.into());
     }
     users::change(state, cx, id, |user| {
         user.roles.retain(|(of, _)| *of != organization);

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ids::{LinkId, OrganizationId, SessionId, UserId};
 use crate::limits;
-use crate::rejection::Rejection;
+use crate::rejection::{Rejection, Violation};
 use crate::text;
 
 pub(crate) mod factor;
@@ -110,5 +110,5 @@ pub(crate) fn check_email(member: &str, email: &str) -> Result<(), Rejection> {
     text::at_most(member, email, limits::NAME_CHARS_MAX)?;
     let plain = !email.chars().any(|c| c.is_whitespace() || c.is_control() || matches!(c, '<' | '>' | ',' | ';' | '"'));
     let parts = email.rsplit_once('@').is_some_and(|(local, domain)| !local.is_empty() && domain.len() > 2);
-    if plain && parts { Ok(()) } else { Err(text::violated(format!("{member} must be an e-mail address"))) }
+    if plain && parts { Ok(()) } else { Err(Violation::NotAnEmailAddress { member: member.into() }.into()) }
 }

@@ -10,7 +10,7 @@ use crate::command::{AddPasskey, RemovePasskey};
 use crate::ids::{PasskeyId, UserId};
 use crate::letters::{self, Letter};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -59,13 +59,13 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddPasskey) -> Result
     text::name("name", &c.name)?;
     let sizes = [&c.credential, &c.key].map(|bytes| (1..=limits::PASSKEY_BYTES_MAX).contains(&bytes.len()));
     if sizes != [true, true] {
-        return Err(text::violated(format!("a passkey's id and key have at most {} bytes", limits::PASSKEY_BYTES_MAX)));
+        return Err(Violation::PasskeyTooLarge { max: limits::PASSKEY_BYTES_MAX }.into());
     }
     if user.passkeys.len() >= limits::PASSKEYS_MAX {
-        return Err(text::violated(format!("an account has at most {} passkeys", limits::PASSKEYS_MAX)));
+        return Err(Violation::TooManyPasskeys { max: limits::PASSKEYS_MAX }.into());
     }
     if user.passkeys.iter().any(|known| known.id == c.id || known.credential == c.credential) {
-        return Err(Rejection::Conflict("this passkey is there already".into()));
+        return Err(Conflict::PasskeyExists.into());
     }
     let passkey = Passkey {
         id: c.id,
@@ -99,7 +99,7 @@ pub(crate) fn take(state: &mut State, cx: &mut Context, id: UserId, signed: &Sig
     let user = state.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
     let passkey = user.passkeys.iter().find(|passkey| passkey.id == signed.passkey);
     if !passkey.ok_or(Rejection::NotFound(Thing::Passkey))?.takes(signed) {
-        return Err(Rejection::Conflict("this was signed before".into()));
+        return Err(Conflict::PasskeyResponseUsed.into());
     }
     users::change(state, cx, id, |user| {
         if let Some(passkey) = user.passkeys.iter_mut().find(|passkey| passkey.id == signed.passkey) {

@@ -9,17 +9,17 @@ use crate::command::{BeginSession, EndSessions};
 use crate::ids::{SessionId, UserId};
 use crate::issuer::grants;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 
 pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Result<Reply, Rejection> {
     let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.password_at != c.password_at {
-        return Err(Rejection::Conflict("the password was changed meanwhile".into()));
+        return Err(Conflict::PasswordChanged.into());
     }
     if state.sessions.contains(&c.id) {
-        return Err(Rejection::Conflict("a session with this id exists".into()));
+        return Err(Conflict::SessionIdTaken.into());
     }
     if let Some(Proof::Passkey(signed)) = &c.proof {
         passkeys::take(state, cx, c.user, signed)?;

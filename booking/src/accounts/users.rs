@@ -11,27 +11,27 @@ use crate::ids::{LinkId, OrganizationId, UserId};
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::orders::desk;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
 
 /// Makes a user at an address that was proved.
 pub(crate) fn make(state: &mut State, cx: &mut Context, email: &str, c: &FollowLink) -> Result<UserId, Rejection> {
-    let name = c.name.as_deref().ok_or_else(|| text::violated("name is needed".to_owned()))?;
+    let name = c.name.as_deref().ok_or(Violation::NameRequired)?;
     text::name("name", name)?;
-    let password = c.password.as_deref().ok_or_else(|| text::violated("password is needed".to_owned()))?;
+    let password = c.password.as_deref().ok_or(Violation::PasswordRequired)?;
     check_hash(password)?;
     if state.users.contains(&c.user) {
-        return Err(Rejection::Conflict("a user with this id exists".into()));
+        return Err(Conflict::UserIdTaken.into());
     }
     if state.users.len() >= limits::USERS_MAX {
-        return Err(text::violated(format!("there can be at most {} users", limits::USERS_MAX)));
+        return Err(Violation::TooManyUsers { max: limits::USERS_MAX }.into());
     }
     // Another address with the same key is as good as impossible, and must not be taken for this one.
     let key = text::address_key(email);
     if key.is_none_or(|key| state.users.index().by_address.contains(&key)) {
-        return Err(Rejection::Conflict("another account has this address".into()));
+        return Err(Conflict::AddressTaken.into());
     }
     let user = User {
         id: c.user,
@@ -53,7 +53,7 @@ pub(crate) fn make(state: &mut State, cx: &mut Context, email: &str, c: &FollowL
 
 fn check_hash(hash: &str) -> Result<(), Rejection> {
     if hash.is_empty() {
-        return Err(text::violated("password must not be empty".to_owned()));
+        return Err(Violation::Empty { member: "password".into() }.into());
     }
     text::at_most("the password's hash", hash, limits::PASSWORD_HASH_CHARS_MAX)
 }
@@ -89,7 +89,7 @@ pub(crate) fn replace_password(
 pub(crate) fn set_password(state: &mut State, cx: &mut Context, c: &SetPassword) -> Result<Reply, Rejection> {
     let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.password_at != c.password_at {
-        return Err(Rejection::Conflict("the password was changed meanwhile".into()));
+        return Err(Conflict::PasswordChanged.into());
     }
     if c.renewed {
         check_hash(&c.password)?;
@@ -116,9 +116,9 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateUser) -> Res
 /// bought very much has the new address only once it was asked for often enough, which the reply tells.
 pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, email: &str) -> Result<bool, Rejection> {
     let before = state.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?.clone();
-    let key = text::address_key(email).ok_or_else(|| text::violated("email must not be empty".to_owned()))?;
+    let key = text::address_key(email).ok_or_else(|| Violation::Empty { member: "email".into() })?;
     if state.users.index().by_address.get(&key).is_some_and(|other| *other != id) {
-        return Err(Rejection::Conflict("another account has this address".into()));
+        return Err(Conflict::AddressTaken.into());
     }
     if !desk::claim(state, cx, &before) {
         return Ok(false);
@@ -133,8 +133,7 @@ pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, em
 pub(crate) fn delete(state: &mut State, cx: &mut Context, actor: Actor, c: &DeleteUser) -> Result<Reply, Rejection> {
     let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?.clone();
     if let Some((organization, _)) = user.roles.iter().find(|(of, _)| user.is_last_owner(state, *of)) {
-        let why = format!("this is the last owner of {organization}: make somebody else one first");
-        return Err(Rejection::Conflict(why.into()));
+        return Err(Conflict::LastOwnerOf { organization: *organization }.into());
     }
     desk::erase(state, cx, actor, &user);
     if state.orders_of_user(&user).next().is_some() {

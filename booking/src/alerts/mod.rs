@@ -17,7 +17,7 @@ use crate::holds::on_sale;
 use crate::ids::{OrganizationId, ShowtimeId};
 use crate::letters::{self, Letter};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -61,12 +61,12 @@ pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskAlert) -> Result<R
     let showtime = state.showtimes.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     match on_sale(state, showtime, cx.now_ms) {
         Err(Rejection::NotOnSale { from_ms: Some(_) }) => {}
-        Ok(()) => return Err(Rejection::Conflict("tickets are already on sale".into())),
+        Ok(()) => return Err(Conflict::AlreadyOnSale.into()),
         Err(rejection) => return Err(rejection),
     }
     let full = state.alerts.count(c.showtime) >= limits::ALERTS_PER_SHOWTIME_MAX;
     if full || state.alerts.len() >= limits::ALERTS_MAX {
-        return Err(Rejection::Conflict("too many people have already signed up for this e-mail".into()));
+        return Err(Conflict::TooManyAlerts.into());
     }
     let address = text::address_key(&c.email).ok_or(Rejection::NotFound(Thing::User))?;
     let id = AlertId { showtime: c.showtime, address };

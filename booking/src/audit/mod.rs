@@ -16,7 +16,7 @@ use crate::chunks::ChunkMap;
 use crate::command::{Actor, ReportAction, Request};
 use crate::ids::{OrganizationId, VenueId};
 use crate::limits;
-use crate::rejection::Rejection;
+use crate::rejection::{Rejection, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
@@ -167,7 +167,7 @@ impl Index<Deed> for DeedIndex {
 pub(crate) fn report(c: &ReportAction) -> Result<Reply, Rejection> {
     text::at_most("object", &c.object, limits::LABEL_CHARS_MAX)?;
     if c.object.chars().any(char::is_control) {
-        return Err(text::violated("object must be an id".to_owned()));
+        return Err(Violation::ObjectNotAnId.into());
     }
     Ok(Reply::Done)
 }

@@ -12,7 +12,7 @@ use crate::holds::expire_due;
 use crate::ids::{BlockId, PlanId, RoundId, ShowtimeId};
 use crate::plan::Plan;
 use crate::prices::PricesId;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::rounds::timetable;
 use crate::state::{Context, State};
 use crate::waitlist::WaitlistId;
@@ -23,22 +23,22 @@ pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteSho
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     example::removing::clear_at_once(state, cx, &showtime)?;
     if let Some(why) = in_the_way(state, c.id) {
-        return Err(Rejection::Conflict(why.into()));
+        return Err(why.into());
     }
     take_out(state, cx, &showtime);
     Ok(Reply::Done)
 }
 
 /// Why a showtime cannot be removed: somebody has to do with it, or had.
-fn in_the_way(state: &State, id: ShowtimeId) -> Option<&'static str> {
+fn in_the_way(state: &State, id: ShowtimeId) -> Option<Conflict> {
     if state.orders_of_showtime(id).next().is_some() {
-        return Some("the showtime has orders: cancel it instead");
+        return Some(Conflict::ShowtimeHasOrders);
     }
     if state.active_holds(id).next().is_some() {
-        return Some("somebody is buying tickets for the showtime right now");
+        return Some(Conflict::ShowtimeHasHolds);
     }
     let was_waited_for = state.waitlists.of_showtime(id, None).next().is_some();
-    was_waited_for.then_some("people have joined the waitlist of the showtime: cancel it instead")
+    was_waited_for.then_some(Conflict::ShowtimeHasWaitlist)
 }
 
 /// Takes a showtime out of which nothing is held or sold, and nobody waits for it. Holds of it that have ended are forgotten soon.
@@ -73,10 +73,10 @@ pub(crate) fn delete_plan(state: &mut State, cx: &mut Context, c: &DeletePlan) -
     let plan = state.plans.get(&c.id).filter(|plan| plan.organization == c.organization);
     let plan = plan.cloned().ok_or(Rejection::NotFound(Thing::Plan))?;
     if has_showtimes(state, &plan) {
-        return Err(Rejection::Conflict("showtimes use the seating plan: move them to another one first".into()));
+        return Err(Conflict::PlanHasShowtimes.into());
     }
     if state.orders.index().needs(c.id) {
-        return Err(Rejection::Conflict("earlier orders need the seating plan to name their seats".into()));
+        return Err(Conflict::PlanHasOrders.into());
     }
     take_plan_out(state, cx, &plan);
     Ok(Reply::Done)

@@ -10,7 +10,7 @@ use crate::command::{CreateEvent, DeleteEvent, UpdateEvent};
 use crate::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::images;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 use crate::waitlist::joining;
@@ -21,7 +21,7 @@ fn check(details: &EventDetails) -> Result<(), Rejection> {
     text::at_most("description", &details.description, limits::TEXT_CHARS_MAX)?;
     text::at_most("category", &details.category, limits::LABEL_CHARS_MAX)?;
     for (member, values) in [("tags", &details.tags), ("languages", &details.languages)] {
-        text::between(&format!("the number of {member}"), values.len(), 0, 50)?;
+        text::count(member, values.len(), 0, 50)?;
         for value in values {
             text::name(member, value)?;
             text::at_most(member, value, limits::LABEL_CHARS_MAX)?;
@@ -43,7 +43,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Re
     check(&c.details)?;
     images::check(state, c.organization, &c.details.images)?;
     if state.events.contains(&c.id) {
-        return Err(Rejection::Conflict("an event with this id exists".into()));
+        return Err(Conflict::EventIdTaken.into());
     }
     state.events.index().room_for::<Event>(c.organization, 1)?;
     let event = Arc::new(Event {
@@ -69,7 +69,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateEvent) -> Re
     check(&c.details)?;
     images::check(state, c.organization, &c.details.images)?;
     if was != EventState::Draft && c.details.state == EventState::Draft {
-        return Err(Rejection::Conflict("an event that was published cannot be a draft again".into()));
+        return Err(Conflict::EventPublished.into());
     }
     if was != EventState::Published && c.details.state == EventState::Published {
         let mut gaps = completeness::gaps(state, c.id, &c.details, cx.now_ms);
@@ -98,7 +98,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateEvent) -> Re
 pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteEvent) -> Result<Reply, Rejection> {
     let shown = find(state, c.id, c.organization)?.details.images.clone();
     if state.showtimes_of(c.id).next().is_some() {
-        return Err(Rejection::Conflict("the event has showtimes".into()));
+        return Err(Conflict::EventHasShowtimes.into());
     }
     images::shown(state, cx, &shown, &[]);
     state.events.remove(&mut cx.journal, c.id);

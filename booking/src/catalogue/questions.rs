@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::limits;
 use crate::prices::Per;
-use crate::rejection::Rejection;
+use crate::rejection::{AnswerFault, Rejection, Violation};
 use crate::text;
 
 /// What can be answered. Append-only.
@@ -42,39 +42,39 @@ pub struct Question {
 
 impl Question {
     /// Why something cannot be an answer; none if it can. No answer at all is another matter.
-    pub(crate) fn refuses(&self, answer: &str) -> Option<Box<str>> {
+    pub(crate) fn refuses(&self, answer: &str) -> Option<AnswerFault> {
         let most = limits::ANSWER_CHARS_MAX;
         match &self.kind {
             AnswerKind::Text if answer.chars().count() <= most => None,
-            AnswerKind::Text => Some(format!("an answer has at most {most} characters").into()),
+            AnswerKind::Text => Some(AnswerFault::TooLong { max: most }),
             AnswerKind::Choice(choices) if choices.iter().any(|choice| **choice == *answer) => None,
-            AnswerKind::Choice(choices) => Some(format!("the answer is one of: {}", choices.join(", ")).into()),
+            AnswerKind::Choice(choices) => Some(AnswerFault::NotAChoice { choices: choices.join(", ").into() }),
             AnswerKind::YesNo if answer == YES || answer == NO => None,
-            AnswerKind::YesNo => Some(format!("the answer is {YES} or {NO}").into()),
+            AnswerKind::YesNo => Some(AnswerFault::NotYesOrNo),
         }
     }
 }
 
 /// Ids and choices differ, and nothing is too long or too much.
 pub(crate) fn check(questions: &[Arc<Question>]) -> Result<(), Rejection> {
-    text::between("the number of questions", questions.len(), 0, limits::QUESTIONS_MAX)?;
+    text::count("questions", questions.len(), 0, limits::QUESTIONS_MAX)?;
     for (index, question) in questions.iter().enumerate() {
         let id = &question.id;
         text::name("questions.id", id)?;
         text::at_most("questions.id", id, limits::LABEL_CHARS_MAX)?;
         if questions.iter().skip(index + 1).any(|other| other.id == *id) {
-            return Err(text::violated(format!("two questions have the id {id}")));
+            return Err(Violation::DuplicateQuestion { id: id.clone() }.into());
         }
         if question.text.trim().is_empty() {
-            return Err(text::violated("questions.text must not be empty".to_owned()));
+            return Err(Violation::Empty { member: "questions.text".into() }.into());
         }
         text::at_most("questions.text", &question.text, limits::QUESTION_CHARS_MAX)?;
         let AnswerKind::Choice(choices) = &question.kind else { continue };
-        text::between(&format!("the number of choices of the question {id}"), choices.len(), 2, limits::CHOICES_MAX)?;
+        text::count(&format!("choices of the question {id}"), choices.len(), 2, limits::CHOICES_MAX)?;
         for (nth, choice) in choices.iter().enumerate() {
             text::name("questions.choices", choice)?;
             if choice.trim() != &**choice || choices.iter().skip(nth + 1).any(|other| other == choice) {
-                return Err(text::violated(format!("the choice {choice} is there twice, or has blanks around it")));
+                return Err(Violation::BadChoice { choice: choice.clone() }.into());
             }
         }
     }

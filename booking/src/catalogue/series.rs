@@ -8,19 +8,19 @@ use crate::catalogue::showtimes::{Making, check_times, insert};
 use crate::change::Reply;
 use crate::command::CreateShowtimes;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtimes) -> Result<Reply, Rejection> {
     let event = state.events.get(&c.event).filter(|e| e.organization == c.organization);
     event.ok_or(Rejection::NotFound(Thing::Event))?;
-    text::between("the number of showtimes", c.times.len(), 1, limits::SERIES_MAX)?;
+    text::count("showtimes", c.times.len(), 1, limits::SERIES_MAX)?;
     let making = Making::of(state, &c.details, c.organization, c.plan.as_ref())?;
     let mut ids = BTreeSet::new();
     for times in &c.times {
         if state.showtimes.contains(&times.id) || !ids.insert(times.id) {
-            return Err(Rejection::Conflict("a showtime with this id exists".into()));
+            return Err(Conflict::ShowtimeIdTaken.into());
         }
         check_times(times)?;
     }

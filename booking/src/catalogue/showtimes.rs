@@ -15,7 +15,7 @@ use crate::limits;
 use crate::plan::Plan;
 use crate::prices::check::{check as check_prices, keeps_tiers};
 use crate::prices::{Prices, PricesId};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::rounds::timetable;
 use crate::state::{Context, State};
 use crate::text;
@@ -51,12 +51,12 @@ fn check(d: &ShowtimeDetails) -> Result<(), Rejection> {
 /// What ends, ends after it began; in ms.
 fn check_order(show: (u64, Option<u64>), sale: (Option<u64>, Option<u64>)) -> Result<(), Rejection> {
     if show.1.is_some_and(|end| end <= show.0) {
-        return Err(text::violated("ends_at must be after starts_at".to_owned()));
+        return Err(Violation::EndsBeforeStart.into());
     }
     if let (Some(from), Some(until)) = sale
         && until <= from
     {
-        return Err(text::violated("on_sale_until must be after on_sale_from".to_owned()));
+        return Err(Violation::SaleEndsBeforeStart.into());
     }
     Ok(())
 }
@@ -70,7 +70,7 @@ fn reprice(state: &mut State, cx: &mut Context, id: ShowtimeId, new: &Arc<Prices
     }
     if number >= limits::PRICES_KEPT_MAX {
         let max = limits::PRICES_KEPT_MAX;
-        return Err(Rejection::Conflict(format!("the prices of a showtime can change {max} times at most").into()));
+        return Err(Conflict::TooManyPriceChanges { max }.into());
     }
     state.old_prices.insert(&mut cx.journal, PricesId { showtime: id, number }, old);
     state.showtimes.update(&mut cx.journal, id, |showtime| showtime.prices = number + 1);
@@ -169,7 +169,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtime) ->
     event.ok_or(Rejection::NotFound(Thing::Event))?;
     let making = Making::of(state, &c.details, c.organization, c.plan.as_ref())?;
     if state.showtimes.contains(&c.id) {
-        return Err(Rejection::Conflict("a showtime with this id exists".into()));
+        return Err(Conflict::ShowtimeIdTaken.into());
     }
     state.showtimes.index().census.room_for::<Showtime>(c.organization, 1)?;
     making.take_plan_in(state, cx);
@@ -187,19 +187,17 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     check(&c.details)?;
     let tier_of_category = check_prices(&c.details.prices, &plan)?;
     if was == ShowtimeState::Cancelled && c.details.state != ShowtimeState::Cancelled {
-        return Err(Rejection::Conflict("a cancelled showtime cannot be put on sale again".into()));
+        return Err(Conflict::ShowtimeCancelled.into());
     }
     let inventory = state.inventories.get(&c.id).ok_or(Rejection::NotFound(Thing::Showtime))?.clone();
     let used = inventory.total().of(PlaceState::Free) != inventory.total().total();
     if used && c.details.state == ShowtimeState::Draft && was != ShowtimeState::Draft {
-        return Err(Rejection::Conflict("a showtime with places held, sold or blocked cannot be a draft again".into()));
+        return Err(Conflict::ShowtimeInUse.into());
     }
     if used {
         keeps_tiers(&showtime.details.prices, &c.details.prices)?;
         if showtime.details.currency != c.details.currency {
-            return Err(Rejection::Conflict(
-                "the currency of a showtime with places held or sold cannot change".into(),
-            ));
+            return Err(Conflict::CurrencyInUse.into());
         }
     }
     let moving = (showtime.details.plan != c.details.plan)

@@ -10,7 +10,7 @@ use crate::command::{CreateVenue, DeleteVenue, UpdateVenue};
 use crate::ids::{OrganizationId, VenueId};
 use crate::limits;
 use crate::plan::Plan;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -21,7 +21,7 @@ fn check(details: &VenueDetails) -> Result<(), Rejection> {
     }
     let country = details.country.as_bytes();
     if !country.is_empty() && (country.len() != 2 || !country.iter().all(u8::is_ascii_uppercase)) {
-        return Err(text::violated("country must be a code of two capital letters, such as DE".to_owned()));
+        return Err(Violation::BadCountry.into());
     }
     zone(&details.zone)?;
     if let Some((latitude, longitude)) = details.geo {
@@ -35,7 +35,7 @@ fn check(details: &VenueDetails) -> Result<(), Rejection> {
 pub(crate) fn zone(zone: &str) -> Result<(), Rejection> {
     let allowed = |c: char| c.is_ascii_alphanumeric() || "/_+-".contains(c);
     if zone.is_empty() || zone.len() > limits::LABEL_CHARS_MAX || !zone.chars().all(allowed) {
-        return Err(text::violated("zone must be an IANA time zone, such as Europe/Berlin".to_owned()));
+        return Err(Violation::BadTimeZone.into());
     }
     Ok(())
 }
@@ -50,7 +50,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVenue) -> Re
     }
     check(&c.details)?;
     if state.venues.contains(&c.id) {
-        return Err(Rejection::Conflict("a venue with this id exists".into()));
+        return Err(Conflict::VenueIdTaken.into());
     }
     state.venues.index().room_for::<Venue>(c.organization, 1)?;
     let venue = Arc::new(Venue {
@@ -82,7 +82,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVenue) -> Re
 pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVenue) -> Result<Reply, Rejection> {
     find(state, c.id, c.organization)?;
     if state.plans.iter().any(|(_, p)| p.venue == c.id) {
-        return Err(Rejection::Conflict("the venue has seating plans".into()));
+        return Err(Conflict::VenueHasPlans.into());
     }
     state.venues.remove(&mut cx.journal, c.id);
     state.venue_notes.remove(&mut cx.journal, VenueNotesId(c.id));
@@ -102,10 +102,10 @@ pub(crate) fn check_plan(state: &State, plan: &Plan) -> Result<(), Rejection> {
     find(state, plan.venue, plan.organization)?;
     text::name("name", &plan.name)?;
     if let Some(defect) = plan.defect() {
-        return Err(Rejection::InvalidPlan(defect.into()));
+        return Err(Rejection::BadPlan(defect));
     }
     if state.plans.contains(&plan.id) {
-        return Err(Rejection::Conflict("a plan with this id exists".into()));
+        return Err(Conflict::PlanIdTaken.into());
     }
     state.plans.index().room_for::<Plan>(plan.organization, 1)
 }

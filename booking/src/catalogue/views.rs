@@ -11,7 +11,7 @@ use crate::command::SetVenueViews;
 use crate::ids::VenueId;
 use crate::images::{self, EventImage};
 use crate::limits;
-use crate::rejection::Rejection;
+use crate::rejection::{Rejection, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -42,13 +42,13 @@ pub struct VenueViewsId(pub VenueId);
 /// Puts the views in place of those before.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetVenueViews) -> Result<Reply, Rejection> {
     venues::find(state, c.venue, c.organization)?;
-    text::between("the number of views", c.views.len(), 0, limits::VIEWS_PER_VENUE_MAX)?;
+    text::count("views", c.views.len(), 0, limits::VIEWS_PER_VENUE_MAX)?;
     let mut sections = BTreeSet::new();
     for View { section, image } in &c.views {
         text::name("views.section", section)?;
         images::check_one(state, c.organization, image)?;
         if !sections.insert(section) {
-            return Err(Rejection::RuleViolated(format!("there are two views from the section {section}").into()));
+            return Err(Violation::DuplicateView { section: section.clone() }.into());
         }
     }
     put(state, cx, c.venue, c.views.clone());

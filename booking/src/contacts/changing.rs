@@ -9,7 +9,7 @@ use crate::ids::OrderId;
 use crate::inventory::PlaceState;
 use crate::letters::{self, Letter};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -77,13 +77,13 @@ fn check_phone(phone: &str) -> Result<(), Rejection> {
     if is_whole && !digits.starts_with('0') && digits.bytes().all(|digit| digit.is_ascii_digit()) {
         return Ok(());
     }
-    Err(text::violated("phone must be a number in international form, such as +49 151 23456789".to_owned()))
+    Err(Violation::BadPhone.into())
 }
 
 fn check_browser(browser: &Subscription) -> Result<(), Rejection> {
     text::at_most("endpoint", &browser.endpoint, limits::ENDPOINT_CHARS_MAX)?;
     if !browser.endpoint.starts_with("https://") || browser.key.len() != 65 || browser.key.first() != Some(&4) {
-        return Err(text::violated("notifications cannot be sent to this browser address or key".to_owned()));
+        return Err(Violation::BadBrowserAddress.into());
     }
     Ok(())
 }

@@ -20,7 +20,7 @@ use crate::holds;
 use crate::ids::{EventId, OrganizationId, ShowtimeId, VenueId};
 use crate::limits;
 use crate::orders::{Order, placing};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -74,7 +74,7 @@ impl Example {
 /// Fills an organization, all or nothing.
 pub(crate) fn make(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeExample) -> Result<Reply, Rejection> {
     if state.example(c.organization).is_some() {
-        return Err(Rejection::Conflict("the organization already has an example".into()));
+        return Err(Conflict::ExampleExists.into());
     }
     check(c)?;
     // One of its commands may be refused after others were carried out.
@@ -93,8 +93,8 @@ pub(crate) fn make(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeEx
 
 /// Everything in it is the caller's, and of this example.
 fn check(c: &MakeExample) -> Result<(), Rejection> {
-    text::between("the number of events", c.events.len(), 1, limits::EXAMPLE_EVENTS_MAX)?;
-    text::between("the number of sales", c.sales.len(), 0, limits::EXAMPLE_SALES_MAX)?;
+    text::count("events", c.events.len(), 1, limits::EXAMPLE_EVENTS_MAX)?;
+    text::count("sales", c.sales.len(), 0, limits::EXAMPLE_SALES_MAX)?;
     let mine = |organization| organization == c.organization;
     let plan = mine(c.venue.organization) && mine(c.plan.organization) && c.plan.venue == c.venue.id;
     let events = c

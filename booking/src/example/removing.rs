@@ -20,7 +20,7 @@ use crate::orders::{Order, Ticket, owning};
 use crate::payments::{Input, OnlineState, reports};
 use crate::plan::Plan;
 use crate::refunds::{self, RefundState};
-use crate::rejection::Rejection;
+use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::waitlist::{EntryState, joining};
 
@@ -30,7 +30,7 @@ const WHY: &str = "the example is removed";
 /// Has the example removed; nobody can buy anything of it from now on.
 pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &RemoveExample) -> Result<Reply, Rejection> {
     let example = state.example(c.organization).cloned();
-    let example = example.ok_or_else(|| Rejection::Conflict("the organization has no example".into()))?;
+    let example = example.ok_or(Conflict::NoExample)?;
     if example.removing.is_some() {
         return Ok(Reply::Done);
     }
@@ -78,8 +78,7 @@ pub(crate) fn clear_at_once(state: &mut State, cx: &mut Context, showtime: &Show
     let orders = || state.orders_of_showtime(showtime.id).take(most);
     let can_go = orders().all(|order| example.has(state, order) && is_settled(order));
     if orders().count() + holds + waiting >= most || !can_go {
-        let why = "the showtime has too many orders to be deleted by itself: remove the whole example";
-        return Err(Rejection::Conflict(why.into()));
+        return Err(Conflict::ExampleShowtimeTooLarge.into());
     }
     let mut sweep = Sweep { example: &example, by: Actor::Node, left: usize::MAX, done: 0, waits: false };
     sweep.clear(state, cx, showtime);

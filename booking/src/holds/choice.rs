@@ -10,8 +10,7 @@ use crate::orders::TicketPlace;
 use crate::orphans;
 use crate::prices::places::{PricedPlaces, Till, Unit};
 use crate::prices::{PriceTier, TicketType};
-use crate::rejection::{Rejection, Thing};
-use crate::text;
+use crate::rejection::{Rejection, Thing, Violation};
 use crate::vouchers::redemption::Redemption;
 
 /// What a hold is chosen from, and for whom.
@@ -76,19 +75,17 @@ impl Chooser<'_> {
         let best = c.best.as_ref().map_or(0, |b| u64::from(b.quantity));
         let wanted = c.seats.len() as u64 + best + c.areas.iter().map(|a| u64::from(a.quantity)).sum::<u64>();
         if wanted == 0 || c.areas.iter().any(|a| a.quantity == 0) || c.best.as_ref().is_some_and(|b| b.quantity == 0) {
-            return Err(text::violated("a hold needs at least one place".to_owned()));
+            return Err(Violation::EmptyHold.into());
         }
         if wanted > u64::from(max) {
             return Err(Rejection::TooManyPlaces { max });
         }
         let typed = |b: &BestAvailable| b.types.iter().map(|t| u64::from(t.quantity)).sum::<u64>();
         if c.best.as_ref().is_some_and(|b| !b.types.is_empty() && typed(b) != u64::from(b.quantity)) {
-            return Err(text::violated(
-                "the quantities of best_available.ticket_types must add up to quantity".to_owned(),
-            ));
+            return Err(Violation::QuantitiesDiffer.into());
         }
         if c.types.len() > c.seats.len() {
-            return Err(text::violated("more ticket types are named than places".to_owned()));
+            return Err(Violation::TooManyTicketTypes.into());
         }
         Ok(())
     }
@@ -101,7 +98,7 @@ impl Chooser<'_> {
             self.inventory.area(wanted.area).ok_or(Rejection::NotFound(Thing::Place))?;
             let same = |o: &AreaTickets| (o.area, &o.ticket_type) == (wanted.area, &wanted.ticket_type);
             if areas.iter().skip(i + 1).any(same) {
-                return Err(text::violated("an area is named twice".to_owned()));
+                return Err(Violation::DuplicateArea.into());
             }
             match sums.iter_mut().find(|sum| sum.area == wanted.area) {
                 Some(sum) => sum.quantity += wanted.quantity,
@@ -190,11 +187,13 @@ impl Chooser<'_> {
             let wanted = places.count_of(line.tier, line.ticket_type);
             if wanted < of.min_per_order || wanted > of.max_per_order {
                 let (min, max) = (of.min_per_order, of.max_per_order);
-                let name = if of.id.is_empty() { "price tier" } else { "ticket type" };
-                let id = if of.id.is_empty() { prices.tier(line.tier).map_or("", |t| &t.id) } else { &of.id };
-                return Err(text::violated(format!(
-                    "of the {name} {id} {min} to {max} are sold together, not {wanted}"
-                )));
+                let why = if of.id.is_empty() {
+                    let id = prices.tier(line.tier).map(|tier| tier.id.clone()).unwrap_or_default();
+                    Violation::TierQuantity { id, min, max, wanted }
+                } else {
+                    Violation::TicketTypeQuantity { id: of.id.clone(), min, max, wanted }
+                };
+                return Err(why.into());
             }
         }
         Ok(())
@@ -202,5 +201,5 @@ impl Chooser<'_> {
 }
 
 fn not_sold() -> Rejection {
-    text::violated("a place has no price tier in this showtime".to_owned())
+    Violation::PlaceWithoutPrice.into()
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::change::Reply;
 use crate::command::{Actor, SetImageLook};
 use crate::ids::ImageId;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Rejection, Thing, Violation};
 use crate::state::{Context, State};
 
 /// How pages show a picture.
@@ -46,9 +46,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetImag
     let image = state.images.get(&c.id).filter(|image| image.organization == c.organization);
     image.ok_or(Rejection::NotFound(Thing::Image))?;
     if c.look.focus.x > 100 || c.look.focus.y > 100 {
-        return Err(Rejection::RuleViolated(
-            "the focus of a picture must be 0 to 100 per cent from its left and top".into(),
-        ));
+        return Err(Violation::FocusOutside.into());
     }
     // What a node finds by itself never takes the place of what somebody chose meanwhile.
     if actor != Actor::Node || !state.image_looks.contains(&LookId(c.id)) {

@@ -8,7 +8,7 @@ use crate::command::{CreateClient, DeleteClient, UpdateClient};
 use crate::ids::{ClientId, GrantId, OrganizationId};
 use crate::issuer::{Client, ClientDetails, grants};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
@@ -18,10 +18,10 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> R
         return Err(Rejection::NotFound(Thing::Organization));
     }
     if state.clients.contains(&c.id) {
-        return Err(Rejection::Conflict("a client with this id exists".into()));
+        return Err(Conflict::ClientIdTaken.into());
     }
     if state.clients_of(c.organization).count() >= limits::CLIENTS_MAX {
-        return Err(text::violated(format!("an organization can have at most {} clients", limits::CLIENTS_MAX)));
+        return Err(text::too_many("clients", limits::CLIENTS_MAX));
     }
     let client = Client {
         id: c.id,
@@ -67,14 +67,12 @@ fn checked(details: &ClientDetails) -> Result<ClientDetails, Rejection> {
     text::name("name", &details.name)?;
     for (member, uris) in [("redirect_uris", &details.redirect_uris), ("logout_uris", &details.logout_uris)] {
         if uris.len() > limits::CLIENT_URIS_MAX {
-            return Err(text::violated(format!("{member} can have at most {} items", limits::CLIENT_URIS_MAX)));
+            return Err(Violation::TooManyItems { member: member.into(), max: limits::CLIENT_URIS_MAX }.into());
         }
         for uri in uris {
             text::at_most(member, uri, limits::CLIENT_URI_CHARS_MAX)?;
             if !is_safe_target(uri) {
-                let why = "https://…, http:// only to this computer (127.0.0.1, [::1], localhost), or an app's own scheme \
-                    with a dot in it (com.example.app:/…), without spaces and without #";
-                return Err(text::violated(format!("{member} must each be {why}: {uri}")));
+                return Err(Violation::UnsafeUri { member: member.into(), uri: uri.clone() }.into());
             }
         }
     }

@@ -8,16 +8,17 @@ use crate::command::{Authorize, EndGrant, RedeemCode, RefreshGrant};
 use crate::ids::{ClientId, GrantId, SessionId};
 use crate::issuer::{Grant, Granted, Stage};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
-use crate::text;
 
 pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> Result<Reply, Rejection> {
     let client = state.clients.get(&c.client).ok_or(Rejection::NotFound(Thing::Client))?;
     let foreign = |granted: &&Granted| matches!(granted, Granted::Scope(s) if !client.details.scopes.contains(s));
     if let Some(granted) = c.granted.iter().find(foreign) {
-        return Err(text::violated(format!("{} may not ask for {}", client.details.name, granted.name())));
+        return Err(
+            Violation::ScopeNotAllowed { client: client.details.name.clone(), scope: granted.name().into() }.into()
+        );
     }
     let session = state.sessions.get(&c.session).ok_or(Rejection::NotFound(Thing::Session))?;
     if session.ends_at_ms <= cx.now_ms {
@@ -25,10 +26,10 @@ pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> R
     }
     let user = session.user;
     if c.terms.nonce.as_ref().is_some_and(|nonce| nonce.len() > limits::NONCE_BYTES_MAX) {
-        return Err(text::violated(format!("nonce can have at most {} bytes", limits::NONCE_BYTES_MAX)));
+        return Err(Violation::NonceTooLong { max: limits::NONCE_BYTES_MAX }.into());
     }
     if state.grants.contains(&c.id) {
-        return Err(Rejection::Conflict("a grant with this id exists".into()));
+        return Err(Conflict::GrantIdTaken.into());
     }
     while state.grants_of_session(c.session).count() >= limits::GRANTS_PER_SESSION_MAX {
         let Some(oldest) = state.grants_of_session(c.session).next().map(|grant| grant.id) else { break };
@@ -51,7 +52,7 @@ pub(crate) fn redeem(state: &mut State, cx: &mut Context, c: &RedeemCode) -> Res
     match &grant.stage {
         Stage::Code { terms, until_ms } if *until_ms > cx.now_ms => {
             if terms.challenge != c.challenge || terms.redirect != c.redirect {
-                return Err(Rejection::Conflict("the code was given for another verifier or redirect_uri".into()));
+                return Err(Conflict::WrongVerifier.into());
             }
             Ok(go_on(state, cx, c.id, 0))
         }
@@ -65,7 +66,7 @@ pub(crate) fn refresh(state: &mut State, cx: &mut Context, c: &RefreshGrant) -> 
         return Err(Rejection::NotFound(Thing::Grant));
     };
     if c.generation == generation {
-        let next = generation.checked_add(1).ok_or_else(|| Rejection::Conflict("refreshed too often".into()))?;
+        let next = generation.checked_add(1).ok_or(Conflict::TooManyRefreshes)?;
         return Ok(go_on(state, cx, c.id, next));
     }
     if c.generation.checked_add(1) == Some(generation) && cx.now_ms <= at_ms + limits::REFRESH_REPEAT_MS {

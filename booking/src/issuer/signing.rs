@@ -8,25 +8,24 @@ use crate::command::AddSigningKey;
 use crate::ids::SigningKeyId;
 use crate::issuer::SigningKey;
 use crate::limits;
-use crate::rejection::Rejection;
+use crate::rejection::{Conflict, Rejection, Violation};
 use crate::state::{Context, State};
-use crate::text;
 
 pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddSigningKey) -> Result<Reply, Rejection> {
     forget_ended(state, cx);
     let bits = c.modulus.len() * 8;
     if !limits::SIGNING_KEY_BITS.contains(&bits) || c.sealed.is_empty() || c.sealed.len() > limits::SEALED_KEY_BYTES_MAX
     {
-        return Err(text::violated(format!("a signing key of {bits} bits, or sealed in {} bytes", c.sealed.len())));
+        return Err(Violation::BadSigningKey { bits, bytes: c.sealed.len() }.into());
     }
     if state.signing_keys.contains(&c.id) {
-        return Err(Rejection::Conflict("a signing key with this id exists".into()));
+        return Err(Conflict::SigningKeyIdTaken.into());
     }
     if state.signing_keys().any(|key| key.signs_from_ms > cx.now_ms) {
-        return Err(Rejection::Conflict("another key is published and will sign soon: change it after that".into()));
+        return Err(Conflict::SigningKeyPending.into());
     }
     if state.signing_keys.len() >= limits::SIGNING_KEYS_MAX {
-        return Err(Rejection::Conflict("tokens of too many keys are under way: change it in some minutes".into()));
+        return Err(Conflict::TooManySigningKeys.into());
     }
     // Before the first key there was none that anybody could have: nobody must learn of it first.
     let ahead_ms = if state.signing_keys.is_empty() { 0 } else { limits::SIGNING_KEY_AHEAD_MS };

@@ -10,7 +10,7 @@ use crate::change::Reply;
 use crate::command::Subscribe;
 use crate::ids::OrganizationId;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -46,7 +46,7 @@ pub(crate) fn subscribe(state: &mut State, cx: &mut Context, c: &Subscribe) -> R
         state.unsubscribed.remove(&mut cx.journal, c.id);
     } else if !state.unsubscribed.contains(&c.id) {
         if state.unsubscribed.len() >= limits::UNSUBSCRIBED_MAX {
-            return Err(Rejection::Conflict("too many people have unsubscribed".into()));
+            return Err(Conflict::TooManyUnsubscribed.into());
         }
         state.unsubscribed.insert(&mut cx.journal, c.id, Arc::new(Unsubscribed { at_ms: cx.now_ms }));
     }

@@ -32,7 +32,7 @@ use crate::ids::{EntryId, LinkId, MailId, OrderId, OrganizationId, RefundId, Sho
 use crate::limits;
 use crate::orders::Order;
 use crate::orders::tickets::nth;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::rounds::Notice;
 use crate::state::{Context, State};
 use crate::text;
@@ -310,7 +310,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> R
 pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryLetter) -> Result<Reply, Rejection> {
     let mail = state.mails.get(&c.id).ok_or(Rejection::NotFound(Thing::Letter))?;
     if let Delivery::Sent { .. } = mail.delivery {
-        return Err(Rejection::Conflict("the letter was sent: have its order's tickets sent anew instead".into()));
+        return Err(Conflict::MailSent.into());
     }
     deliver(state, cx, c.id, Delivery::Waiting);
     Ok(Reply::Done)

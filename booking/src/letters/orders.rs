@@ -14,7 +14,7 @@ use crate::letters::{self, Letter};
 use crate::limits;
 use crate::orders::{Order, Ticket};
 use crate::refunds::find;
-use crate::rejection::Rejection;
+use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -80,15 +80,15 @@ fn knows_of_cancelling(state: &State, order: &Order, ticket: &Ticket, holder: &s
 pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendTickets) -> Result<Reply, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     if order.owns() != Some(PlaceState::Sold) {
-        return Err(Rejection::Conflict("the order has no tickets, or no longer".into()));
+        return Err(Conflict::NoValidTickets.into());
     }
     if order.buyer.email.trim_ascii().is_empty() {
-        return Err(Rejection::Conflict("the order has no e-mail address: give it one first".into()));
+        return Err(Conflict::NoEmailAddress.into());
     }
     let same = Letter::Tickets(c.order);
     let waits = |state: &State| state.mails_of(c.order).any(|mail| mail.waits() && mail.letter == same);
     if waits(state) {
-        return Err(Rejection::Conflict("they are about to be sent".into()));
+        return Err(Conflict::TicketsBeingSent.into());
     }
     tell(state, cx, c.order, same);
     Ok(Reply::Order(order))

@@ -9,7 +9,7 @@ use crate::change::Reply;
 use crate::command::SetQuietHours;
 use crate::ids::OrganizationId;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -58,7 +58,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Res
     text::between("until", c.hours.until, 0, DAY - 1)?;
     if u64::from(c.hours.length()) * 60_000 > limits::QUIET_MAX_MS {
         let hours = limits::QUIET_MAX_MS / 3_600_000;
-        return Err(text::violated(format!("quiet hours can last at most {hours} hours")));
+        return Err(Violation::QuietHoursTooLong { hours }.into());
     }
     state.quiet_hours.insert(&mut cx.journal, QuietHoursId(c.organization), Arc::new(c.hours));
     Ok(Reply::Done)

@@ -12,7 +12,7 @@ use crate::command::{ReportTemplate, SaveTemplate, TryTemplate, UseTemplate};
 use crate::ids::{OrderId, OrganizationId};
 use crate::letters::{self, Letter};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -179,7 +179,7 @@ pub(crate) fn save(state: &mut State, cx: &mut Context, c: &SaveTemplate) -> Res
 pub(crate) fn put_into_use(state: &mut State, cx: &mut Context, c: &UseTemplate) -> Result<Reply, Rejection> {
     must_be(state, c.id, c.expected)?;
     if state.template(c.id).is_none_or(|template| template.draft.is_none()) {
-        return Err(Rejection::Conflict("there is no draft to publish".into()));
+        return Err(Conflict::NoDraft.into());
     }
     state.templates.update(&mut cx.journal, c.id, |template| {
         template.used = template.draft.take();
@@ -194,7 +194,7 @@ pub(crate) fn put_into_use(state: &mut State, cx: &mut Context, c: &UseTemplate)
 pub(crate) fn reset(state: &mut State, cx: &mut Context, id: TemplateId) -> Result<Reply, Rejection> {
     match state.templates.remove(&mut cx.journal, id) {
         Some(_) => Ok(Reply::Done),
-        None => Err(Rejection::Conflict("the original is already in use".into())),
+        None => Err(Conflict::OriginalInUse.into()),
     }
 }
 

@@ -59,12 +59,12 @@ impl State {
     /// What is found of each ticket of an import, one after the other; or why none of it can be looked at.
     pub fn look_through(&self, c: &ImportOrders) -> Result<Vec<Finding>, Rejection> {
         let count = c.orders.iter().map(|order| order.tickets.len()).sum();
-        text::between("the number of tickets", count, 1, limits::IMPORTED_TICKETS_MAX)?;
+        text::count("tickets", count, 1, limits::IMPORTED_TICKETS_MAX)?;
         let houses: Vec<At> = c.showtimes.iter().map(|of| self.at(c.organization, of)).collect::<Result<_, _>>()?;
         let (mut findings, mut before) = (Vec::with_capacity(count), Before::default());
         for order in &c.orders {
             text::at_most("number", &order.number, limits::LABEL_CHARS_MAX)?;
-            text::between("the number of an order's tickets", order.tickets.len(), 1, limits::IMPORTED_PER_ORDER_MAX)?;
+            text::count("an order's tickets", order.tickets.len(), 1, limits::IMPORTED_PER_ORDER_MAX)?;
             let buyer = placing::check_buyer(&order.buyer).is_ok();
             let mut currency = None;
             for ticket in &order.tickets {

@@ -28,7 +28,7 @@ use crate::money::Money;
 use crate::orders::{Order, OrderPart, OrderState, OrderStep, Payment, Ticket, tickets};
 use crate::prices::places::{PricedPlaces, Till, Unit};
 use crate::prices::{Prices, PricesId, Tax};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
@@ -92,14 +92,14 @@ impl Found {
 /// Takes all tickets in that are new, or none if one of them does not fit.
 pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &ImportOrders) -> Result<Reply, Rejection> {
     text::at_most("source", &c.source, limits::NAME_CHARS_MAX)?;
-    text::between("the number of showtimes", c.showtimes.len(), 1, limits::IMPORTED_SHOWTIMES_MAX)?;
+    text::count("showtimes", c.showtimes.len(), 1, limits::IMPORTED_SHOWTIMES_MAX)?;
     for at in &c.showtimes {
         expire_due(state, cx, at.showtime);
     }
     let findings = state.look_through(c)?;
     let wrong = findings.iter().filter(|finding| !finding.fits()).count();
     if wrong > 0 {
-        return Err(Rejection::Conflict(format!("{wrong} tickets do not fit any more: check them again").into()));
+        return Err(Conflict::ImportOutdated { wrong }.into());
     }
     let mut findings = findings.into_iter();
     let (mut orders, mut made) = (0_u32, 0);
@@ -111,7 +111,7 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &Impo
         }
         let id = OrderId(c.first.0.saturating_add(u128::from(orders)));
         if state.orders.contains(&id) {
-            return Err(Rejection::Conflict("an order with this id exists".into()));
+            return Err(Conflict::OrderIdTaken.into());
         }
         take(state, cx, (actor, c), (id, order, &new));
         (orders, made) = (orders + 1, made + new.len());

@@ -11,9 +11,8 @@ use crate::command::GivenAnswer;
 use crate::ids::{EventId, ShowtimeId};
 use crate::orders::{Order, OrderPart};
 use crate::prices::Per;
-use crate::rejection::Rejection;
+use crate::rejection::{AnswerFault, Rejection, Violation};
 use crate::state::State;
-use crate::text;
 
 /// A question that an order was asked, with its answers.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -34,8 +33,8 @@ fn tickets_at(state: &State, parts: &[OrderPart], event: EventId) -> Vec<(u16, S
     (0..).zip(showtimes).filter(|(_, showtime)| of_event(showtime)).collect()
 }
 
-fn refused(event: EventId, question: &str, ticket: Option<u16>, why: impl Into<Box<str>>) -> Rejection {
-    Rejection::AnswerWrong { event, question: question.into(), ticket, why: why.into() }
+fn refused(event: EventId, question: &str, ticket: Option<u16>, why: AnswerFault) -> Rejection {
+    Rejection::BadAnswer { event, question: question.into(), ticket, why }
 }
 
 /// Puts an answer in the place of what was answered before; an empty one takes it away. Returns to what: the question, and
@@ -46,27 +45,23 @@ fn put<'a>(
     asked: &'a mut [Asked],
     given: &GivenAnswer,
 ) -> Result<(&'a Question, u16), Rejection> {
-    let wrong = |why: &str| refused(given.event, &given.question, given.ticket, why);
+    let wrong = |why| refused(given.event, &given.question, given.ticket, why);
     let of = asked.iter_mut().find(|of| of.event == given.event && of.question.id == given.question);
-    let of = of.ok_or_else(|| wrong("the order is not asked this"))?;
+    let of = of.ok_or_else(|| wrong(AnswerFault::NotAsked))?;
     let number = match (of.question.per, given.ticket) {
         (Per::Order, None) => 0,
-        (Per::Order, Some(_)) => return Err(wrong("it is asked once an order, not for a ticket")),
-        (Per::Ticket, None) => return Err(wrong("it is asked for each ticket: say for which")),
+        (Per::Order, Some(_)) => return Err(wrong(AnswerFault::NotForATicket)),
+        (Per::Ticket, None) => return Err(wrong(AnswerFault::TicketMissing)),
         (Per::Ticket, Some(ticket)) => {
             let at_event = tickets_at(state, parts, given.event);
-            at_event
-                .iter()
-                .find(|(number, _)| *number == ticket)
-                .ok_or_else(|| wrong("the order has no such ticket"))?
-                .0
+            at_event.iter().find(|(number, _)| *number == ticket).ok_or_else(|| wrong(AnswerFault::UnknownTicket))?.0
         }
     };
     let answer = given.answer.trim();
     if answer.is_empty() {
         of.answers.remove(&number);
     } else if let Some(why) = of.question.refuses(answer) {
-        return Err(wrong(&why));
+        return Err(wrong(why));
     } else {
         of.answers.insert(number, answer.into());
     }
@@ -92,7 +87,7 @@ pub(crate) fn ask(
         put(state, parts, &mut asked, one)?;
     }
     for of in asked.iter().filter(|of| of.question.required && !may_be_missing) {
-        let missing = |ticket| refused(of.event, &of.question.id, ticket, "it must be answered");
+        let missing = |ticket| refused(of.event, &of.question.id, ticket, AnswerFault::Required);
         match of.question.per {
             Per::Order if of.answers.is_empty() => return Err(missing(None)),
             Per::Order => {}
@@ -123,13 +118,13 @@ pub(crate) fn correct(
             continue;
         }
         if question.required && one.answer.trim().is_empty() {
-            return Err(refused(one.event, &one.question, one.ticket, "it must be answered"));
+            return Err(refused(one.event, &one.question, one.ticket, AnswerFault::Required));
         }
         let for_it = |(ticket, _): &(u16, ShowtimeId)| question.per == Per::Order || *ticket == number;
         let showtimes = tickets_at(state, &order.parts, one.event).into_iter().filter(for_it).map(|(_, id)| id);
         let begins_ms = showtimes.filter_map(|id| Some(state.showtimes.get(&id)?.details.starts_at_ms)).min();
         if begins_ms.is_some_and(|begins_ms| begins_ms <= now_ms) {
-            return Err(text::violated("the showtime has begun: only staff change answers now".to_owned()));
+            return Err(Violation::AnswersClosed.into());
         }
     }
     Ok(asked)

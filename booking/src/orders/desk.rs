@@ -12,7 +12,7 @@ use crate::limits;
 use crate::orders::{Buyer, Order, OrderStep, answers, placing};
 use crate::payments::reports::{change, tell};
 use crate::refunds::find;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -21,10 +21,10 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, actor: Actor, c: &Upda
     let before = find(state, c.order, c.organization).map_err(|_| Rejection::NotFound(Thing::Order))?;
     let by_buyer = c.organization.is_none();
     if by_buyer && (c.email.is_some() || c.note.is_some()) {
-        return Err(text::violated("only staff change an order's e-mail address and its note".to_owned()));
+        return Err(Violation::ChangeNeedsStaff.into());
     }
     if by_buyer && before.owns().is_none() {
-        return Err(Rejection::Conflict("the order is over: only staff change it".into()));
+        return Err(Conflict::OrderClosed.into());
     }
     if let Some(version) = c.expected.filter(|version| *version != before.version).map(|_| before.version) {
         return Err(Rejection::VersionConflict { version });
@@ -35,7 +35,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, actor: Actor, c: &Upda
     text::at_most("note", &after.note, limits::NOTE_CHARS_MAX)?;
     let had = |what: &str| !what.trim().is_empty();
     if (had(&before.buyer.name) && !had(&after.buyer.name)) || (had(&before.buyer.email) && !had(&after.buyer.email)) {
-        return Err(text::violated("the buyer's name and e-mail address can be changed, not taken away".to_owned()));
+        return Err(Violation::BuyerRemoved.into());
     }
     let steps = [
         (before.buyer != after.buyer, OrderStep::BuyerChanged),
@@ -48,7 +48,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, actor: Actor, c: &Upda
     }
     // So that whatever happens to its money still has room to be told.
     if before.history.len() + steps.len() > limits::ORDER_STEPS_MAX / 2 {
-        return Err(Rejection::Conflict("the order was changed as often as it may be".into()));
+        return Err(Conflict::TooManyChanges.into());
     }
     rewrite(state, cx, after, |order, now_ms| {
         for step in steps {

@@ -13,7 +13,7 @@ use crate::limits;
 use crate::money::Money;
 use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment, answers, owning, tickets};
 use crate::payments::{Online, OnlineState};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{BLOCKS_GET_BACK, Context, State};
 use crate::tasks::{self, Duty};
 use crate::text;
@@ -23,7 +23,7 @@ use crate::waitlist::inviting;
 pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceOrder) -> Result<Reply, Rejection> {
     // First of all, for it bounds the work of everything below.
     if c.holds.is_empty() || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
-        return Err(text::violated(format!("an order needs 1 to {} holds", limits::HOLDS_PER_ORDER_MAX)));
+        return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
     let showtimes: Vec<ShowtimeId> = c.holds.iter().filter_map(|h| state.holds.get(h)).map(|h| h.showtime).collect();
     for showtime in showtimes {
@@ -32,7 +32,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     check_buyer(&c.buyer)?;
     check_pay(c)?;
     if state.orders.contains(&c.id) {
-        return Err(Rejection::Conflict("an order with this id exists".into()));
+        return Err(Conflict::OrderIdTaken.into());
     }
     let taken = check_holds(state, c)?;
     check_showtimes(state, &taken)?;
@@ -40,7 +40,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         return Err(Rejection::NotFound(Thing::Hold));
     };
     if taken.iter().any(|h| h.places.currency != currency) {
-        return Err(text::violated("the holds of one order must have one currency".to_owned()));
+        return Err(Violation::MixedCurrencies.into());
     }
 
     let mut parts: Box<[OrderPart]> = taken.iter().map(|h| part(h)).collect();
@@ -109,7 +109,7 @@ impl State {
     /// has to know before it is placed; nothing depends on it here.
     pub fn cost(&self, c: &PlaceOrder) -> Result<Money, Rejection> {
         if c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
-            return Err(text::violated(format!("an order needs 1 to {} holds", limits::HOLDS_PER_ORDER_MAX)));
+            return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
         }
         let taken = check_holds(self, c)?;
         let first = taken.first().ok_or(Rejection::NotFound(Thing::Hold))?;
@@ -182,7 +182,7 @@ fn check_pay(c: &PlaceOrder) -> Result<(), Rejection> {
 /// Its voucher may have changed since the buyer saw that there is nothing to pay.
 fn check_free(c: &PlaceOrder, total: Money) -> Result<(), Rejection> {
     if c.pay == Pay::Free && total.amount != 0 {
-        return Err(text::violated("this order is not free: its price has changed".to_owned()));
+        return Err(Violation::NotFree.into());
     }
     Ok(())
 }
@@ -197,11 +197,11 @@ fn check_holds(state: &State, c: &PlaceOrder) -> Result<Vec<Arc<Hold>>, Rejectio
         match hold.state {
             HoldState::Active => {}
             HoldState::Expired => return Err(Rejection::HoldExpired(*id)),
-            HoldState::Released => return Err(Rejection::Conflict("the hold was released".into())),
-            HoldState::Confirmed(_) => return Err(Rejection::Conflict("an order took the hold over".into())),
+            HoldState::Released => return Err(Conflict::HoldReleased.into()),
+            HoldState::Confirmed(_) => return Err(Conflict::HoldOrdered.into()),
         }
         if taken.iter().any(|h| h.id == *id) {
-            return Err(text::violated("a hold is named twice".to_owned()));
+            return Err(Violation::DuplicateHold.into());
         }
         taken.push(hold.clone());
     }
@@ -231,7 +231,7 @@ fn check_showtimes(state: &State, taken: &[Arc<Hold>]) -> Result<(), Rejection> 
 /// No buyer has more places of a showtime than one may have, over all orders; staff may let them have more.
 fn check_share(state: &State, c: &PlaceOrder, taken: &[Arc<Hold>], account: Option<UserId>) -> Result<(), Rejection> {
     if c.beyond_limit && c.organization.is_none() {
-        return Err(text::violated("only staff let a buyer have more places than one may have".to_owned()));
+        return Err(Violation::LimitNeedsStaff.into());
     }
     for hold in taken.iter().filter(|_| !c.beyond_limit) {
         let showtime = hold.showtime;
@@ -272,7 +272,7 @@ pub(crate) fn check_buyer(buyer: &Buyer) -> Result<(), Rejection> {
     text::at_most("buyer.name", &buyer.name, limits::NAME_CHARS_MAX)?;
     text::at_most("buyer.email", &buyer.email, limits::NAME_CHARS_MAX)?;
     if !buyer.email.is_empty() && !buyer.email.contains('@') {
-        return Err(text::violated("buyer.email must be an e-mail address".to_owned()));
+        return Err(Violation::NotAnEmailAddress { member: "buyer.email".into() }.into());
     }
     text::at_most("buyer.phone", buyer.phone.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     text::at_most("buyer.language", buyer.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)

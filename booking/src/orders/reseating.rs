@@ -14,7 +14,7 @@ use crate::limits;
 use crate::orders::{Order, OrderStep, TicketPlace};
 use crate::payments::reports::{change, tell};
 use crate::plan::Plan;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -35,7 +35,7 @@ pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Rese
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
     }
-    text::between("the number of moves", c.moves.len(), 1, limits::RESEATS_MAX)?;
+    text::count("moves", c.moves.len(), 1, limits::RESEATS_MAX)?;
     let inventory = state.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     let plan = inventory.plan().clone();
     let mut moves = find(state, c)?;
@@ -85,10 +85,10 @@ fn find(state: &State, c: &Reseat) -> Result<Vec<Move>, Rejection> {
         let found = found.filter(|(.., part)| part.showtime == c.showtime);
         let (order, ticket, part) = found.ok_or(Rejection::NotFound(Thing::Ticket))?;
         if !ticket.is_valid() {
-            return Err(Rejection::Conflict("a ticket was given back: it has no place any more".into()));
+            return Err(Conflict::TicketWithoutSeat.into());
         }
         if !named.insert(*id) {
-            return Err(text::violated("a ticket is named twice".to_owned()));
+            return Err(Violation::DuplicateTicket.into());
         }
         moves.push(Move { order: order.id, ticket: *id, serial: part.serial, from: ticket.place, to: *to });
     }
@@ -103,7 +103,7 @@ fn check_seats(inventory: &Inventory, moves: &[Move], opens_blocks: bool) -> Res
     for seat in seats(|one| one.to) {
         let cell = inventory.seat(seat).ok_or(Rejection::NotFound(Thing::Place))?;
         if !given.insert(seat) {
-            return Err(text::violated("a place is named twice".to_owned()));
+            return Err(Violation::DuplicatePlace.into());
         }
         let to_be_had = match cell.state() {
             PlaceState::Free => true,

@@ -12,7 +12,7 @@ use crate::limits;
 use crate::orders::{Order, OrderState, OrderStep, owning, tickets};
 use crate::payments::{Input, Online, OnlineState, Places, Step, next};
 use crate::refunds::{self, RefundState};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{BLOCKS_GET_BACK, Context, State};
 use crate::tasks;
 use crate::waitlist::inviting;
@@ -301,7 +301,7 @@ pub(crate) fn cancel(state: &mut State, cx: &mut Context, actor: Actor, c: &Canc
     let order = refunds::find(state, c.order, c.organization)?;
     match order.state {
         OrderState::Pending if order.lapses_at_ms().is_none() => {
-            return Err(Rejection::Conflict("the order is being paid at this moment: cancel it afterwards".into()));
+            return Err(Conflict::OrderBeingPaid.into());
         }
         OrderState::Pending => take(state, cx, actor, c.order, Input::GivenUp, None),
         OrderState::Paid | OrderState::PartlyRefunded => return refunds::cancel(state, cx, actor, c),

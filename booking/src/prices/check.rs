@@ -4,29 +4,29 @@ use crate::limits;
 use crate::plan::Plan;
 use crate::prices::reckoning::WHOLE;
 use crate::prices::{Fee, FeeAmount, PriceTier, Prices, Tax, TicketType};
-use crate::rejection::Rejection;
+use crate::rejection::{Conflict, Rejection, Violation};
 use crate::text;
 
 /// Which tier covers each category of the plan, if all of it may be said.
 pub(crate) fn check(prices: &Prices, plan: &Plan) -> Result<Vec<Option<u16>>, Rejection> {
     fees(&prices.fees)?;
     taxes(&prices.taxes)?;
-    text::between("the number of price_tiers", prices.tiers.len(), 1, limits::TIERS_MAX)?;
+    text::count("price_tiers", prices.tiers.len(), 1, limits::TIERS_MAX)?;
     let mut of_category = vec![None; plan.categories.len()];
     for (index, tier) in prices.tiers.iter().enumerate() {
         id("price_tiers.id", &tier.id)?;
         text::name("price_tiers.name", &tier.name)?;
         text::between("price_tiers.fees", tier.fees, 0, limits::AMOUNT_MAX)?;
         if prices.tiers.iter().skip(index + 1).any(|other| other.id == tier.id) {
-            return Err(text::violated(format!("two price_tiers have the id {}", tier.id)));
+            return Err(Violation::DuplicateTier { id: tier.id.clone() }.into());
         }
         types(tier)?;
         for name in &tier.categories {
             let at = plan.categories.iter().position(|c| c.name == *name);
             let slot = at.and_then(|at| of_category.get_mut(at));
-            let slot = slot.ok_or_else(|| text::violated(format!("the plan has no category {name}")))?;
+            let slot = slot.ok_or_else(|| Violation::UnknownCategory { name: name.clone() })?;
             if slot.replace(index as u16).is_some() {
-                return Err(text::violated(format!("two price_tiers cover the category {name}")));
+                return Err(Violation::CategoryInTwoTiers { name: name.clone() }.into());
             }
         }
     }
@@ -39,7 +39,7 @@ fn id(member: &str, value: &str) -> Result<(), Rejection> {
 }
 
 fn types(tier: &PriceTier) -> Result<(), Rejection> {
-    text::between("the number of price_tiers.ticket_types", tier.types.len(), 1, limits::TICKET_TYPES_MAX)?;
+    text::count("price_tiers.ticket_types", tier.types.len(), 1, limits::TICKET_TYPES_MAX)?;
     if let [only] = &tier.types[..]
         && only.id.is_empty()
         && !only.hidden
@@ -53,7 +53,7 @@ fn types(tier: &PriceTier) -> Result<(), Rejection> {
         text::at_most(described, &of.description, limits::TICKET_TYPE_TEXT_CHARS_MAX)?;
         amounts(of, "price_tiers.ticket_types")?;
         if tier.types.iter().skip(index + 1).any(|other| other.id == of.id) {
-            return Err(text::violated(format!("two ticket_types of the tier {} have the id {}", tier.id, of.id)));
+            return Err(Violation::DuplicateTicketType { tier: tier.id.clone(), id: of.id.clone() }.into());
         }
     }
     Ok(())
@@ -65,18 +65,18 @@ fn amounts(of: &TicketType, at: &str) -> Result<(), Rejection> {
     let (min, max) = (of.min_per_order, limits::PLACES_PER_ORDER_MAX);
     text::between(&format!("{at}.max_per_order"), of.max_per_order, min, max)?;
     let early = format!("{at}.early_prices");
-    text::between(&format!("the number of {early}"), of.early.len(), 0, limits::EARLY_PRICES_MAX)?;
+    text::count(&early, of.early.len(), 0, limits::EARLY_PRICES_MAX)?;
     for price in &of.early {
         text::between(&format!("{early}.price"), price.price, 0, limits::AMOUNT_MAX)?;
     }
     if of.early.windows(2).any(|pair| matches!(pair, [a, b] if a.until_ms >= b.until_ms)) {
-        return Err(text::violated(format!("{early} must end one after the other")));
+        return Err(Violation::EarlyPricesOutOfOrder { early: early.into() }.into());
     }
     Ok(())
 }
 
 fn fees(fees: &[Fee]) -> Result<(), Rejection> {
-    text::between("the number of fees", fees.len(), 0, limits::FEES_MAX)?;
+    text::count("fees", fees.len(), 0, limits::FEES_MAX)?;
     for (index, fee) in fees.iter().enumerate() {
         id("fees.name", &fee.name)?;
         match fee.amount {
@@ -84,22 +84,22 @@ fn fees(fees: &[Fee]) -> Result<(), Rejection> {
             FeeAmount::Share(basis_points) => text::between("fees.basis_points", basis_points, 0, WHOLE)?,
         }
         if fees.iter().skip(index + 1).any(|other| other.name == fee.name) {
-            return Err(text::violated(format!("two fees have the name {}", fee.name)));
+            return Err(Violation::DuplicateFee { name: fee.name.clone() }.into());
         }
     }
     Ok(())
 }
 
 fn taxes(taxes: &[Tax]) -> Result<(), Rejection> {
-    text::between("the number of taxes", taxes.len(), 0, limits::TAXES_MAX)?;
+    text::count("taxes", taxes.len(), 0, limits::TAXES_MAX)?;
     for (index, tax) in taxes.iter().enumerate() {
         id("taxes.name", &tax.name)?;
         text::between("taxes.basis_points", tax.rate, 0, WHOLE)?;
         if !tax.on_tickets && !tax.on_fees {
-            return Err(text::violated(format!("the tax {} must be on tickets, on fees, or on both", tax.name)));
+            return Err(Violation::TaxOnNothing { name: tax.name.clone() }.into());
         }
         if taxes.iter().skip(index + 1).any(|other| other.name == tax.name) {
-            return Err(text::violated(format!("two taxes have the name {}", tax.name)));
+            return Err(Violation::DuplicateTax { name: tax.name.clone() }.into());
         }
     }
     // What a tax on top of a price would be a share of, if the price contains another, differs from law to law.
@@ -108,9 +108,7 @@ fn taxes(taxes: &[Tax]) -> Result<(), Rejection> {
         if let Some(first) = included.next()
             && included.any(|other| other != first)
         {
-            return Err(text::violated(format!(
-                "taxes on {what} must all be included in prices, or all on top of them"
-            )));
+            return Err(Violation::MixedTaxes { what: what.into() }.into());
         }
     }
     Ok(())
@@ -123,5 +121,5 @@ pub(crate) fn keeps_tiers(old: &Prices, new: &Prices) -> Result<(), Rejection> {
     if kept {
         return Ok(());
     }
-    Err(Rejection::Conflict("price_tiers in use keep their ids and order; add new ones at the end".into()))
+    Err(Conflict::TiersInUse.into())
 }

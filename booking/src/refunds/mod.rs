@@ -29,7 +29,7 @@ use crate::limits;
 use crate::orders::tickets::nth;
 use crate::orders::{Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, owning};
 use crate::payments::reports::{change, tell};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::tasks::{self, Duty};
 use crate::text;
@@ -105,10 +105,10 @@ fn asked(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, Vec
     text::at_most("reason", &c.reason, limits::REASON_CHARS_MAX)?;
     let order = find(state, c.order, c.organization)?;
     if order.owns() != Some(PlaceState::Sold) {
-        return Err(Rejection::Conflict("there is nothing to refund: the order is not paid, or was refunded".into()));
+        return Err(Conflict::NothingToRefund.into());
     }
     if order.refunds.len() >= limits::REFUNDS_PER_ORDER_MAX {
-        return Err(Rejection::Conflict("the order has been refunded in as many parts as there may be".into()));
+        return Err(Conflict::TooManyRefunds.into());
     }
     let tickets = tickets(&order, &c.tickets)?;
     let mut keeps_fees = c.keeps_fees;
@@ -116,7 +116,7 @@ fn asked(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, Vec
         keeps_fees = rule_for_buyer(state, now_ms, &order, &tickets)?;
     }
     if order.refunds.iter().any(|refund| refund.id == c.id) {
-        return Err(Rejection::Conflict("a refund with this id exists".into()));
+        return Err(Conflict::RefundIdTaken.into());
     }
     Ok((order, tickets, keeps_fees))
 }
@@ -147,10 +147,10 @@ fn tickets(order: &Order, named: &[TicketId]) -> Result<Vec<Ticket>, Rejection> 
     for id in named {
         let ticket = order.ticket(*id).ok_or(Rejection::NotFound(Thing::Ticket))?;
         if !ticket.is_valid() {
-            return Err(Rejection::Conflict("a ticket was given back already".into()));
+            return Err(Conflict::AlreadyRefunded.into());
         }
         if !seen.insert(*id) {
-            return Err(text::violated("a ticket is named twice".to_owned()));
+            return Err(Violation::DuplicateTicket.into());
         }
         found.push(ticket.clone());
     }
@@ -161,7 +161,7 @@ fn tickets(order: &Order, named: &[TicketId]) -> Result<Vec<Ticket>, Rejection> 
 fn rule_for_buyer(state: &State, now_ms: u64, order: &Order, tickets: &[Ticket]) -> Result<bool, Rejection> {
     let mut keeps_fees = false;
     if tickets.iter().any(|ticket| ticket.admission.is_some()) {
-        return Err(text::violated("a ticket that was used cannot be given back".to_owned()));
+        return Err(Violation::UsedTicketRefund.into());
     }
     for ticket in tickets {
         let part = order.parts.get(usize::from(ticket.part));
@@ -171,9 +171,9 @@ fn rule_for_buyer(state: &State, now_ms: u64, order: &Order, tickets: &[Ticket])
             continue;
         }
         let rule = state.events.get(&showtime.event).and_then(|e| e.details.refunds);
-        let rule = rule.ok_or_else(|| text::violated("tickets of this event cannot be given back".to_owned()))?;
+        let rule = rule.ok_or(Violation::NotRefundable)?;
         if now_ms.saturating_add(rule.until_before_start_ms) > showtime.details.starts_at_ms {
-            return Err(text::violated("it is too late to give tickets of this showtime back".to_owned()));
+            return Err(Violation::RefundTooLate.into());
         }
         keeps_fees |= rule.keeps_fees;
     }

@@ -12,7 +12,7 @@ use crate::limits;
 use crate::orders::OrderStep;
 use crate::payments::reports::{change, tell};
 use crate::refunds::{Refund, RefundState, find};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::tasks::{self, Duty, Trouble};
 
@@ -176,12 +176,10 @@ pub(crate) fn try_again(state: &mut State, cx: &mut Context, order: OrderId, id:
     match refund.state {
         // It is under way: perhaps it is only late.
         RefundState::Pending | RefundState::Sent => Ok(()),
-        RefundState::Done => {
-            Err(Rejection::Conflict("the money went already: resolve the task when all is settled".into()))
+        RefundState::Done => Err(Conflict::RefundSent.into()),
+        RefundState::Failed if usize::from(refund.attempt) >= limits::REFUND_ATTEMPTS_MAX => {
+            Err(Conflict::TooManyRefundAttempts.into())
         }
-        RefundState::Failed if usize::from(refund.attempt) >= limits::REFUND_ATTEMPTS_MAX => Err(Rejection::Conflict(
-            "it was tried as often as may be: give the money back in another way, then resolve the task".into(),
-        )),
         RefundState::Failed => {
             change_refund(state, cx, (order, id), |refund| {
                 refund.state = RefundState::Pending;

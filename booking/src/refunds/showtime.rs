@@ -13,7 +13,7 @@ use crate::limits;
 use crate::orders::tickets::nth;
 use crate::orders::{Order, Ticket};
 use crate::refunds::carry_out;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
 
@@ -43,11 +43,10 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &Refun
     let showtime = state.showtimes.get(&c.showtime).filter(|s| s.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
     if showtime.details.state != ShowtimeState::Cancelled {
-        let why = "only a cancelled showtime is refunded as a whole: cancel it first, or refund orders one by one";
-        return Err(Rejection::Conflict(why.into()));
+        return Err(Conflict::ShowtimeNotCancelled.into());
     }
     if showtime.refunding.as_ref().is_some_and(|refunding| refunding.done_at_ms.is_none()) {
-        return Err(Rejection::Conflict("its refunds are under way".into()));
+        return Err(Conflict::RefundsInProgress.into());
     }
     // Once more from the beginning: of orders that were paid in the last moment, above all.
     let before = showtime.refunding.as_deref();

@@ -6,7 +6,7 @@ use crate::change::Reply;
 use crate::command::{SendMessage, SetMessages, StopMessage};
 use crate::ids::MailId;
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::rounds::timetable::set_schedule;
 use crate::rounds::writing::begin;
 use crate::rounds::{Audience, Course, Message, Occasion, Round, Schedule, Settings};
@@ -15,7 +15,7 @@ use crate::text;
 
 /// Refuses what older rules do not know.
 fn in_force(state: &State) -> Result<(), Rejection> {
-    let not_yet = || Rejection::Conflict("messages will work once all nodes run the new version".into());
+    let not_yet = || Rejection::from(Conflict::MessagesNeedUpgrade);
     state.follows(MESSAGES).then_some(()).ok_or_else(not_yet)
 }
 
@@ -24,10 +24,10 @@ impl Message {
     pub fn check(&self) -> Result<(), Rejection> {
         text::name("subject", &self.subject)?;
         if self.subject.chars().any(char::is_control) {
-            return Err(text::violated("subject must be a single line".to_owned()));
+            return Err(Violation::SubjectOfSeveralLines.into());
         }
         if self.text.trim().is_empty() {
-            return Err(text::violated("text must not be empty".to_owned()));
+            return Err(Violation::Empty { member: "text".into() }.into());
         }
         text::at_most("text", &self.text, limits::MESSAGE_CHARS_MAX)
     }
@@ -49,12 +49,12 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendMessage) -> Resu
         Audience::Everybody | Audience::Section(_) | Audience::Tier(_) | Audience::NotScanned => {}
     }
     if state.rounds.get(c.id).is_some() {
-        return Err(Rejection::Conflict("a message with this id exists".into()));
+        return Err(Conflict::MessageIdTaken.into());
     }
     let sent = state.rounds.of_showtime(c.showtime).filter(|round| round.message().is_some()).count();
     if sent >= limits::MESSAGES_PER_SHOWTIME_MAX {
         let max = limits::MESSAGES_PER_SHOWTIME_MAX;
-        return Err(Rejection::Conflict(format!("at most {max} messages can be sent for one showtime").into()));
+        return Err(Conflict::TooManyMessages { max }.into());
     }
     let turn = (showtime.details.starts_at_ms, c.showtime);
     begin(state, cx, c.id, (c.organization, turn), Occasion::Message(Box::new(c.message.clone())));

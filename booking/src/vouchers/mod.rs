@@ -14,7 +14,7 @@ use crate::ids::{BlockId, EventId, OrganizationId, ShowtimeId, VoucherId};
 use crate::limits;
 use crate::prices::Per;
 use crate::prices::reckoning::{Discount, WHOLE};
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
@@ -137,7 +137,7 @@ impl Voucher {
 fn check(state: &State, d: &VoucherDetails, organization: OrganizationId) -> Result<(), Rejection> {
     text::at_most("note", &d.note, limits::NAME_CHARS_MAX)?;
     if d.discount.is_none() && !d.unlocks && d.block.is_none() {
-        return Err(text::violated("a voucher must have a discount, unlock ticket types, or open a block".to_owned()));
+        return Err(Violation::VoucherWithoutEffect.into());
     }
     match &d.discount {
         None => {}
@@ -156,12 +156,12 @@ fn check(state: &State, d: &VoucherDetails, organization: OrganizationId) -> Res
     if let (Some(from), Some(until)) = (d.from_ms, d.until_ms)
         && until <= from
     {
-        return Err(text::violated("valid_until must be after valid_from".to_owned()));
+        return Err(Violation::VoucherEndsBeforeStart.into());
     }
     let scope = &d.scope;
     let sizes = [scope.events.len(), scope.showtimes.len(), scope.tiers.len(), scope.ticket_types.len()];
     for (member, size) in ["events", "showtimes", "tiers", "ticket_types"].into_iter().zip(sizes) {
-        text::between(&format!("the number of {member}"), size, 0, limits::VOUCHER_SCOPE_MAX)?;
+        text::count(member, size, 0, limits::VOUCHER_SCOPE_MAX)?;
     }
     for id in scope.tiers.iter().chain(&scope.ticket_types) {
         text::at_most("the ids of tiers and ticket_types", id, limits::LABEL_CHARS_MAX)?;
@@ -189,23 +189,23 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) ->
     if !state.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
-    text::between("the number of vouchers", c.codes.len(), 1, limits::VOUCHERS_PER_COMMAND_MAX)?;
+    text::count("vouchers", c.codes.len(), 1, limits::VOUCHERS_PER_COMMAND_MAX)?;
     check(state, &c.details, c.organization)?;
     check_block(state, c.details.block, c.organization)?;
     let mut codes = c.codes.iter().map(|code| read(code)).collect::<Result<Vec<Code>, _>>()?;
     let ids = (0..c.codes.len() as u128).map(|nth| VoucherId(c.first.0.wrapping_add(nth)));
     for (id, code) in ids.clone().zip(&codes) {
         if state.vouchers.contains(&id) {
-            return Err(Rejection::Conflict("a voucher with this id exists".into()));
+            return Err(Conflict::VoucherIdTaken.into());
         }
         if state.vouchers.index().by_code.contains(&(c.organization, *code)) {
-            return Err(Rejection::Conflict(format!("there is a voucher with the code {}", code.text()).into()));
+            return Err(Conflict::VoucherCodeTaken { code: code.text().into() }.into());
         }
     }
     let all = codes.clone();
     codes.sort_unstable();
     if codes.windows(2).any(|pair| matches!(pair, [a, b] if a == b)) {
-        return Err(text::violated("a code is named twice".to_owned()));
+        return Err(Violation::DuplicateCode.into());
     }
     state.vouchers.index().census.room_for::<Voucher>(c.organization, all.len())?;
 
@@ -234,7 +234,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) ->
 fn read(code: &str) -> Result<Code, Rejection> {
     Code::read(code).ok_or_else(|| {
         let (min, max) = (limits::VOUCHER_CODE_CHARS_MIN, limits::VOUCHER_CODE_CHARS_MAX);
-        text::violated(format!("code must be {min} to {max} letters A-Z, digits, - and _"))
+        Violation::BadVoucherCode { min, max }.into()
     })
 }
 
@@ -254,7 +254,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVoucher) -> 
         return Err(Rejection::VersionConflict { version });
     }
     if ended {
-        return Err(Rejection::Conflict("the voucher has ended".into()));
+        return Err(Conflict::VoucherEnded.into());
     }
     check(state, &c.details, c.organization)?;
     if block != c.details.block {

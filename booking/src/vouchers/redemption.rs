@@ -15,7 +15,7 @@ use crate::money::Currency;
 use crate::orders::{Buyer, OrderPart};
 use crate::prices::Prices;
 use crate::prices::places::{Deal, Unit, discount};
-use crate::rejection::Rejection;
+use crate::rejection::{Rejection, Violation};
 use crate::state::{Context, State};
 use crate::text;
 use crate::vouchers::{Code, Voucher, VoucherDetails, VoucherScope};
@@ -98,7 +98,7 @@ impl Redemption {
         let need = units.iter().filter(|unit| unit.covered).count();
         let most = details.max_tickets.unwrap_or(u32::MAX);
         if need > most as usize {
-            return Err(text::violated(format!("the voucher covers at most {most} tickets")));
+            return Err(Violation::TooManyForVoucher { most }.into());
         }
         let deal = Deal { voucher: self.voucher.id, discount: details.discount, by_order: false };
         let mut covered: Vec<&mut Unit> = Vec::new();
@@ -185,8 +185,7 @@ pub(crate) fn check_buyer(state: &State, uses: &[VoucherId], buyer: &Buyer) -> R
     for id in uses {
         let Some(max) = state.vouchers.get(id).and_then(|v| v.details.max_uses_per_buyer) else { continue };
         let Some(key) = text::address_key(&buyer.email) else {
-            let why = "buyer.email is needed: the voucher may be used so many times by one buyer";
-            return Err(text::violated(why.to_owned()));
+            return Err(Violation::VoucherNeedsEmail.into());
         };
         let before = state.orders.index().buyers.uses(*id, key);
         let now = uses.iter().filter(|other| *other == id).count();

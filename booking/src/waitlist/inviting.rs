@@ -18,9 +18,8 @@ use crate::letters::{self, Letter};
 use crate::limits;
 use crate::orders::tickets::nth;
 use crate::plan::Plan;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
 use crate::waitlist::extra::{ExtraDate, ExtraDateId, Invited, InvitedId};
 use crate::waitlist::{Entry, EntryState, Told, Wishes, joining, sharing};
 
@@ -49,20 +48,20 @@ pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &InviteWaiting) -> 
     };
     let (from, to) = (find(c.from)?, find(c.to)?);
     if from.id == to.id || from.event != to.event {
-        return Err(text::violated("the extra date must be a different showtime of the same event".to_owned()));
+        return Err(Violation::BadExtraDate.into());
     }
     let Some(latest_ms) = state.invites_until_ms(&to, cx.now_ms) else {
-        return Err(Rejection::Conflict("people can be invited to a date only before its public sale opens".into()));
+        return Err(Conflict::PublicSaleOpen.into());
     };
     if c.until_ms < cx.now_ms + limits::EXTRA_OFFER_MIN_MS {
-        return Err(text::violated("until must be at least an hour from now".to_owned()));
+        return Err(Violation::InvitationTooShort.into());
     }
     if c.until_ms > latest_ms {
         let minutes = (to.details.on_sale_from_ms.unwrap_or(latest_ms) - latest_ms).div_ceil(60_000);
-        return Err(text::violated(format!("until must be at least {minutes} minutes before the public sale opens")));
+        return Err(Violation::InvitationTooLate { minutes }.into());
     }
     if state.waitlists.waiting_count(from.id) == 0 {
-        return Err(Rejection::Conflict("nobody is waiting".into()));
+        return Err(Conflict::NobodyWaiting.into());
     }
     joining::list_of(state, cx, &to);
     let id = ExtraDateId { to: to.id, from: from.id };

@@ -13,7 +13,7 @@ use crate::holds::{self, HoldState};
 use crate::ids::{EntryId, HoldId, OrganizationId, ShowtimeId};
 use crate::letters::{self, Letter};
 use crate::limits;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State, WAITLISTS};
 use crate::text;
 use crate::waitlist::{Entry, EntryState, Told, Waitlist, WaitlistId, WaitlistSettings, Wishes, inviting, sharing};
@@ -49,7 +49,7 @@ pub(crate) fn turn(state: &mut State, cx: &mut Context, id: EntryId, into: Entry
 pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Result<Reply, Rejection> {
     holds::expire_due(state, cx, c.showtime);
     if !state.follows(WAITLISTS) {
-        return Err(Rejection::Conflict("waitlists will work once all nodes run the new version".into()));
+        return Err(Conflict::WaitlistsNeedUpgrade.into());
     }
     let showtime = state.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     holds::on_sale(state, &showtime, cx.now_ms)?;
@@ -60,14 +60,14 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Res
         return again(state, cx, &known);
     }
     if state.waitlists.entry(c.id).is_some() {
-        return Err(Rejection::Conflict("an entry with this id exists".into()));
+        return Err(Conflict::EntryIdTaken.into());
     }
     if state.waitlists.list(c.showtime).is_some_and(|list| !list.settings.open) {
-        return Err(Rejection::Conflict("the waitlist is closed".into()));
+        return Err(Conflict::WaitlistClosed.into());
     }
     let full = state.waitlists.waiting_count(c.showtime) as usize >= limits::WAITING_MAX;
     if full || state.waitlists.len() >= limits::ENTRIES_MAX {
-        return Err(Rejection::Conflict("the waitlist is full".into()));
+        return Err(Conflict::WaitlistFull.into());
     }
     if sharing::has_seats_for(state, &showtime, &wishes, cx.now_ms) {
         return Err(Rejection::SeatsFree);
@@ -119,14 +119,14 @@ fn checked(state: &State, showtime: &Showtime, wishes: &Wishes, now_ms: u64) -> 
     let details = &showtime.details;
     let max = details.max_places_per_order.min(details.max_places_per_buyer.unwrap_or(u32::MAX));
     if wishes.quantity == 0 {
-        return Err(text::violated("quantity must be at least 1".to_owned()));
+        return Err(Violation::NoQuantity.into());
     }
     if wishes.quantity > max {
         return Err(Rejection::TooManyPlaces { max });
     }
     text::between("accessible", wishes.accessible, 0, wishes.quantity)?;
     if wishes.until_ms.is_some_and(|until_ms| until_ms <= now_ms) {
-        return Err(text::violated("until must be in the future".to_owned()));
+        return Err(Violation::UntilInThePast.into());
     }
     let plan = state.plans.get(&details.plan).ok_or(Rejection::NotFound(Thing::Plan))?;
     if wishes.tiers.iter().any(|tier| details.prices.tiers.iter().all(|of| of.id != *tier)) {
@@ -136,7 +136,7 @@ fn checked(state: &State, showtime: &Showtime, wishes: &Wishes, now_ms: u64) -> 
         return Err(Rejection::NotFound(Thing::Section));
     }
     if sharing::tiers_for(showtime, wishes, now_ms).iter().all(|will_do| !will_do) {
-        return Err(text::violated("no suitable ticket is that cheap, or sold in that quantity".to_owned()));
+        return Err(Violation::NoSuitableTicket.into());
     }
     let sorted = |names: &[Box<str>]| {
         let mut names = names.to_vec();
@@ -215,7 +215,7 @@ pub(crate) fn confirm(state: &mut State, cx: &mut Context, id: EntryId) -> Resul
 pub(crate) fn wish(state: &mut State, cx: &mut Context, c: &ChangeEntry) -> Result<Reply, Rejection> {
     let entry = find(state, c.id, None)?;
     if !matches!(entry.state, EntryState::Unconfirmed | EntryState::Waiting) {
-        return Err(Rejection::Conflict("this entry is no longer waiting and cannot be changed".into()));
+        return Err(Conflict::EntryNotWaiting.into());
     }
     let showtime = state.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     let wishes = checked(state, &showtime, &c.wishes, cx.now_ms)?;
@@ -268,7 +268,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Resul
     text::between("offer_minutes", c.settings.offer_ms / 60_000, min, max)?;
     let by_lot = state.waitlists.list(c.showtime).is_some_and(|list| list.settings.by_lot);
     if c.settings.by_lot != by_lot && state.waitlists.waiting_count(c.showtime) > 0 {
-        return Err(Rejection::Conflict("people are already waiting, and they keep their place in line".into()));
+        return Err(Conflict::PeopleWaiting.into());
     }
     list_of(state, cx, &showtime);
     state.waitlists.change_list(&mut cx.journal, c.showtime, |list| list.settings = c.settings);

@@ -23,7 +23,7 @@ use crate::limits;
 use crate::orders::tickets::nth;
 use crate::prices::PriceTier;
 use crate::prices::places::PricedPlaces;
-use crate::rejection::{Rejection, Thing};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::waitlist::joining::change;
 use crate::waitlist::{Entry, EntryState, Party, Told, Waitlist, Wishes};
@@ -207,7 +207,7 @@ pub(crate) fn offer(state: &mut State, cx: &mut Context, c: &OfferSeats) -> Resu
     let entry = state.waitlists.entry(c.entry).filter(|entry| entry.organization == c.organization);
     let entry = entry.cloned().ok_or(Rejection::NotFound(Thing::Entry))?;
     if entry.state != EntryState::Waiting {
-        return Err(Rejection::Conflict("seats can be offered only to people who are still waiting".into()));
+        return Err(Conflict::OfferNeedsWaitingEntry.into());
     }
     let list = state.waitlists.list(entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Entry))?;
     let showtime = state.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;

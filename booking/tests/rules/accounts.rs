@@ -91,7 +91,7 @@ fn a_link_to_an_account_that_is_there_sets_its_password_and_ends_its_sessions() 
         device: "phone".into(),
         proof: None,
     });
-    assert!(matches!(refused(&mut house, late), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, late), Rejection::Conflicting(_)));
     // The other link was for the same end: it is none any more.
     assert_eq!(refused(&mut house, follow(3, UserId(9), "third")), Rejection::NotFound(Thing::Link));
     assert!(house.state.mails(MailId(0)).any(|mail| mail.letter == Letter::PasswordSet && &*mail.to == "ada@x.org"));
@@ -109,7 +109,7 @@ fn the_answer_is_the_same_whoever_asks_and_few_links_are_on_their_way() {
     let to = |email: &str| house.state.mails(MailId(0)).filter(|mail| &*mail.to == email).count();
     assert_eq!((to("ada@x.org"), to("nobody@x.org")), (LINKS_PER_ADDRESS_MAX + 1, LINKS_PER_ADDRESS_MAX));
     for bad in ["", "ada", "@x.org", "ada@", "a b@x.org", "<ada@x.org>", "a@x.org,b@x.org", "a@x\n.org"] {
-        assert!(matches!(refused(&mut house, ask(300, bad)), Rejection::RuleViolated(_)), "{bad}");
+        assert!(matches!(refused(&mut house, ask(300, bad)), Rejection::Violating(_)), "{bad}");
     }
     is_sound(&house);
 }
@@ -155,7 +155,7 @@ fn a_further_session_ends_the_oldest_and_a_new_password_all_others() {
     assert_eq!(house.state.sessions_of(ADA).count(), SESSIONS_PER_USER_MAX - 1);
     house.must(set("another", false, Some(SessionId(7))));
     assert_eq!(house.state.sessions_of(ADA).map(|s| s.id.0).collect::<Vec<_>>(), [7]);
-    assert!(matches!(refused(&mut house, set("late", false, None)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, set("late", false, None)), Rejection::Conflicting(_)));
     assert_eq!(house.state.sessions_of(GRACE).count(), 1);
     is_sound(&house);
 }
@@ -171,7 +171,7 @@ fn an_address_is_changed_by_its_link_and_never_taken_from_another() {
     assert_eq!((ada.id, house.state.user_by_address("ada@x.org")), (ADA, None));
     assert!(house.state.mails(MailId(0)).any(|m| m.letter == Letter::AddressChanged && &*m.to == "ada@x.org"));
     house.must(to(4, "grace@x.org"));
-    assert!(matches!(refused(&mut house, follow(4, UserId(9), "hash")), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, follow(4, UserId(9), "hash")), Rejection::Conflicting(_)));
     // Only the letters' case.
     house.must(to(5, "Lovelace@x.org"));
     house.must(follow(5, UserId(9), "hash"));
@@ -185,7 +185,7 @@ fn an_organization_keeps_its_last_owner() {
     for command in
         [set_role(ADA, None), set_role(ADA, Some(Role::Staff)), Command::DeleteUser(DeleteUser { user: ADA })]
     {
-        assert!(matches!(refused(&mut house, command), Rejection::Conflict(_)));
+        assert!(matches!(refused(&mut house, command), Rejection::Conflicting(_)));
     }
     assert_eq!(refused(&mut house, set_role(GRACE, Some(Role::Owner))), Rejection::NotFound(Thing::User));
     house.must(invite(3, "grace@x.org", Role::Owner));
@@ -203,8 +203,8 @@ fn an_organization_keeps_its_last_owner() {
 fn an_invitation_is_one_of_its_organization() {
     let mut house = house();
     house.must(invite(3, "alan@x.org", Role::Scanner));
-    assert!(matches!(refused(&mut house, invite(4, "ALAN@x.org", Role::Staff)), Rejection::Conflict(_)));
-    assert!(matches!(refused(&mut house, invite(4, "ada@x.org", Role::Staff)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, invite(4, "ALAN@x.org", Role::Staff)), Rejection::Conflicting(_)));
+    assert!(matches!(refused(&mut house, invite(4, "ada@x.org", Role::Staff)), Rejection::Conflicting(_)));
     let revoke = |organization| Command::RevokeInvitation(RevokeInvitation { organization, id: LinkId(3) });
     assert_eq!(refused(&mut house, revoke(OrganizationId(77))), Rejection::NotFound(Thing::Link));
     house.must(revoke(SHOP));

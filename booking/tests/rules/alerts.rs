@@ -10,6 +10,7 @@ use booking::ids::{MailId, OrganizationId, PlanId, ShowtimeId, VenueId};
 use booking::letters::consent::SubscriptionId;
 use booking::letters::quiet::QuietHours;
 use booking::letters::{Delivery, Letter, Mail};
+use booking::rejection::Conflict;
 use booking::{Command, Loader, Record, RecordKey, Rejection, Reply, invariants, limits};
 
 use super::accounts::{self, ADA};
@@ -66,10 +67,7 @@ fn whoever_asks_is_told_once_shortly_before_the_sale_opens() {
     assert_eq!(told(&house), []);
     wait_until(&mut house, OPENS_MS + HOUR);
     assert_eq!(told(&house), [("ada@example.org".to_owned(), OPENS_MS - limits::ALERT_AHEAD_MS)]);
-    assert_eq!(
-        house.apply(asking("bob@example.org"), None).reply,
-        Err(Rejection::Conflict("tickets are already on sale".into()))
-    );
+    assert_eq!(house.apply(asking("bob@example.org"), None).reply, Err(Conflict::AlreadyOnSale.into()));
 }
 
 #[test]
@@ -198,7 +196,7 @@ fn quiet_hours_last_for_a_part_of_the_day() {
     assert_eq!(house.state.quiet_hours(SHOP), night);
     let mut set = |hours| house.apply(Command::SetQuietHours(SetQuietHours { organization: SHOP, hours }), None).reply;
     for wrong in [QuietHours { from: 1_440, until: 0 }, QuietHours { from: 0, until: 961 }] {
-        assert!(matches!(set(wrong), Err(Rejection::RuleViolated(_))), "{wrong:?}");
+        assert!(matches!(set(wrong), Err(Rejection::Violating(_))), "{wrong:?}");
     }
     assert_eq!(set(siesta), Ok(Reply::Done));
     assert_eq!(house.state.quiet_hours(SHOP), siesta);

@@ -28,7 +28,7 @@ fn delete_plan(id: PlanId) -> Command {
 
 fn refused(house: &mut House, command: Command) -> String {
     match house.apply(command, None).reply {
-        Err(Rejection::Conflict(why)) => why.into(),
+        Err(Rejection::Conflicting(why)) => why.to_string(),
         other => panic!("{other:?}"),
     }
 }

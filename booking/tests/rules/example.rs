@@ -142,7 +142,7 @@ fn one_command_removes_all_that_was_done_with_it_and_nothing_else() {
     let sales = EXAMPLE_REMOVED_PER_TICK_MAX as u32 + 20;
     let mut house = filled(sales);
     let again = house.apply(Command::MakeExample(Box::new(example(0))), None);
-    assert!(matches!(again.reply, Err(Rejection::Conflict(_))), "there is one at a time");
+    assert!(matches!(again.reply, Err(Rejection::Conflicting(_))), "there is one at a time");
     // Somebody tries it out: buys, gets an e-mail, and is about to buy more.
     house.must(place_hold(2, SHOW, PLAN, &[200, 201]));
     house.must(Command::PlaceOrder(Box::new(order(2, &[2], "ada@x.org"))));
@@ -167,7 +167,7 @@ fn one_command_removes_all_that_was_done_with_it_and_nothing_else() {
     tick(&mut house);
     assert_eq!(house.state.deeds(SHOP).filter(|deed| deed.action.name() == "example_removed").count(), 1);
     let nothing = house.apply(Command::RemoveExample(RemoveExample { organization: SHOP }), None);
-    assert!(matches!(nothing.reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(nothing.reply, Err(Rejection::Conflicting(_))));
     // There can be another.
     house.must(Command::MakeExample(Box::new(example(0))));
 }
@@ -201,11 +201,11 @@ fn one_of_its_dates_can_be_removed_with_its_orders() {
     is_sound(&house);
     assert_eq!(house.state.orders_len(), 1);
     let own = house.apply(Command::DeleteShowtime(DeleteShowtime { organization: SHOP, id: OWN }), None);
-    assert!(matches!(own.reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(own.reply, Err(Rejection::Conflicting(_))));
 
     let mut house = filled(EXAMPLE_REMOVED_PER_TICK_MAX as u32);
     let many = house.apply(Command::DeleteShowtime(DeleteShowtime { organization: SHOP, id: SHOW }), None);
-    assert!(matches!(many.reply, Err(Rejection::Conflict(_))), "{many:?}");
+    assert!(matches!(many.reply, Err(Rejection::Conflicting(_))), "{many:?}");
     is_sound(&house);
 }
 

@@ -216,12 +216,12 @@ fn people_are_invited_only_where_and_while_that_makes_sense() {
     let (mut house, showtime) = sold_out();
     add(&mut house, &small(), |_| {});
     let refused = |house: &mut House, command: Command| house.apply(command, None).reply.unwrap_err();
-    assert!(matches!(refused(&mut house, asks(showtime, UNTIL_MS)), Rejection::Conflict(_)), "nobody waits");
+    assert!(matches!(refused(&mut house, asks(showtime, UNTIL_MS)), Rejection::Conflicting(_)), "nobody waits");
     join(&mut house, 1, showtime, wishes(1));
     for until_ms in [MIDNIGHT_MS + HOUR - 1, OPENS_MS - HOUR + 1] {
-        assert!(matches!(refused(&mut house, asks(showtime, until_ms)), Rejection::RuleViolated(_)));
+        assert!(matches!(refused(&mut house, asks(showtime, until_ms)), Rejection::Violating(_)));
     }
-    assert!(matches!(refused(&mut house, asks(EXTRA, UNTIL_MS)), Rejection::RuleViolated(_)));
+    assert!(matches!(refused(&mut house, asks(EXTRA, UNTIL_MS)), Rejection::Violating(_)));
     let of = |organization, to| {
         Command::InviteWaiting(InviteWaiting { organization, from: showtime, to, until_ms: UNTIL_MS })
     };
@@ -236,7 +236,7 @@ fn people_are_invited_only_where_and_while_that_makes_sense() {
     let details = ShowtimeDetails { on_sale_from_ms: Some(OPENS_MS), ..showtime_details(&small()) };
     let create = CreateShowtime { id: ShowtimeId(5), organization: SHOP, event: EventId(2), details, plan: None };
     house.must(Command::CreateShowtime(Box::new(create)));
-    assert!(matches!(refused(&mut house, of(SHOP, ShowtimeId(5))), Rejection::RuleViolated(_)));
+    assert!(matches!(refused(&mut house, of(SHOP, ShowtimeId(5))), Rejection::Violating(_)));
     // The public sale begins sooner than planned: it is too late for invitations, and nothing is held for anybody.
     house.must(asks(showtime, UNTIL_MS));
     let now = house.state.showtime(EXTRA).unwrap().clone();
@@ -245,7 +245,7 @@ fn people_are_invited_only_where_and_while_that_makes_sense() {
     house.must(Command::UpdateShowtime(Box::new(update)));
     later(&mut house, 0);
     assert_eq!((invited(&house, 1), free(&house, EXTRA)), (None, 16));
-    assert!(matches!(refused(&mut house, asks(showtime, UNTIL_MS)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, asks(showtime, UNTIL_MS)), Rejection::Conflicting(_)));
 }
 
 #[test]
@@ -260,7 +260,7 @@ fn a_venue_has_notes_for_its_visitors() {
     assert_eq!(house.state.venue_notes(VenueId(1)).map(|kept| &**kept), Some(&notes));
     assert!(house.state.venue(VenueId(1)).unwrap().version > version);
     let long = VenueNotes { access: "x".repeat(1_001).into(), ..notes.clone() };
-    assert!(matches!(house.apply(set(SHOP, 1, long), None).reply, Err(Rejection::RuleViolated(_))));
+    assert!(matches!(house.apply(set(SHOP, 1, long), None).reply, Err(Rejection::Violating(_))));
     for (organization, venue) in [(OrganizationId(2), 1), (SHOP, 2)] {
         assert!(matches!(
             house.apply(set(organization, venue, notes.clone()), None).reply,

@@ -39,7 +39,7 @@ fn a_code_is_taken_once_and_none_is_no_way_in() {
     assert!(house.state.session(SessionId(2)).is_some());
     let mut none_is_taken = |proof| {
         let command = proved(&house, 3, proof);
-        assert!(matches!(refused(&mut house, command), Rejection::Conflict(_)), "{proof:?}");
+        assert!(matches!(refused(&mut house, command), Rejection::Conflicting(_)), "{proof:?}");
     };
     for proof in [None, Some(Proof::Step(100)), Some(Proof::Step(99)), Some(Proof::Recovery(10))] {
         none_is_taken(proof);
@@ -48,7 +48,7 @@ fn a_code_is_taken_once_and_none_is_no_way_in() {
         let right = proved(&house, id, Some(proof));
         house.must(right);
         let again = proved(&house, 9, Some(proof));
-        assert!(matches!(refused(&mut house, again), Rejection::Conflict(_)), "{proof:?}");
+        assert!(matches!(refused(&mut house, again), Rejection::Conflicting(_)), "{proof:?}");
     }
     let left = house.state.user(ADA).unwrap().second_factor.as_ref().unwrap().recovery_left();
     assert_eq!(left, RECOVERY_CODES - 1);
@@ -77,15 +77,15 @@ fn codes_cannot_be_guessed_at_speed() {
 fn it_is_turned_off_by_what_proves_it_or_by_an_operator() {
     let mut house = guarded();
     let off = |proof| Command::RemoveSecondFactor(RemoveSecondFactor { user: ADA, proof });
-    assert!(matches!(refused(&mut house, set(2)), Rejection::Conflict(_)));
-    assert!(matches!(refused(&mut house, off(Some(Proof::Step(3)))), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, set(2)), Rejection::Conflicting(_)));
+    assert!(matches!(refused(&mut house, off(Some(Proof::Step(3)))), Rejection::Conflicting(_)));
     house.must(off(Some(Proof::Recovery(0))));
     house.must(begin(&house.state.clone(), 5, ADA));
     house.must(set(5));
     house.must(off(None));
     // Whoever runs the cluster did it, and the cluster's own log says so.
     assert_eq!(house.state.deeds(CLUSTER).next_back().unwrap().action, Action::SecondFactorRemoved);
-    assert!(matches!(refused(&mut house, off(None)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, off(None)), Rejection::Conflicting(_)));
     let told = house.state.mails(MailId(0)).filter(|mail| mail.letter == Letter::SecondFactorRemoved).count();
     assert_eq!(told, 2);
     is_sound(&house);
@@ -105,13 +105,13 @@ fn an_organization_is_handed_over_in_one_step() {
     };
     house.must(Command::Invite(join));
     house.must(super::accounts::follow(8, GRACE, "hash"));
-    assert!(matches!(refused(&mut house, hand(GRACE, ADA)), Rejection::Conflict(_)), "she owns nothing");
-    assert!(matches!(refused(&mut house, hand(ADA, ADA)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, hand(GRACE, ADA)), Rejection::Conflicting(_)), "she owns nothing");
+    assert!(matches!(refused(&mut house, hand(ADA, ADA)), Rejection::Conflicting(_)));
     assert_eq!(house.must(hand(ADA, GRACE)).reply, Ok(Reply::User(GRACE)));
     let role = |id| house.state.user(id).unwrap().role(SHOP);
     assert_eq!((role(ADA), role(GRACE)), (Some(Role::Staff), Some(Role::Owner)));
     let leave = Command::SetRole(SetRole { organization: SHOP, user: GRACE, role: None });
-    assert!(matches!(refused(&mut house, leave), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, leave), Rejection::Conflicting(_)));
 }
 
 fn add(id: u8, count: u32) -> Command {
@@ -132,10 +132,10 @@ fn a_passkey_signs_in_once_for_each_signature_and_no_longer_than_it_is_there() {
     let mut house = guarded();
     let Command::AddPasskey(unproved) = add(1, 0) else { unreachable!("it adds one") };
     let unproved = Command::AddPasskey(Box::new(AddPasskey { proof: None, ..*unproved }));
-    assert!(matches!(refused(&mut house, unproved), Rejection::Conflict(_)), "it is no way past the second factor");
+    assert!(matches!(refused(&mut house, unproved), Rejection::Conflicting(_)), "it is no way past the second factor");
     house.must(add(1, 0));
     house.must(add(2, 5));
-    assert!(matches!(refused(&mut house, add(1, 0)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, add(1, 0)), Rejection::Conflicting(_)));
     let signed =
         |passkey, asked_at_ms, count| Some(Proof::Passkey(Signed { passkey: PasskeyId(passkey), asked_at_ms, count }));
     // The first does not count; the second does, and a copy of it shows by its count.
@@ -155,7 +155,7 @@ fn a_passkey_signs_in_once_for_each_signature_and_no_longer_than_it_is_there() {
     }
     // It proves nothing where a code of the app is asked for.
     let off = RemoveSecondFactor { user: ADA, proof: signed(1, 99, 0) };
-    assert!(matches!(refused(&mut house, Command::RemoveSecondFactor(off)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, Command::RemoveSecondFactor(off)), Rejection::Conflicting(_)));
 
     let remove = Command::RemovePasskey(RemovePasskey { user: ADA, id: PasskeyId(1) });
     house.must(remove.clone());
@@ -167,7 +167,7 @@ fn a_passkey_signs_in_once_for_each_signature_and_no_longer_than_it_is_there() {
     for id in 3..3 + PASSKEYS_MAX as u8 - 1 {
         house.must(add(id, 0));
     }
-    assert!(matches!(refused(&mut house, add(99, 0)), Rejection::RuleViolated(_)));
+    assert!(matches!(refused(&mut house, add(99, 0)), Rejection::Violating(_)));
     // Whoever comes back by a link may not be who added them.
     house.must(super::accounts::ask(7, "ada@x.org"));
     house.must(super::accounts::follow(7, ADA, "another hash"));

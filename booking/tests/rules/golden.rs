@@ -29,7 +29,7 @@ use booking::prices::reckoning::Discount;
 use booking::prices::{EarlyPrice, Fee, FeeAmount, Per, PriceTier, Prices, PricesId, Tax, TicketType};
 use booking::state::Meta;
 use booking::vouchers::{Voucher, VoucherDetails, VoucherScope};
-use booking::{Actor, Command, Idempotency, Record, RecordKey, Reply, Request};
+use booking::{Actor, Command, Idempotency, Record, RecordKey, Rejection, Reply, Request, Thing};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -345,116 +345,6 @@ fn series() -> Command {
     }))
 }
 
-/// Breaks the build when a variant is added: give it a sample above, and a line in the file.
-#[expect(clippy::too_many_lines, reason = "one list: whoever adds a command is told")]
-fn is_known(command: &Command) {
-    match command {
-        Command::Tick
-        | Command::RaiseRulesVersion(_)
-        | Command::CreateOrganization(_)
-        | Command::CreateApiKey(_)
-        | Command::RevokeApiKey(_)
-        | Command::CreateVenue(_)
-        | Command::UpdateVenue(_)
-        | Command::DeleteVenue(_)
-        | Command::ImportPlan(_)
-        | Command::CreateEvent(_)
-        | Command::UpdateEvent(_)
-        | Command::DeleteEvent(_)
-        | Command::CreateShowtime(_)
-        | Command::UpdateShowtime(_)
-        | Command::BlockPlaces(_)
-        | Command::UnblockPlaces(_)
-        | Command::PlaceHold(_)
-        | Command::ExtendHold(_)
-        | Command::ReleaseHold(_)
-        | Command::PlaceOrder(_)
-        | Command::AddImage(_)
-        | Command::CreateVouchers(_)
-        | Command::UpdateVoucher(_)
-        | Command::DeleteVoucher(_)
-        | Command::CreateShowtimes(_)
-        | Command::CancelOrder(_)
-        | Command::RefundOrder(_)
-        | Command::ReportPayment(_)
-        | Command::ReportRefund(_)
-        | Command::ReportTrouble(_)
-        | Command::RetryTask(_)
-        | Command::ResolveTask(_)
-        | Command::RefundShowtime(_)
-        | Command::ScanTicket(_)
-        | Command::TransferTicket(_)
-        | Command::TransferHeldTicket(_)
-        | Command::RotateTicketKey(_)
-        | Command::UpdateOrder(_)
-        | Command::AskLink(_)
-        | Command::Invite(_)
-        | Command::RevokeInvitation(_)
-        | Command::FollowLink(_)
-        | Command::BeginSession(_)
-        | Command::EndSessions(_)
-        | Command::SetPassword(_)
-        | Command::UpdateUser(_)
-        | Command::DeleteUser(_)
-        | Command::SetRole(_)
-        | Command::SetOperator(_)
-        | Command::AddSigningKey(_)
-        | Command::CreateClient(_)
-        | Command::UpdateClient(_)
-        | Command::DeleteClient(_)
-        | Command::Authorize(_)
-        | Command::RedeemCode(_)
-        | Command::RefreshGrant(_)
-        | Command::EndGrant(_)
-        | Command::UpdateOrganization(_)
-        | Command::Reseat(_)
-        | Command::ReportLetter(_)
-        | Command::RetryLetter(_)
-        | Command::SendTickets(_)
-        | Command::FindOrders(_)
-        | Command::TrySecondFactor(_)
-        | Command::SetSecondFactor(_)
-        | Command::RemoveSecondFactor(_)
-        | Command::AddPasskey(_)
-        | Command::RemovePasskey(_)
-        | Command::TransferOwnership(_)
-        | Command::MarkKeysUsed(_)
-        | Command::ReportAction(_)
-        | Command::ForgetDeeds(_)
-        | Command::JoinWaitlist(_)
-        | Command::ConfirmEntry(_)
-        | Command::ChangeEntry(_)
-        | Command::LeaveWaitlist(_)
-        | Command::SetWaitlist(_)
-        | Command::OfferSeats(_)
-        | Command::SaveTemplate(_)
-        | Command::UseTemplate(_)
-        | Command::ResetTemplate(_)
-        | Command::ReportTemplate(_)
-        | Command::TryTemplate(_)
-        | Command::AskAlert(_)
-        | Command::Subscribe(_)
-        | Command::SetQuietHours(_)
-        | Command::DelayOffer(_)
-        | Command::ChangeContact(_)
-        | Command::SetImageLook(_)
-        | Command::InviteWaiting(_)
-        | Command::SetVenueNotes(_)
-        | Command::SendMessage(_)
-        | Command::StopMessage(_)
-        | Command::SetMessages(_)
-        | Command::SetVenueViews(_)
-        | Command::EraseBuyer(_)
-        | Command::SetRetention(_)
-        | Command::ImportOrders(_)
-        | Command::SendImported(_)
-        | Command::DeleteShowtime(_)
-        | Command::DeletePlan(_)
-        | Command::MakeExample(_)
-        | Command::RemoveExample(_) => {}
-    }
-}
-
 fn replies() -> Vec<Reply> {
     vec![
         Reply::Done,
@@ -536,7 +426,26 @@ struct Pinned {
 }
 
 impl Pinned {
+    /// Fails if a variant has no sample. Serde tells how many there are when it refuses an index.
+    fn has_every<T: DeserializeOwned + std::fmt::Debug>(&self, kind: &str) {
+        let refusal = bincode::deserialize::<T>(&u32::MAX.to_le_bytes()).unwrap_err().to_string();
+        let variants: usize = refusal.rsplit_once("i < ").unwrap().1.parse().unwrap();
+        let pinned = self.seen.iter().filter(|name| name.split("::").next() == Some(kind)).count();
+        assert_eq!(pinned, variants, "every {kind} needs a sample");
+    }
+
     fn pin<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(&mut self, kind: &str, sample: &T) {
+        self.pin_with(kind, sample, "");
+        self.seen.insert(format!("{kind}::{}", variant(sample)));
+    }
+
+    /// Pins a sample together with a text that must not change either.
+    fn pin_with<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(
+        &mut self,
+        kind: &str,
+        sample: &T,
+        text: &str,
+    ) {
         let bytes = bincode::serialize(sample).unwrap();
         let back: T = bincode::deserialize(&bytes).unwrap();
         assert_eq!(&back, sample, "it does not come back as it went in");
@@ -545,8 +454,7 @@ impl Pinned {
             let _ = write!(hex, "{byte:02x}");
             hex
         });
-        let _ = writeln!(self.text, "{name} {hex}");
-        self.seen.insert(name);
+        let _ = writeln!(self.text, "{}", format!("{name} {hex} {text}").trim_end());
     }
 }
 
@@ -560,12 +468,12 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(extra_commands()).chain(round_commands()).chain(privacy_commands()).chain(example_commands());
     let more = more.chain(moving_commands());
     for command in commands().into_iter().chain(more) {
-        is_known(&command);
         pinned.pin("Command", &command);
     }
     for rejection in rejections() {
         pinned.pin("Rejection", &rejection);
     }
+    refusals::pin_reasons(&mut pinned);
     for thing in things() {
         pinned.pin("Thing", &thing);
     }
@@ -591,6 +499,11 @@ fn bytes_that_reach_the_disk_never_change() {
         pinned.pin("Action", action);
     }
     frozen::compare(&pinned.text);
-    // Commands, rejections, things, replies and records by number of variants: none is forgotten.
-    assert_eq!(pinned.seen.len(), 103 + 21 + 27 + 30 + 42 + 42 + 1 + Action::ALL.len());
+    pinned.has_every::<Command>("Command");
+    pinned.has_every::<Rejection>("Rejection");
+    pinned.has_every::<Thing>("Thing");
+    pinned.has_every::<Reply>("Reply");
+    pinned.has_every::<RecordKey>("RecordKey");
+    pinned.has_every::<Record>("Record");
+    pinned.has_every::<Action>("Action");
 }

@@ -29,6 +29,7 @@ struct World {
 impl World {
     fn new() -> Self {
         let mut world = Self { state: State::default(), index: 0, now_ms: MIDNIGHT_MS, changes: Vec::new() };
+        world.ask(Command::RaiseRulesVersion(booking::RULES_VERSION)).unwrap();
         for (id, name) in [(SHOP, "Shop"), (RIVAL, "Rival")] {
             world.ask(Command::CreateOrganization(CreateOrganization { id, name: name.into() })).unwrap();
         }
@@ -122,7 +123,7 @@ fn what_an_organization_shows_stays_as_long_as_it_does() {
     assert_eq!(&*world.state.organization(SHOP).unwrap().name, "The Shop");
     assert_eq!(look(&mut world, Some(2), ""), Err(Rejection::NotFound(Thing::Image)), "another organization's");
     let long = "x".repeat(limits::TEXT_CHARS_MAX + 1);
-    assert!(matches!(look(&mut world, Some(1), &long), Err(Rejection::RuleViolated(_))));
+    assert!(matches!(look(&mut world, Some(1), &long), Err(Rejection::Violating(_))));
     world.pass(2 * DAY_MS);
     assert_eq!(world.files(), [10, 30]);
     look(&mut world, None, "Terms").unwrap();
@@ -146,7 +147,7 @@ fn a_view_from_a_section_stays_as_long_as_its_venue_shows_it() {
     };
     show(&mut world, &[("Stalls", 1), ("Circle", 1)]).unwrap();
     assert_eq!(show(&mut world, &[("Stalls", 2)]), Err(Rejection::NotFound(Thing::Image)), "another organization's");
-    assert!(matches!(show(&mut world, &[("Stalls", 1), ("Stalls", 1)]), Err(Rejection::RuleViolated(_))));
+    assert!(matches!(show(&mut world, &[("Stalls", 1), ("Stalls", 1)]), Err(Rejection::Violating(_))));
     assert_eq!(world.state.venue_views(VenueId(1)).len(), 2);
     world.pass(2 * DAY_MS);
     assert_eq!(world.files(), [10]);
@@ -173,12 +174,12 @@ fn what_cannot_be_shown_is_refused() {
     let mut world = World::new();
     world.add(1, RIVAL, &[10]).unwrap();
     assert_eq!(world.show(7, &[1]), Err(Rejection::NotFound(Thing::Image)), "another organization's");
-    assert!(matches!(world.add(1, SHOP, &[10]), Err(Rejection::Conflict(_))));
-    assert!(matches!(world.add(2, SHOP, &[]), Err(Rejection::RuleViolated(_))));
-    assert!(matches!(world.add(2, SHOP, &[1; limits::FILES_PER_IMAGE_MAX + 1]), Err(Rejection::RuleViolated(_))));
+    assert!(matches!(world.add(1, SHOP, &[10]), Err(Rejection::Conflicting(_))));
+    assert!(matches!(world.add(2, SHOP, &[]), Err(Rejection::Violating(_))));
+    assert!(matches!(world.add(2, SHOP, &[1; limits::FILES_PER_IMAGE_MAX + 1]), Err(Rejection::Violating(_))));
     world.add(2, SHOP, &[20]).unwrap();
     let many = vec![2; limits::IMAGES_PER_EVENT_MAX + 1];
-    assert!(matches!(world.show(7, &many), Err(Rejection::RuleViolated(_))));
+    assert!(matches!(world.show(7, &many), Err(Rejection::Violating(_))));
     assert!(world.state.event(EventId(7)).is_none());
 }
 
@@ -219,7 +220,7 @@ fn the_look_of_a_picture_is_kept_beside_it_and_goes_with_it() {
     );
     assert_eq!(set(&mut world, SHOP, 2, look(50, 30)), Err(Rejection::NotFound(Thing::Image)));
     for outside in [look(101, 0), look(0, 101)] {
-        assert!(matches!(set(&mut world, SHOP, 1, outside), Err(Rejection::RuleViolated(_))));
+        assert!(matches!(set(&mut world, SHOP, 1, outside), Err(Rejection::Violating(_))));
     }
     for wanted in [look(50, 30), look(100, 0)] {
         set(&mut world, SHOP, 1, wanted).unwrap();

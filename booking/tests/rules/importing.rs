@@ -120,7 +120,7 @@ fn all_is_taken_in_or_nothing_and_each_ticket_says_why_not() {
     let found = [New, CodeTwice, Taken, Taken, NoPrice, New, New, New, Taken, Wrong, Wrong];
     assert_eq!(house.state.look_through(&asked).unwrap(), found);
     let refused = house.apply(Command::ImportOrders(Box::new(asked.clone())), None).reply;
-    assert!(matches!(refused, Err(Rejection::Conflict(_))), "{refused:?}");
+    assert!(matches!(refused, Err(Rejection::Conflicting(_))), "{refused:?}");
     assert_eq!((house.state.orders_len(), house.state.inventory(SHOW).unwrap().total().of(PlaceState::Sold)), (0, 0));
     // Whoever asks may know the showtime as it was before.
     let mut late = asked.clone();

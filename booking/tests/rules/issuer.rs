@@ -94,7 +94,7 @@ fn a_key_is_published_before_it_signs_and_until_its_last_token_has_ended() {
     assert_eq!(signs(&house), Some(1));
     house.must(key(2));
     assert_eq!((signs(&house), house.state.signing_keys().count()), (Some(1), 2));
-    assert!(matches!(reply(&mut house, key(3)), Err(Rejection::Conflict(_))), "one at a time");
+    assert!(matches!(reply(&mut house, key(3)), Err(Rejection::Conflicting(_))), "one at a time");
     house.now_ms += SIGNING_KEY_AHEAD_MS - 1;
     assert_eq!(signs(&house), Some(1));
     house.now_ms += 1;
@@ -123,7 +123,7 @@ fn a_code_is_good_once_for_its_program_and_for_a_minute() {
     assert_eq!(reply(&mut house, Command::RedeemCode(foreign)), Err(Rejection::NotFound(Thing::Grant)));
     for (challenge, redirect) in [([9; 32], [2; 32]), ([1; 32], [9; 32])] {
         let guess = RedeemCode { id: GrantId(1), client: CLIENT, challenge, redirect };
-        assert!(matches!(reply(&mut house, Command::RedeemCode(guess)), Err(Rejection::Conflict(_))));
+        assert!(matches!(reply(&mut house, Command::RedeemCode(guess)), Err(Rejection::Conflicting(_))));
     }
     assert_eq!(reply(&mut house, redeem(1)), live(1, 0));
     assert_eq!(reply(&mut house, redeem(1)), Ok(Reply::GrantEnded), "twice: somebody else has it");
@@ -136,7 +136,7 @@ fn a_code_is_good_once_for_its_program_and_for_a_minute() {
     if let Command::Authorize(c) = &mut beyond {
         c.granted.push(Granted::Scope(Scope::Catalogue));
     }
-    assert!(matches!(reply(&mut house, beyond), Err(Rejection::RuleViolated(_))), "more than the client may ask for");
+    assert!(matches!(reply(&mut house, beyond), Err(Rejection::Violating(_))), "more than the client may ask for");
 }
 
 #[test]

@@ -180,7 +180,7 @@ fn prices_change_so_many_times_at_most() {
     let update = |details| UpdateShowtime { organization: SHOP, id, expected: showtime.version, details };
     details.prices = Arc::new(Prices { tiers: tier(0, 0), ..Prices::default() });
     let refused = house.apply(Command::UpdateShowtime(update(details).into()), None);
-    assert!(matches!(refused.reply, Err(Rejection::Conflict(_))), "{:?}", refused.reply);
+    assert!(matches!(refused.reply, Err(Rejection::Conflicting(_))), "{:?}", refused.reply);
     // Everything else may be changed all the same.
     let mut details = showtime.details.clone();
     details.max_extensions = 3;
@@ -216,7 +216,7 @@ fn an_order_that_is_no_longer_free_is_refused_and_its_hold_stays() {
     };
     change(&mut house, WHOLE / 2);
     let refused = house.apply(Command::PlaceOrder(order.clone().into()), None).reply;
-    assert!(matches!(refused, Err(Rejection::RuleViolated(_))), "{refused:?}");
+    assert!(matches!(refused, Err(Rejection::Violating(_))), "{refused:?}");
     assert_eq!(house.state.hold(HoldId(1)).unwrap().state, HoldState::Active);
     assert_eq!(invariants::check(&house.state), Vec::<String>::new());
     change(&mut house, WHOLE);

@@ -60,7 +60,7 @@ fn erasing_is_for_the_organization_that_is_asked_and_for_an_address() {
     let ask = |organization, email: &str| {
         Command::EraseBuyer(EraseBuyer { organization, email: email.into(), after: OrderId(0) })
     };
-    assert!(matches!(house.apply(ask(SHOP, " "), None).reply, Err(Rejection::RuleViolated(_))));
+    assert!(matches!(house.apply(ask(SHOP, " "), None).reply, Err(Rejection::Violating(_))));
     assert!(matches!(house.apply(ask(OrganizationId(9), "a@b.cd"), None).reply, Err(Rejection::NotFound(_))));
 }
 
@@ -106,7 +106,7 @@ fn buyers_are_forgotten_some_months_after_their_last_show() {
     let who = |house: &House| [1, 2, 3].map(|id| known(&house.state, id).0.to_owned());
     assert!(matches!(
         house.apply(Command::SetRetention(SetRetention { organization: SHOP, months: Some(0) }), None).reply,
-        Err(Rejection::RuleViolated(_))
+        Err(Rejection::Violating(_))
     ));
     keep(&mut house, Some(2));
     assert_eq!(house.state.retention_months(SHOP), Some(2));

@@ -168,7 +168,7 @@ fn staff_say_when_and_what_is_turned_on_later_does_not_catch_up() {
     for settings in [(337, 0), (24, 361)] {
         let settings = Settings { reminder_hours: settings.0, doors_minutes: settings.1, thanks: false };
         let command = Command::SetMessages(SetMessages { organization: SHOP, settings });
-        assert!(matches!(house.apply(command, None).reply, Err(Rejection::RuleViolated(_))));
+        assert!(matches!(house.apply(command, None).reply, Err(Rejection::Violating(_))));
     }
 }
 
@@ -233,7 +233,7 @@ fn messages_that_nobody_could_read_or_get_are_refused() {
         with(&|c| c.message.text = "\n".into()),
         with(&|c| c.message.text = "x".repeat(5_001).into()),
     ] {
-        assert!(matches!(house.apply(wrong, None).reply, Err(Rejection::RuleViolated(_))));
+        assert!(matches!(house.apply(wrong, None).reply, Err(Rejection::Violating(_))));
     }
     for (wrong, thing) in [
         (with(&|c| c.organization = OrganizationId(9)), Thing::Showtime),
@@ -246,9 +246,12 @@ fn messages_that_nobody_could_read_or_get_are_refused() {
     for id in 1..=MESSAGES_PER_SHOWTIME_MAX as u128 {
         house.must(sending(id, showtime, Audience::Everybody));
     }
-    assert!(matches!(house.apply(sending(99, showtime, Audience::Everybody), None).reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(
+        house.apply(sending(99, showtime, Audience::Everybody), None).reply,
+        Err(Rejection::Conflicting(_))
+    ));
     let mut old = House::new_under(2);
-    assert!(matches!(old.apply(sending(1, showtime, Audience::Everybody), None).reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(old.apply(sending(1, showtime, Audience::Everybody), None).reply, Err(Rejection::Conflicting(_))));
 }
 
 /// The state as the next leader has it: made of its records.

@@ -17,10 +17,11 @@ use booking::inventory::PlaceState;
 use booking::orders::{Buyer, Order, OrderState, TicketPlace};
 use booking::plan::attribute;
 use booking::prices::{PriceTier, TicketType};
-use booking::{Actor, Applied, Change, Command, Idempotency, Rejection, Reply, best_available, invariants};
+use booking::{Actor, Applied, Change, Command, Idempotency, Reply, best_available, invariants};
 
 mod changes;
 mod money;
+mod rejections;
 mod reseating;
 
 use super::house::{
@@ -232,38 +233,6 @@ impl Stage {
             Err(rejection) => format!("rejected {}", self.rejection(rejection)),
         };
         if applied.replayed { format!("again: {text}") } else { text }
-    }
-
-    fn rejection(&mut self, rejection: &Rejection) -> String {
-        match rejection {
-            Rejection::NotFound(thing) => format!("not-found {}", format!("{thing:?}").to_lowercase()),
-            Rejection::SeatsTaken(seats) => format!("seats-taken {}", self.ids(seats)),
-            Rejection::NotEnoughPlaces { wanted, free } => format!("not-enough-places {free} of {wanted}"),
-            Rejection::OrphanSeat { suggestion } => format!("orphan-seat, instead {}", self.ids(suggestion)),
-            Rejection::NotOnSale { from_ms: None } => "not-on-sale".to_owned(),
-            Rejection::NotOnSale { from_ms: Some(at) } => format!("not-on-sale before {}", clock(*at)),
-            Rejection::HoldExpired(id) => format!("hold-expired {}", self.holds.name('H', id.0)),
-            Rejection::Conflict(what) => format!("conflict: {what}"),
-            Rejection::VersionConflict { .. } => "version-conflict".to_owned(),
-            Rejection::TooManyPlaces { max } => format!("too-many-places, {max} at most"),
-            Rejection::InvalidPlan(what) => format!("invalid-plan: {what}"),
-            Rejection::RuleViolated(what) => format!("rule-violated: {what}"),
-            Rejection::IdempotencyKeyReused => "idempotency-key-reused".to_owned(),
-            Rejection::PlanChanged => "plan-changed".to_owned(),
-            Rejection::VoucherInvalid => "voucher-invalid".to_owned(),
-            Rejection::VoucherUsedUp { by_buyer: false } => "voucher-used-up".to_owned(),
-            Rejection::VoucherUsedUp { by_buyer: true } => "voucher-used-up by the buyer".to_owned(),
-            Rejection::PlacesInUse { lost, repriced, areas } => {
-                format!("places-in-use, lost {}, repriced {}, areas {areas:?}", self.ids(lost), self.ids(repriced))
-            }
-            Rejection::TooManyTries { .. } => "too-many-tries".to_owned(),
-            Rejection::EventIncomplete(gaps) => format!("event-incomplete {gaps:?}"),
-            Rejection::AnswerWrong { question, ticket, why, .. } => {
-                format!("answer-wrong {question} {ticket:?}: {why}")
-            }
-            Rejection::SeatsFree => "seats-free".to_owned(),
-            Rejection::TooManyForBuyer { max, has, .. } => format!("too-many-for-buyer, {max} at most, {has} already"),
-        }
     }
 
     /// Seat ids by number, of the first plan: scenarios with several plans number them alike.

@@ -29,7 +29,7 @@ fn refused(house: &mut House, command: Command) -> Rejection {
 #[test]
 fn a_draft_changes_nothing_until_it_is_used_and_the_original_is_one_step_away() {
     let mut house = House::new();
-    assert!(matches!(refused(&mut house, use_it(None)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, use_it(None)), Rejection::Conflicting(_)));
     house.must(save("First", Some(0)));
     assert_eq!(house.state.template(ID).unwrap().used, None);
     house.must(use_it(None));
@@ -45,7 +45,7 @@ fn a_draft_changes_nothing_until_it_is_used_and_the_original_is_one_step_away() 
 
     house.must(Command::ResetTemplate(ID));
     assert_eq!(house.state.template(ID), None);
-    assert!(matches!(refused(&mut house, Command::ResetTemplate(ID)), Rejection::Conflict(_)));
+    assert!(matches!(refused(&mut house, Command::ResetTemplate(ID)), Rejection::Conflicting(_)));
     assert_eq!(invariants::check(&house.state), Vec::<String>::new());
 }
 
@@ -104,6 +104,6 @@ fn what_is_too_long_or_nobodys_is_refused() {
         Wording { text: long(limits::TEXT_CHARS_MAX), ..wording("x") },
         Wording { html: long(limits::TEMPLATE_HTML_CHARS_MAX), ..wording("x") },
     ] {
-        assert!(matches!(refuses(ID, wrong), Rejection::RuleViolated(_)));
+        assert!(matches!(refuses(ID, wrong), Rejection::Violating(_)));
     }
 }

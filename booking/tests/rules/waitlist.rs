@@ -164,7 +164,7 @@ fn wishes_are_kept_to() {
     join(&mut house, 2, showtime, Wishes { accessible: 1, ..wishes(2) });
     join(&mut house, 3, showtime, Wishes { together: true, ..wishes(2) });
     let too_cheap = Wishes { highest_price: Some(4_749), ..wishes(1) };
-    assert!(matches!(house.apply(joining(4, showtime, too_cheap), None).reply, Err(Rejection::RuleViolated(_))));
+    assert!(matches!(house.apply(joining(4, showtime, too_cheap), None).reply, Err(Rejection::Violating(_))));
     join(&mut house, 4, showtime, Wishes { highest_price: Some(4_750), ..wishes(1) });
     // A seat in the stalls: not for the first three.
     give_back(&mut house, &[0]);
@@ -276,7 +276,7 @@ fn staff_pause_offer_and_let_the_lot_decide() {
     house.must(Command::OfferSeats(OfferSeats { organization: SHOP, entry: EntryId(2) }));
     assert_eq!((state(&house, 1), offered(&house, 2)), (EntryState::Waiting, vec![0]));
     let by_lot = WaitlistSettings { by_lot: true, ..WaitlistSettings::default() };
-    assert!(matches!(house.apply(set(by_lot), None).reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(house.apply(set(by_lot), None).reply, Err(Rejection::Conflicting(_))));
     house.must(set(WaitlistSettings::default()));
     give_back(&mut house, &[1]);
     assert_eq!(offered(&house, 1), [1]);
@@ -290,7 +290,7 @@ fn staff_pause_offer_and_let_the_lot_decide() {
     assert!(!line.is_sorted_by_key(|(_, id)| *id), "nobody was passed by anybody: {line:?}");
     // A closed list takes nobody.
     house.must(set(WaitlistSettings { open: false, ..by_lot }));
-    assert!(matches!(house.apply(joining(40, showtime, wishes(1)), None).reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(house.apply(joining(40, showtime, wishes(1)), None).reply, Err(Rejection::Conflicting(_))));
 }
 
 #[test]

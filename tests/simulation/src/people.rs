@@ -147,7 +147,7 @@ impl Asker {
     pub(crate) async fn is_refused(&mut self, command: Command) -> Option<()> {
         let told = format!("{command:?}");
         let found = self.answer(command).await?.outcome;
-        if !matches!(found, Err(Rejection::Conflict(_))) {
+        if !matches!(found, Err(Rejection::Conflicting(_) | Rejection::Conflict(_))) {
             self.wrong(format!("{told} was answered {found:?}, and cannot be"));
         }
         Some(())

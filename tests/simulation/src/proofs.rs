@@ -156,7 +156,10 @@ impl Holder {
         let found = self.asker.both(first, second).await?;
         let is_in = [one, two].map(|id| Ok(Reply::Session(id)));
         let let_in = found.iter().zip(&is_in).filter(|(found, is_in)| found == is_in).count();
-        let refused = found.iter().filter(|found| matches!(found, Err(Rejection::Conflict(_)))).count();
+        let refused = found
+            .iter()
+            .filter(|found| matches!(found, Err(Rejection::Conflicting(_) | Rejection::Conflict(_))))
+            .count();
         if (let_in, refused) != (1, 1) {
             self.asker.wrong(format!("{proof:?} was shown by two: {found:?}"));
         }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use booking::audit::Action;
+use booking::rejection::{AnswerFault, Conflict, PlanDefect, Violation};
 use booking::{Command, Record, RecordKey, Rejection, Reply, Request, Thing};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -62,13 +63,17 @@ pub(super) fn compare(today: &str) {
 
 /// Reads a line's bytes as what its name says.
 fn open(line: &str) {
-    let (name, hex) = line.split_once(' ').unwrap();
+    let (name, hex) = (name(line), line.split(' ').nth(1).unwrap());
     let (kind, of) = name.split_once("::").unwrap();
     let digits = hex.as_bytes().chunks(2).map(|pair| str::from_utf8(pair).unwrap());
     let bytes: Vec<u8> = digits.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect();
     match kind {
         "Command" => read::<Command>(of, &bytes),
         "Rejection" => read::<Rejection>(of, &bytes),
+        "Conflict" => read::<Conflict>(of, &bytes),
+        "Violation" => read::<Violation>(of, &bytes),
+        "AnswerFault" => read::<AnswerFault>(of, &bytes),
+        "PlanDefect" => read::<PlanDefect>(of, &bytes),
         "Thing" => read::<Thing>(of, &bytes),
         "Reply" => read::<Reply>(of, &bytes),
         "RecordKey" => read::<RecordKey>(of, &bytes),

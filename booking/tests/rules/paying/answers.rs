@@ -75,7 +75,7 @@ fn who_buys_answers_what_is_needed_and_is_told_what_is_not() {
         (vec![given("shoes", None, "43")], "shoes", None),
     ] {
         let refused = place(&mut till, answers, None).unwrap_err();
-        let Rejection::AnswerWrong { event, question: named, ticket: of, .. } = &refused else { panic!("{refused:?}") };
+        let Rejection::BadAnswer { event, question: named, ticket: of, .. } = &refused else { panic!("{refused:?}") };
         assert_eq!((*event, &**named, *of), (EventId(1), question, ticket), "{refused:?}");
     }
     let order = place(&mut till, vec![car, ben, ada, given("meal", Some(1), "soup")], None).unwrap();
@@ -92,7 +92,7 @@ fn who_buys_answers_what_is_needed_and_is_told_what_is_not() {
 fn the_box_office_may_leave_answers_out_but_not_make_them_up() {
     let mut till = curious();
     let refused = place(&mut till, vec![given("meal", Some(0), "fish")], Some(Pay::Cash));
-    assert!(matches!(refused, Err(Rejection::AnswerWrong { .. })), "{refused:?}");
+    assert!(matches!(refused, Err(Rejection::BadAnswer { .. })), "{refused:?}");
     let order = place(&mut till, vec![given("guest", Some(1), "Ben")], Some(Pay::Cash)).unwrap();
     assert_eq!(said(&order, "guest"), [(1, "Ben".to_owned())]);
 }
@@ -110,13 +110,13 @@ fn buyers_correct_answers_until_it_begins_and_staff_always() {
     assert_eq!(said(&till.get(id), "guest"), [(0, "Ada".to_owned()), (1, "Cid".to_owned())]);
     assert_eq!(till.get(id).history.last().unwrap().2, OrderStep::AnswersChanged);
     let refused = update(&mut till, change(None, vec![given("guest", Some(1), "")]));
-    assert!(matches!(refused, Err(Rejection::AnswerWrong { .. })), "{refused:?}");
+    assert!(matches!(refused, Err(Rejection::BadAnswer { .. })), "{refused:?}");
     update(&mut till, change(Some(SHOP), vec![given("guest", Some(0), "")])).unwrap();
     assert_eq!(said(&till.get(id), "guest"), [(1, "Cid".to_owned())]);
 
     till.house.now_ms = CURTAIN_MS;
     let late = update(&mut till, change(None, vec![given("guest", Some(1), "Dan")]));
-    assert!(matches!(late, Err(Rejection::RuleViolated(_))), "{late:?}");
+    assert!(matches!(late, Err(Rejection::Violating(_))), "{late:?}");
     update(&mut till, change(Some(SHOP), vec![given("guest", Some(1), "Dan")])).unwrap();
     assert_eq!(said(&till.get(id), "guest"), [(1, "Dan".to_owned())]);
 }
@@ -136,6 +136,6 @@ fn questions_that_nobody_could_answer_are_refused() {
         (0..21).map(|n| once(&n.to_string(), AnswerKind::Text)).collect(),
     ] {
         let refused = ask(&mut till, wrong.clone());
-        assert!(matches!(refused, Err(Rejection::RuleViolated(_))), "{wrong:?}: {refused:?}");
+        assert!(matches!(refused, Err(Rejection::Violating(_))), "{wrong:?}: {refused:?}");
     }
 }

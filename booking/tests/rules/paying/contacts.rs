@@ -70,7 +70,7 @@ fn tickets_go_once_to_a_number_that_is_given_later_and_to_few_of_them() {
     }
     assert_eq!(whom(&till, &mut since).len(), PHONES_PER_ORDER_MAX - 1);
     for bad in ["0151 23456789", "+49", "+0151234567", "+49 151 23456789", "+4915123456789012", "+49151x345678"] {
-        assert!(matches!(phone(&mut till, order, bad), Err(Rejection::RuleViolated(_))), "{bad}");
+        assert!(matches!(phone(&mut till, order, bad), Err(Rejection::Violating(_))), "{bad}");
     }
     let id = ContactId::Order(order);
     for (id, organization) in [(ContactId::Order(OrderId(999)), None), (id, Some(OrganizationId(9)))] {
@@ -108,6 +108,6 @@ fn browsers_are_notified_of_other_seats_until_they_are_gone() {
     let short = Subscription { key: [4; 64].into(), ..browser(1) };
     for bad in [plain, short] {
         let refused = change(&mut till, order, ContactChange::Browser(Box::new(bad)));
-        assert!(matches!(refused, Err(Rejection::RuleViolated(_))), "{refused:?}");
+        assert!(matches!(refused, Err(Rejection::Violating(_))), "{refused:?}");
     }
 }

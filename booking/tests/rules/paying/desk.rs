@@ -4,6 +4,7 @@ use booking::command::UpdateOrder;
 use booking::ids::{OrderId, OrganizationId};
 use booking::limits::ORDER_STEPS_MAX;
 use booking::orders::OrderStep;
+use booking::rejection::Conflict;
 use booking::{Command, Rejection, Reply, Thing, invariants};
 
 use super::super::house::SHOP;
@@ -63,7 +64,7 @@ fn staff_change_who_buys_and_note_what_they_know() {
         UpdateOrder { note: Some("n".repeat(2_001).into()), ..nothing(order, Some(SHOP)) },
     ] {
         let refused = update(&mut till, wrong);
-        assert!(matches!(refused, Err(Rejection::RuleViolated(_))), "{refused:?}");
+        assert!(matches!(refused, Err(Rejection::Violating(_))), "{refused:?}");
     }
 }
 
@@ -76,7 +77,7 @@ fn buyers_change_their_name_only_and_not_without_end() {
         UpdateOrder { note: Some("n".into()), ..nothing(order, None) },
     ] {
         let refused = update(&mut till, not_theirs);
-        assert!(matches!(refused, Err(Rejection::RuleViolated(_))), "{refused:?}");
+        assert!(matches!(refused, Err(Rejection::Violating(_))), "{refused:?}");
     }
     let mut done = 0;
     let refused = loop {
@@ -86,10 +87,10 @@ fn buyers_change_their_name_only_and_not_without_end() {
             Err(why) => break why,
         }
     };
-    assert!(matches!(refused, Rejection::Conflict(_)), "{refused:?}");
+    assert!(matches!(refused, Rejection::Conflicting(_)), "{refused:?}");
     assert_eq!(till.get(order).history.len(), ORDER_STEPS_MAX / 2);
     till.refund(order, Some(SHOP), &[0], false).unwrap();
     assert!(till.get(order).history.len() > ORDER_STEPS_MAX / 2, "its refund is told all the same");
     let over = update(&mut till, UpdateOrder { name: Some("Ada".into()), ..nothing(order, None) });
-    assert_eq!(over, Err(Rejection::Conflict("the order is over: only staff change it".into())));
+    assert_eq!(over, Err(Conflict::OrderClosed.into()));
 }

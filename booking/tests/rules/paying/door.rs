@@ -45,7 +45,7 @@ fn a_ticket_lets_one_in_at_a_time() {
     assert_eq!(scan(&mut till, first, (1, 0), Way::Out), Verdict::Left);
     assert_eq!(scan(&mut till, first, (1, 0), Way::In), Verdict::Admitted, "out and in again");
     // What was used is given back by staff only, and lets nobody in afterwards.
-    assert!(matches!(till.refund(order, None, &[0], false), Err(Rejection::RuleViolated(_))));
+    assert!(matches!(till.refund(order, None, &[0], false), Err(Rejection::Violating(_))));
     till.refund(order, Some(SHOP), &[0], false).unwrap();
     assert_eq!(scan(&mut till, first, (1, 0), Way::In), Verdict::Void);
     assert_eq!(scan(&mut till, second, (1, 0), Way::In), Verdict::Admitted);
@@ -81,7 +81,7 @@ fn a_ticket_that_was_passed_on_is_good_in_its_newest_form_only() {
     assert_eq!(scan(&mut till, ticket, (1, 0), Way::In), Verdict::Replaced);
     assert_eq!(scan(&mut till, ticket, (1, 1), Way::In), Verdict::Admitted);
     let used = till.house.apply(pass_on("Yve", None), None).reply;
-    assert!(matches!(used, Err(Rejection::Conflict(_))), "{used:?}");
+    assert!(matches!(used, Err(Rejection::Conflicting(_))), "{used:?}");
 }
 
 #[test]

@@ -6,6 +6,7 @@ use booking::command::{RefundShowtime, TransferHeldTicket, TransferTicket};
 use booking::ids::{MailId, OrderId, ShowtimeId, TicketId};
 use booking::letters::Letter;
 use booking::letters::showtime::Turn;
+use booking::rejection::Conflict;
 use booking::{Command, RULES_VERSION, Rejection};
 
 use super::super::house::SHOP;
@@ -87,12 +88,12 @@ fn a_holder_transfers_the_ticket_as_long_as_it_is_theirs_and_then_the_next_one_h
     let order = till.paid(&[(1, &[0])]);
     let ticket = till.get(order).tickets[0].id;
     let nobodys = till.house.apply(transfer_held(ticket, 0, BEN), None).reply;
-    assert!(matches!(nobodys, Err(Rejection::Conflict(_))), "nobody holds it but its buyer: {nobodys:?}");
+    assert!(matches!(nobodys, Err(Rejection::Conflicting(_))), "nobody holds it but its buyer: {nobodys:?}");
     transfer(&mut till, order, &[BEN]);
     till.house.must(transfer_held(ticket, 1, CLEO));
     // Ben tries again with what he has, as if it were his still.
     let refused = till.house.apply(transfer_held(ticket, 1, "dan@example.org"), None).reply;
-    assert_eq!(refused, Err(Rejection::Conflict("the ticket has been transferred to somebody else".into())));
+    assert_eq!(refused, Err(Conflict::TicketTransferred.into()));
     let now = till.get(order).tickets[0].clone();
     assert_eq!((now.generation, &*now.holder.unwrap().email), (2, CLEO));
     let passed = written(&till, &mut since).pop();

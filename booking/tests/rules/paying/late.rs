@@ -83,7 +83,7 @@ fn money_that_went_by_an_earlier_attempt_went() {
     say(&mut till, id, (1, Some("re_b")), RefundFact::Done);
     assert_eq!(tasks(&till).len(), 1, "told once");
     let again = Command::RetryTask(RetryTask { organization: SHOP, id: tasks(&till)[0].id });
-    assert!(matches!(till.house.apply(again, None).reply, Err(Rejection::Conflict(_))), "not a third time");
+    assert!(matches!(till.house.apply(again, None).reply, Err(Rejection::Conflicting(_))), "not a third time");
     resolve(&mut till, false).unwrap();
     assert_eq!((till.get(id).refunds[0].state, tasks(&till).len()), (RefundState::Done, 0));
     assert_eq!(till.get(id).history.last().unwrap().2, OrderStep::Resolved(false, "seen to".into()));
@@ -113,7 +113,7 @@ fn a_refund_is_tried_again_a_bounded_number_of_times() {
     }
     let last = say(&mut till, id, (limits::REFUND_ATTEMPTS_MAX as u16, Some("re_last")), failed());
     assert_eq!((last.state, last.over.len()), (RefundState::Failed, limits::REFUND_ATTEMPTS_MAX));
-    assert!(matches!(till.house.apply(retry(&till), None).reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(till.house.apply(retry(&till), None).reply, Err(Rejection::Conflicting(_))));
     resolve(&mut till, true).unwrap();
 }
 
@@ -182,7 +182,7 @@ fn an_intent_that_may_bring_money_is_not_resolved_as_left_open() {
     let task = tasks(&till)[0].id;
     let trouble = booking::command::ReportTrouble { id: task, why: "no answer".into(), for_good: false };
     till.house.must(Command::ReportTrouble(trouble));
-    assert!(matches!(resolve(&mut till, false), Err(Rejection::Conflict(_))));
+    assert!(matches!(resolve(&mut till, false), Err(Rejection::Conflicting(_))));
     resolve(&mut till, true).unwrap();
     assert_eq!(till.get(id).online().unwrap().state, OnlineState::Voided);
     let steps: Vec<OrderStep> = till.get(id).history.iter().map(|(_, _, step)| step.clone()).collect();

@@ -158,7 +158,7 @@ fn who_reads_an_address_finds_what_was_bought_with_it_and_nobody_learns_whether_
     till.house.now_ms += ORDERS_ASKED_MS;
     till.house.must(find(ADA));
     assert_eq!(written(&till, &mut since).len(), 1);
-    assert!(matches!(till.house.apply(find("nobody"), None).reply, Err(Rejection::RuleViolated(_))));
+    assert!(matches!(till.house.apply(find("nobody"), None).reply, Err(Rejection::Violating(_))));
     // What is over is found no more.
     till.house.now_ms = CURTAIN_MS + OVER_AFTER_MS;
     till.house.must(find(ADA));
@@ -174,7 +174,7 @@ fn a_letter_is_sent_or_not_and_staff_have_it_sent_again() {
     let report = |failed: Option<&str>| Command::ReportLetter(ReportLetter { id, failed: failed.map(Into::into) });
     let again = || Command::RetryLetter(RetryLetter { id });
     let send = |organization, order| Command::SendTickets(SendTickets { organization, order });
-    assert!(matches!(till.house.apply(send(SHOP, order), None).reply, Err(Rejection::Conflict(_))), "it waits");
+    assert!(matches!(till.house.apply(send(SHOP, order), None).reply, Err(Rejection::Conflicting(_))), "it waits");
     till.house.now_ms += 1;
     till.house.must(report(Some("no such mailbox")));
     let at_ms = till.house.now_ms;
@@ -185,7 +185,7 @@ fn a_letter_is_sent_or_not_and_staff_have_it_sent_again() {
     // Whoever led before tells late that it could not.
     till.house.must(report(Some("no answer")));
     assert_eq!(mail(&till).delivery, Delivery::Sent { at_ms });
-    assert!(matches!(till.house.apply(again(), None).reply, Err(Rejection::Conflict(_))));
+    assert!(matches!(till.house.apply(again(), None).reply, Err(Rejection::Conflicting(_))));
 
     // The address was wrong.
     let update = UpdateOrder {

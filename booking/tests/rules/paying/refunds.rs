@@ -17,6 +17,7 @@ use booking::orders::{Buyer, Order, OrderState, OrderStep};
 use booking::payments::OnlineState;
 use booking::prices::{Fee, FeeAmount, Per};
 use booking::refunds::RefundState;
+use booking::rejection::Conflict;
 use booking::tasks::Duty;
 use booking::{Actor, Command, RULES_VERSION, Rejection, Reply, invariants};
 
@@ -152,15 +153,12 @@ fn a_ticket_goes_back_alone_and_its_seat_is_sold_again() {
     assert_eq!((order.state, order.refunds[0].amount), (OrderState::PartlyRefunded, 4_500));
     assert_eq!([0, 1, 2].map(|seat| till.seat(1, seat)), [PlaceState::Sold, PlaceState::Free, PlaceState::Sold]);
     let again = till.paid(&[(1, &[1])]);
-    assert_eq!(
-        till.refund(id, Some(SHOP), &[1], false),
-        Err(Rejection::Conflict("a ticket was given back already".into()))
-    );
+    assert_eq!(till.refund(id, Some(SHOP), &[1], false), Err(Conflict::AlreadyRefunded.into()));
     let order = till.refund(id, Some(SHOP), &[], false).unwrap();
     assert_eq!((order.state, order.refunds[1].amount), (OrderState::Refunded, 9_500));
     assert_eq!(till.seat(1, 1), PlaceState::Sold, "the other's");
     assert_eq!(till.get(again).state, OrderState::Paid);
-    assert!(matches!(till.refund(id, Some(SHOP), &[], false), Err(Rejection::Conflict(_))), "nothing is left");
+    assert!(matches!(till.refund(id, Some(SHOP), &[], false), Err(Rejection::Conflicting(_))), "nothing is left");
     assert_eq!(till.refund(id, Some(OrganizationId(9)), &[], false), Err(Rejection::NotFound(booking::Thing::Order)));
 }
 
@@ -186,11 +184,11 @@ fn buyers_give_tickets_back_by_the_rule_of_the_event() {
     // Whether fees stay is not theirs to say.
     assert_eq!(till.refund(first, None, &[], true).unwrap().refunds[0].amount, 4_750);
     till.house.now_ms = CURTAIN_MS - 3_600_000 + 1;
-    assert!(matches!(till.refund(second, None, &[], false), Err(Rejection::RuleViolated(_))), "too late");
+    assert!(matches!(till.refund(second, None, &[], false), Err(Rejection::Violating(_))), "too late");
     till.house.now_ms = CURTAIN_MS - 3_600_000;
     till.no_refunds();
     let none = |till: &mut Till| till.refund(second, None, &[], false);
-    assert!(matches!(none(&mut till), Err(Rejection::RuleViolated(_))), "no rule: never");
+    assert!(matches!(none(&mut till), Err(Rejection::Violating(_))), "no rule: never");
 }
 
 #[test]
@@ -317,7 +315,7 @@ fn what_is_cancelled_before_it_is_paid_costs_nothing_and_after_it_is_refunded() 
     let paying = till.order(&[(1, &[0])]);
     let amount = till.get(paying).total;
     till.say(paying, Fact::Authorised { amount });
-    assert!(matches!(till.house.apply(cancel(paying, None), None).reply, Err(Rejection::Conflict(_))), "not now");
+    assert!(matches!(till.house.apply(cancel(paying, None), None).reply, Err(Rejection::Conflicting(_))), "not now");
     till.say(paying, Fact::Captured { amount });
     let staff = till.house.apply_of(Actor::Buyer, cancel(paying, Some(SHOP)), None);
     assert!(staff.reply.is_ok(), "{staff:?}");
@@ -337,10 +335,10 @@ fn a_cancelled_showtime_is_refunded_bit_by_bit_and_no_faster_than_the_provider_i
     let begin =
         RefundShowtime { organization: SHOP, showtime: ShowtimeId(1), keeps_fees: false, reason: "fire".into() };
     let begin = Command::RefundShowtime(begin);
-    assert!(matches!(till.house.apply(begin.clone(), None).reply, Err(Rejection::Conflict(_))), "it takes place");
+    assert!(matches!(till.house.apply(begin.clone(), None).reply, Err(Rejection::Conflicting(_))), "it takes place");
     till.change(1, |details| details.state = ShowtimeState::Cancelled);
     till.house.must(begin.clone());
-    assert!(matches!(till.house.apply(begin, None).reply, Err(Rejection::Conflict(_))), "it is under way");
+    assert!(matches!(till.house.apply(begin, None).reply, Err(Rejection::Conflicting(_))), "it is under way");
     let (mut ticks, mut most) = (0, 0);
     while till.house.state.next_due_ms().is_some_and(|due| due <= till.house.now_ms) {
         till.house.must(Command::Tick);

@@ -1,0 +1,152 @@
+//! The ways in which the values of a command can break a rule.
+
+use super::table::reasons;
+
+reasons! {
+    /// Why a value is not allowed. Append-only.
+    Violation:
+    Empty { member: Box<str> } => "{member} must not be empty",
+    TooLong { member: Box<str>, max: usize } => "{member} must have at most {max} characters",
+    OutOfRange { member: Box<str>, min: i128, max: i128, value: i128 } =>
+        "{member} must be {min} to {max}, not {value}",
+    WrongCount { of: Box<str>, min: usize, max: usize, count: usize } =>
+        "the number of {of} must be {min} to {max}, not {count}",
+    OrganizationLimit { of: Box<str>, max: usize } => "an organization can have at most {max} {of}",
+    TierQuantity { id: Box<str>, min: u32, max: u32, wanted: u32 } =>
+        "the price tier {id} is sold in quantities of {min} to {max}, not {wanted}"
+        was "of the price tier {id} {min} to {max} are sold together, not {wanted}",
+    TicketTypeQuantity { id: Box<str>, min: u32, max: u32, wanted: u32 } =>
+        "the ticket type {id} is sold in quantities of {min} to {max}, not {wanted}"
+        was "of the ticket type {id} {min} to {max} are sold together, not {wanted}",
+    PasswordRequired => "password is required"
+        was "password is needed",
+    TooManyMemberships { max: usize } => "a user can be a member of at most {max} organizations",
+    NotAnEmailAddress { member: Box<str> } => "{member} must be an e-mail address",
+    PasskeyTooLarge { max: usize } => "a passkey's id and key have at most {max} bytes",
+    TooManyPasskeys { max: usize } => "an account has at most {max} passkeys",
+    NameRequired => "name is required"
+        was "name is needed",
+    TooManyUsers { max: usize } => "there can be at most {max} users",
+    ObjectNotAnId => "object must be an id",
+    EmptyBlock => "a block needs at least one place",
+    TooManyBlocks { max: usize } => "a showtime can have at most {max} blocks"
+        was "a showtime can have {max} blocks",
+    DuplicateQuestion { id: Box<str> } => "two questions have the id {id}",
+    BadChoice { choice: Box<str> } => "the choice {choice} appears twice, or has spaces before or after it"
+        was "the choice {choice} is there twice, or has blanks around it",
+    EndsBeforeStart => "ends_at must be after starts_at",
+    SaleEndsBeforeStart => "on_sale_until must be after on_sale_from",
+    BadCountry => "country must be a code of two capital letters, such as DE",
+    BadTimeZone => "zone must be an IANA time zone, such as Europe/Berlin",
+    DuplicateView { section: Box<str> } => "there are two views from the section {section}",
+    BadPhone => "phone must be a number in international form, such as +49 151 23456789",
+    BadBrowserAddress => "notifications cannot be sent to this browser address or key",
+    DuplicatePlace => "a place appears twice"
+        was "a place is named twice",
+    DuplicateArea => "an area appears twice"
+        was "an area is named twice",
+    EmptyHold => "a hold needs at least one place",
+    QuantitiesDiffer => "the quantities of best_available.ticket_types must add up to quantity",
+    TooManyTicketTypes => "there are more ticket types than places"
+        was "more ticket types are named than places",
+    PlaceWithoutPrice => "a place has no price tier in this showtime",
+    ImageWidths => "the files of an image must be of growing width",
+    FocusOutside => "the focus of a picture must be 0 to 100 per cent from its left and top",
+    TooManyItems { member: Box<str>, max: usize } => "{member} can have at most {max} items",
+    UnsafeUri { member: Box<str>, uri: Box<str> } =>
+        "{member} must each be https://…, http:// only to this computer (127.0.0.1, [::1], localhost), or an app's \
+         own scheme with a dot in it (com.example.app:/…), without spaces and without #: {uri}",
+    ScopeNotAllowed { client: Box<str>, scope: Box<str> } => "{client} may not ask for {scope}",
+    NonceTooLong { max: usize } => "nonce can have at most {max} bytes",
+    BadSigningKey { bits: usize, bytes: usize } =>
+        "a signing key cannot have {bits} bits, or {bytes} bytes when it is sealed"
+        was "a signing key of {bits} bits, or sealed in {bytes} bytes",
+    QuietHoursTooLong { hours: u64 } => "quiet hours can last at most {hours} hours",
+    AnswersClosed => "the showtime has begun, so only staff can change answers"
+        was "the showtime has begun: only staff change answers now",
+    ChangeNeedsStaff => "only staff can change an order's e-mail address and note"
+        was "only staff change an order's e-mail address and its note",
+    BuyerRemoved => "the buyer's name and e-mail address can be changed but not removed"
+        was "the buyer's name and e-mail address can be changed, not taken away",
+    WrongNumberOfHolds { max: usize } => "an order needs 1 to {max} holds",
+    MixedCurrencies => "all holds of an order must have the same currency"
+        was "the holds of one order must have one currency",
+    NotFree => "this order is not free: its price has changed",
+    DuplicateHold => "a hold appears twice"
+        was "a hold is named twice",
+    LimitNeedsStaff => "only staff can exceed the limit of tickets for each buyer"
+        was "only staff let a buyer have more places than one may have",
+    DuplicateTicket => "a ticket appears twice"
+        was "a ticket is named twice",
+    NoScopes => "scopes must name at least one scope",
+    DuplicateTier { id: Box<str> } => "two price_tiers have the id {id}",
+    UnknownCategory { name: Box<str> } => "the plan has no category {name}",
+    CategoryInTwoTiers { name: Box<str> } => "two price_tiers cover the category {name}",
+    DuplicateTicketType { tier: Box<str>, id: Box<str> } => "two ticket_types of the tier {tier} have the id {id}",
+    EarlyPricesOutOfOrder { early: Box<str> } => "{early} must each end later than the one before"
+        was "{early} must end one after the other",
+    DuplicateFee { name: Box<str> } => "two fees have the name {name}",
+    TaxOnNothing { name: Box<str> } => "the tax {name} must be on tickets, on fees, or on both",
+    DuplicateTax { name: Box<str> } => "two taxes have the name {name}",
+    MixedTaxes { what: Box<str> } => "taxes on {what} must all be included in prices, or all on top of them",
+    UsedTicketRefund => "used tickets cannot be refunded"
+        was "a ticket that was used cannot be given back",
+    NotRefundable => "tickets for this event are not refundable"
+        was "tickets of this event cannot be given back",
+    RefundTooLate => "it is too late to refund tickets for this showtime"
+        was "it is too late to give tickets of this showtime back",
+    SubjectOfSeveralLines => "subject must be a single line",
+    VoucherWithoutEffect => "a voucher must have a discount, unlock ticket types, or open a block",
+    VoucherEndsBeforeStart => "valid_until must be after valid_from",
+    DuplicateCode => "a code appears twice"
+        was "a code is named twice",
+    BadVoucherCode { min: usize, max: usize } => "code must be {min} to {max} letters A-Z, digits, - and _",
+    TooManyForVoucher { most: u32 } => "the voucher covers at most {most} tickets",
+    VoucherNeedsEmail => "buyer.email is required, because the voucher has a limit for each buyer"
+        was "buyer.email is needed: the voucher may be used so many times by one buyer",
+    BadExtraDate => "the extra date must be a different showtime of the same event",
+    InvitationTooShort => "until must be at least an hour from now",
+    InvitationTooLate { minutes: u64 } => "until must be at least {minutes} minutes before the public sale opens",
+    NoQuantity => "quantity must be at least 1",
+    UntilInThePast => "until must be in the future",
+    NoSuitableTicket => "no suitable ticket is that cheap, or sold in that quantity",
+}
+
+reasons! {
+    /// What is wrong with a buyer's answer to a question. Append-only.
+    AnswerFault:
+    NotAsked => "this question does not belong to the order"
+        was "the order is not asked this",
+    NotForATicket => "this question is asked once for the whole order: leave out ticket"
+        was "it is asked once an order, not for a ticket",
+    TicketMissing => "this question is asked for each ticket: add ticket"
+        was "it is asked for each ticket: say for which",
+    UnknownTicket => "the order has no such ticket",
+    Required => "an answer is required"
+        was "it must be answered",
+    TooLong { max: usize } => "an answer can have at most {max} characters"
+        was "an answer has at most {max} characters",
+    NotAChoice { choices: Box<str> } => "the answer must be one of: {choices}"
+        was "the answer is one of: {choices}",
+    NotYesOrNo => "the answer must be yes or no"
+        was "the answer is yes or no",
+}
+
+reasons! {
+    /// Why a seating plan cannot be stored. Append-only.
+    PlanDefect:
+    TooLarge { of: Box<str>, count: usize, max: usize } => "the plan has {count} {of}, at most {max} are allowed",
+    NothingToSell => "the plan has no place to sell",
+    RowOutOfOrder { row: usize, label: Box<str> } => "row {row} ({label}) does not follow the row before it",
+    RowTooLong { row: usize, label: Box<str> } => "row {row} ({label}) is too long",
+    RowsAndSeatsDiffer => "rows and seats do not agree",
+    SeatMisplaced { id: Box<str> } => "seat {id} names a row or category that is not there",
+    BadSeatId { seat: usize, max: usize } => "seat {seat} needs an id of 1 to {max} characters",
+    BadSeatIndex => "the index of seat ids names a seat that is not there",
+    DuplicateSeat { id: Box<str> } => "two seats have the id {id}",
+    BadRun { first: u32 } => "the seats from {first} on are not neighbours in one row"
+        was "the seats from {first} on are no run of neighbours in a row",
+    DuplicateArea { id: Box<str> } => "two areas have the id {id}",
+    BadAreaId { area: usize, max: usize } => "area {area} needs an id of 1 to {max} characters",
+    AreaMisplaced { id: Box<str> } => "area {id} names a category or section that is not there",
+}
