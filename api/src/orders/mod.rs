@@ -196,7 +196,7 @@ async fn once_payable(app: &App, index: u64, placed: Arc<Order>) -> Result<(Arc<
     let mut pause = PAGE_LOOKED_AT_FIRST;
     loop {
         let now = app.after(index, |s| s.order(placed.id).cloned()).await?;
-        let waits = now.online().is_some_and(|online| online.state == OnlineState::Creating);
+        let waits = now.online().is_some_and(|online| online.state() == OnlineState::Creating);
         if !waits || began.elapsed() >= PAGE_WITHIN {
             let houses = app.after(index, |s| houses(s, &now)).await?;
             return Ok((now, houses));

@@ -263,12 +263,12 @@ fn payment<'a>(order: &'a Order, method: &'a str) -> PaymentJson<'a> {
         }
         Payment::Online(online) => online,
     };
-    let pays = online.state.may_lapse();
+    let pays = online.state().may_lapse();
     PaymentJson {
         id: Some(online.id),
         method,
         kind: None,
-        state: match online.state {
+        state: match online.state() {
             OnlineState::Creating => "creating",
             OnlineState::Awaiting => "awaiting_buyer",
             OnlineState::Capturing => "capturing",
@@ -279,10 +279,10 @@ fn payment<'a>(order: &'a Order, method: &'a str) -> PaymentJson<'a> {
         },
         amount,
         captured,
-        page: online.page.as_deref().filter(|_| pays),
+        page: online.page().filter(|_| pays),
         pays_until: Some(Time(online.pays_until_ms)),
-        declined: online.declined.as_deref(),
-        reference: online.intent.as_deref(),
+        declined: online.declined(),
+        reference: online.intent(),
     }
 }
 

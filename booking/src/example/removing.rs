@@ -177,7 +177,7 @@ fn release(state: &mut State, cx: &mut Context, hold: HoldId) {
 /// Whether nobody has anything to do about an order, and no money of anybody is left here. What was paid in cash was none.
 fn is_settled(order: &Order) -> bool {
     let Some(online) = order.online() else { return true };
-    matches!(online.state, OnlineState::Captured | OnlineState::Voided)
+    matches!(online.state(), OnlineState::Captured | OnlineState::Voided)
         && order.received() == order.given_back()
         && order.refunds.iter().all(|refund| refund.state == RefundState::Done && refund.task.is_none())
 }

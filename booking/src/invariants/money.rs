@@ -75,26 +75,26 @@ fn sums(order: &Order) -> Option<&'static str> {
 fn saga(order: &Order) -> Option<&'static str> {
     use OnlineState::{Awaiting, Captured, Capturing, Creating, Lapsing, Voided, Voiding};
     let online = order.online()?;
-    let agree = match (online.state, order.state) {
+    let agree = match (online.state(), order.state) {
         (Creating | Awaiting | Capturing, state) => state == OrderState::Pending,
         (Lapsing, state) => state == OrderState::Failed,
         (Voiding | Voided, state) => matches!(state, OrderState::Failed | OrderState::Cancelled),
         (Captured, state) => state != OrderState::Pending,
     };
-    (!agree || (online.captured != 0) != (online.state == Captured)).then_some("it and its payment do not agree")
+    (!agree || (online.captured() != 0) != (online.state() == Captured)).then_some("it and its payment do not agree")
 }
 
 /// What an order asks to be done, by the tasks that it names.
 fn tasks_of(order: &Order) -> impl Iterator<Item = (crate::ids::TaskId, Duty)> {
     let payment = order.online().and_then(|online| {
-        let duty = match online.state {
+        let duty = match online.state() {
             OnlineState::Creating => Duty::CreateIntent,
             OnlineState::Capturing => Duty::Capture,
             OnlineState::Lapsing => Duty::Settle,
             OnlineState::Voiding => Duty::Void,
             OnlineState::Awaiting | OnlineState::Captured | OnlineState::Voided => return None,
         };
-        Some((online.task.unwrap_or_default(), duty))
+        Some((online.task().unwrap_or_default(), duty))
     });
     let refunds = order.refunds.iter().filter_map(|refund| Some((refund.task?, Duty::Refund(refund.id))));
     payment.into_iter().chain(refunds)
@@ -105,8 +105,8 @@ fn duties(state: &State, order: &Order) -> Option<&'static str> {
         state.tasks.get(&id).is_some_and(|t| (t.order, t.organization, t.duty) == (order.id, order.organization, duty))
     });
     let none = order.online().is_none_or(|o| {
-        let asks = !matches!(o.state, OnlineState::Awaiting | OnlineState::Captured | OnlineState::Voided);
-        o.task.is_some() == asks
+        let asks = !matches!(o.state(), OnlineState::Awaiting | OnlineState::Captured | OnlineState::Voided);
+        o.task().is_some() == asks
     });
     let refunds = order.refunds.iter().all(|r| match r.state {
         RefundState::Pending | RefundState::Sent => r.task.is_some(),

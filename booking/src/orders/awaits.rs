@@ -24,7 +24,7 @@ fn refunds(order: Option<&Order>) -> u32 {
 }
 
 fn unpaid(order: Option<&Order>) -> impl Iterator<Item = ((u64, OrderId), ())> + Clone {
-    let voided = |online: &&Online| online.state == OnlineState::Voided && online.captured == 0;
+    let voided = |online: &&Online| online.state() == OnlineState::Voided && online.captured() == 0;
     let at_ms = |online: &Online| online.pays_until_ms.saturating_add(limits::UNPAID_KEPT_MS);
     order.and_then(|order| Some(((at_ms(order.online().filter(voided)?), order.id), ()))).into_iter()
 }

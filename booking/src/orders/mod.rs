@@ -228,7 +228,7 @@ impl Order {
     /// What came in, in minor units.
     pub fn received(&self) -> i64 {
         match (&self.payment, self.tickets.is_empty()) {
-            (Payment::Online(online), _) => online.captured,
+            (Payment::Online(online), _) => online.captured(),
             (Payment::Cash | Payment::Comp | Payment::Free | Payment::Imported(_), false) => self.total.amount,
             (Payment::Cash | Payment::Comp | Payment::Free | Payment::Imported(_), true) => 0,
         }
@@ -246,6 +246,6 @@ impl Order {
 
     /// When it ceases to keep its places unless it is paid, in ms; none if nothing ends by itself.
     pub fn lapses_at_ms(&self) -> Option<u64> {
-        self.online().filter(|online| online.state.may_lapse()).map(|online| online.pays_until_ms)
+        self.online().filter(|online| online.state().may_lapse()).map(|online| online.pays_until_ms)
     }
 }

@@ -12,7 +12,7 @@ use crate::letters::{self, Letter};
 use crate::limits;
 use crate::money::Money;
 use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment, answers, owning, tickets};
-use crate::payments::{Online, OnlineState};
+use crate::payments::{IntentRequest, Online};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{BLOCKS_GET_BACK, Context, State};
 use crate::tasks::{self, Duty};
@@ -140,19 +140,8 @@ fn payment(
     let times = parts.iter().filter_map(|part| state.showtimes.get(&part.showtime)).map(|s| s.details.payment_time_ms);
     let time_ms = times.min().unwrap_or(limits::PAYMENT_TIME_MS);
     let task = tasks::add(state, cx, (organization, c.id), Duty::CreateIntent);
-    Payment::Online(Box::new(Online {
-        id,
-        state: OnlineState::Creating,
-        pays_until_ms: cx.now_ms + time_ms,
-        return_url,
-        token,
-        description: Some(description(state, parts)),
-        intent: None,
-        page: None,
-        declined: None,
-        captured: 0,
-        task: Some(task),
-    }))
+    let request = IntentRequest { return_url, token, description: description(state, parts) };
+    Payment::Online(Box::new(Online::new(id, cx.now_ms + time_ms, request, task)))
 }
 
 /// The titles of what is paid for, each once.

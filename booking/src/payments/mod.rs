@@ -18,82 +18,18 @@
 //!
 //! | file | what |
 //! |---|---|
-//! | `mod` | what a payment is, and the table |
+//! | `mod` | the table |
+//! | `online` | a payment, and the data of each of its states |
 //! | `reports` | what the provider says, carried out |
 //!
 //! Deliberately not here: calls to the provider (`effects`), what is given back after the sale (see `refunds`).
 
-use serde::{Deserialize, Serialize};
-
-use crate::ids::{PaymentId, TaskId};
 use crate::orders::OrderState;
-use crate::tasks::Duty;
 
+mod online;
 pub(crate) mod reports;
 
-/// Where a payment by the provider is. Append-only.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum OnlineState {
-    /// The provider is asked to make an intent.
-    Creating,
-    /// The buyer is to pay.
-    Awaiting,
-    /// The money is promised, the places are kept: the provider is asked for it.
-    Capturing,
-    /// The money came.
-    Captured,
-    /// The time ran out and the places were given back: the provider is asked whether money was promised meanwhile, and
-    /// to cancel if not.
-    Lapsing,
-    /// The provider is asked to cancel.
-    Voiding,
-    /// No money came and none will.
-    Voided,
-}
-
-impl OnlineState {
-    /// Whether it ends by itself when its time runs out.
-    pub fn may_lapse(self) -> bool {
-        matches!(self, Self::Creating | Self::Awaiting)
-    }
-}
-
-/// A payment by the provider.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Online {
-    /// Its id: the provider knows it by it, too.
-    pub id: PaymentId,
-    /// Where it is.
-    pub state: OnlineState,
-    /// The order keeps its places until then, in ms, and on while it is captured.
-    pub pays_until_ms: u64,
-    /// Where the provider sends the buyer afterwards. This and the next two are forgotten once the intent is known.
-    pub return_url: Option<Box<str>>,
-    /// What the provider gave the buyer to pay with, if it did.
-    pub token: Option<Box<str>>,
-    /// What the buyer reads at the provider. Frozen, as all of the request for an intent is: repeated under its key it must
-    /// be the same, or the provider refuses it.
-    pub description: Option<Box<str>>,
-    /// The provider's name for it.
-    pub intent: Option<Box<str>>,
-    /// Where the buyer pays.
-    pub page: Option<Box<str>>,
-    /// Why the last attempt was declined.
-    pub declined: Option<Box<str>>,
-    /// What came in, in minor units.
-    pub captured: i64,
-    /// What is being done about it.
-    pub task: Option<TaskId>,
-}
-
-impl Online {
-    /// The intent is known, or no longer wanted: it will not be asked for again.
-    pub(crate) fn forget_request(&mut self) {
-        self.return_url = None;
-        self.token = None;
-        self.description = None;
-    }
-}
+pub use online::{IntentRequest, Online, OnlineState};
 
 /// What happens to a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -144,8 +80,6 @@ pub(crate) struct Step {
     pub(crate) to: OnlineState,
     pub(crate) order: OrderState,
     pub(crate) places: Places,
-    /// What is to be done in the outside world; whatever was to be done before no longer is.
-    pub(crate) duty: Option<Duty>,
     /// Whether all that came goes back.
     pub(crate) refund: bool,
 }
@@ -156,30 +90,26 @@ pub(crate) fn next(state: OnlineState, input: Input, free: bool) -> Option<Step>
     use OnlineState::{Awaiting, Captured, Capturing, Creating, Lapsing, Voided, Voiding};
     use OrderState::{Cancelled, Failed, Paid, Pending};
     use Places::{GiveBack, Pin, Sell, Stay, TakeAgain, TakeAndSell};
-    let step = |to, order, places, duty| Some(Step { to, order, places, duty, refund: false });
-    let refund = |order, places| Some(Step { to: Captured, order, places, duty: None, refund: true });
+    let step = |to, order, places| Some(Step { to, order, places, refund: false });
+    let refund = |order, places| Some(Step { to: Captured, order, places, refund: true });
     match (state, input) {
         // The way to the ticket.
-        (Creating, Input::Created | Input::Declined) => step(Awaiting, Pending, Stay, None),
-        (Creating | Awaiting, Input::Authorised) => step(Capturing, Pending, Pin, Some(Duty::Capture)),
-        (Creating | Awaiting | Capturing, Input::Captured) => step(Captured, Paid, Sell, None),
+        (Creating, Input::Created | Input::Declined) => step(Awaiting, Pending, Stay),
+        (Creating | Awaiting, Input::Authorised) => step(Capturing, Pending, Pin),
+        (Creating | Awaiting | Capturing, Input::Captured) => step(Captured, Paid, Sell),
         // It fails, or is given up, while the order owns its places.
         (Creating, Input::Refused) | (Creating | Awaiting | Capturing, Input::Cancelled) => {
-            step(Voided, Failed, GiveBack, None)
+            step(Voided, Failed, GiveBack)
         }
-        (Creating | Awaiting, Input::Lapsed) => step(Lapsing, Failed, GiveBack, Some(Duty::Settle)),
-        (Creating | Awaiting, Input::GivenUp) => step(Voiding, Cancelled, GiveBack, Some(Duty::Void)),
-        (Creating | Awaiting | Capturing, Input::WrongAmount { captured: false }) => {
-            step(Voiding, Failed, GiveBack, Some(Duty::Void))
-        }
+        (Creating | Awaiting, Input::Lapsed) => step(Lapsing, Failed, GiveBack),
+        (Creating | Awaiting, Input::GivenUp) => step(Voiding, Cancelled, GiveBack),
+        (Creating | Awaiting | Capturing, Input::WrongAmount { captured: false }) => step(Voiding, Failed, GiveBack),
         (Creating | Awaiting | Capturing, Input::WrongAmount { captured: true }) => refund(Failed, GiveBack),
         // Too late.
-        (Lapsing, Input::Authorised) if free => step(Capturing, Pending, TakeAgain, Some(Duty::Capture)),
-        (Lapsing, Input::Captured) if free => step(Captured, Paid, TakeAndSell, None),
-        (Lapsing, Input::Authorised | Input::WrongAmount { captured: false }) => {
-            step(Voiding, Failed, Stay, Some(Duty::Void))
-        }
-        (Lapsing | Voiding, Input::Cancelled | Input::Refused) => step(Voided, Failed, Stay, None),
+        (Lapsing, Input::Authorised) if free => step(Capturing, Pending, TakeAgain),
+        (Lapsing, Input::Captured) if free => step(Captured, Paid, TakeAndSell),
+        (Lapsing, Input::Authorised | Input::WrongAmount { captured: false }) => step(Voiding, Failed, Stay),
+        (Lapsing | Voiding, Input::Cancelled | Input::Refused) => step(Voided, Failed, Stay),
         // Not of a provider that keeps its word after `Voided`; but money that came is not ours to keep.
         (Lapsing | Voiding | Voided, Input::Captured | Input::WrongAmount { captured: true }) => refund(Failed, Stay),
         // Late, repeated or out of order: true, and of no consequence.

@@ -10,11 +10,12 @@ use crate::ids::OrderId;
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::orders::{Order, OrderState, OrderStep, owning, tickets};
+use crate::payments::online::{News, Phase};
 use crate::payments::{Input, Online, OnlineState, Places, Step, next};
 use crate::refunds::{self, RefundState};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{BLOCKS_GET_BACK, Context, State};
-use crate::tasks;
+use crate::tasks::{self, Duty};
 use crate::waitlist::inviting;
 
 /// The provider says something. What is no news, or comes too late to matter, changes nothing.
@@ -22,8 +23,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &Repo
     let order = state.orders.get(&c.order).filter(|o| o.organization == c.organization).cloned();
     let order = order.ok_or(Rejection::NotFound(Thing::Order))?;
     let online = order.online().ok_or(Rejection::NotFound(Thing::Payment))?;
-    let known = online.intent.as_ref();
-    if let (Some(known), Some(said)) = (known, &c.intent)
+    if let (Some(known), Some(said)) = (online.intent(), c.intent.as_deref())
         && known != said
     {
         // Whoever reports it sees to it that no money comes of an intent that no order knows.
@@ -36,7 +36,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &Repo
     learn(state, cx, actor, c);
     // Nobody wants a ticket for what does not take place: the promise is given back, nothing was taken. One that comes too late
     // is given back anyway.
-    let in_vain = input == Input::Authorised && online.state.may_lapse() && owning::is_called_off(state, &order);
+    let in_vain = input == Input::Authorised && online.state().may_lapse() && owning::is_called_off(state, &order);
     let input = if in_vain { Input::GivenUp } else { input };
     let captured = if let Fact::Captured { amount } = c.fact { Some(amount.amount.max(0)) } else { None };
     take_as(state, cx, actor, c.order, (input, captured), why);
@@ -71,35 +71,20 @@ fn reply(state: &State, id: OrderId) -> Result<Reply, Rejection> {
 }
 
 /// What a fact tells besides, if it is news.
-struct Lesson {
-    page: Option<Box<str>>,
-    declined: Option<Box<str>>,
-    intent: Option<Box<str>>,
-}
-
-fn lesson(online: &Online, c: &ReportPayment) -> Option<Lesson> {
-    let pays = online.state.may_lapse();
-    let page = if let Fact::Created { page } | Fact::Declined { page, .. } = &c.fact { page.clone() } else { None };
-    let page = page.filter(|_| pays && online.page.is_none());
+fn news(online: &Online, c: &ReportPayment) -> Option<News> {
+    let page = if let Fact::Created { page } | Fact::Declined { page, .. } = &c.fact { page.as_deref() } else { None };
     let declined = if let Fact::Declined { why, .. } = &c.fact { Some(cut(why)) } else { None };
-    let declined = declined.filter(|why| pays && online.declined.as_ref() != Some(why));
-    let intent = if online.intent.is_none() { c.intent.clone() } else { None };
-    let news = page.is_some() || declined.is_some() || intent.is_some();
-    news.then_some(Lesson { page, declined, intent })
+    online.news(c.intent.as_deref(), page, declined)
 }
 
 /// Takes note of what a fact tells besides.
 fn learn(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportPayment) {
     let Some(online) = state.orders.get(&c.order).and_then(|o| o.online()) else { return };
-    let Some(Lesson { page, declined, intent }) = lesson(online, c) else { return };
+    let Some(news) = news(online, c) else { return };
+    let declined = news.declined.clone();
     change(state, cx, c.order, |order, now_ms| {
         if let Some(online) = order.online_mut() {
-            online.intent = intent.or(online.intent.take());
-            online.page = page.or(online.page.take());
-            online.declined = declined.clone().or(online.declined.take());
-            if online.intent.is_some() {
-                online.forget_request();
-            }
+            online.learn(news);
         }
         if let Some(why) = declined {
             tell(order, now_ms, actor, OrderStep::Declined(why));
@@ -125,14 +110,16 @@ impl State {
         let Some(online) = order.online() else { return false };
         let (input, _) = input_of(order, c);
         // Places that are free now may be taken, and the other way round: either is news.
-        let steps = [false, true].map(|free| next(online.state, input, free));
-        steps == [None, None] && lesson(online, c).is_none() && (c.intent.is_none() || c.intent == online.intent)
+        let steps = [false, true].map(|free| next(online.state(), input, free));
+        steps == [None, None]
+            && news(online, c).is_none()
+            && (c.intent.is_none() || c.intent.as_deref() == online.intent())
     }
 
     /// Whether the provider is being asked for just what this says: its answer is on its way too, and makes it old news.
     pub fn is_being_asked(&self, report: &Command) -> bool {
         if let Command::ReportPayment(c) = report {
-            let state = self.orders.get(&c.order).and_then(|o| o.online()).map(|online| online.state);
+            let state = self.orders.get(&c.order).and_then(|o| o.online()).map(Online::state);
             matches!(
                 (state, &c.fact),
                 (Some(OnlineState::Creating), Fact::Created { .. })
@@ -189,15 +176,24 @@ fn take_as(
 ) {
     let Some(order) = state.orders.get(&id).cloned() else { return };
     let Some(online) = order.online() else { return };
-    let free = online.state == OnlineState::Lapsing && owning::can_be_taken_again(state, &order);
-    let Some(step) = next(online.state, input, free) else { return };
+    let free = online.state() == OnlineState::Lapsing && owning::can_be_taken_again(state, &order);
+    let Some(step) = next(online.state(), input, free) else { return };
     let promised =
-        online.state == OnlineState::Capturing || matches!(input, Input::Authorised | Input::WrongAmount { .. });
+        online.state() == OnlineState::Capturing || matches!(input, Input::Authorised | Input::WrongAmount { .. });
 
-    if let Some(task) = online.task {
+    if let Some(task) = online.task() {
         tasks::end(state, cx, task);
     }
-    let task = step.duty.map(|duty| tasks::add(state, cx, (order.organization, id), duty));
+    let mut task = |duty| tasks::add(state, cx, (order.organization, id), duty);
+    let phase = match step.to {
+        OnlineState::Creating => Phase::Creating(task(Duty::CreateIntent)),
+        OnlineState::Awaiting => Phase::Awaiting,
+        OnlineState::Capturing => Phase::Capturing(task(Duty::Capture)),
+        OnlineState::Captured => Phase::Captured(captured.unwrap_or(0)),
+        OnlineState::Lapsing => Phase::Lapsing(task(Duty::Settle)),
+        OnlineState::Voiding => Phase::Voiding(task(Duty::Void)),
+        OnlineState::Voided => Phase::Voided,
+    };
     let serials = move_places(state, cx, &order, step.places);
     let after = step.order_after(order.state);
     let issued = (after == OrderState::Paid).then(|| tickets::issue(cx, &order.parts));
@@ -205,13 +201,7 @@ fn take_as(
     change(state, cx, id, |order, now_ms| {
         order.state = after;
         if let Some(online) = order.online_mut() {
-            online.state = step.to;
-            online.task = task;
-            online.captured = captured.unwrap_or(online.captured);
-            if matches!(step.to, OnlineState::Captured | OnlineState::Voided) {
-                online.forget_request();
-                online.page = None;
-            }
+            online.enter(phase);
         }
         for (part, serial) in order.parts.iter_mut().zip(serials.into_iter().flatten()) {
             part.serial = serial;

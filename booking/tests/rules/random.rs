@@ -12,7 +12,7 @@ use booking::command::{
 use booking::ids::{BlockId, EventId, HoldId, KeyId, OrderId, OrganizationId, PlanId, ShowtimeId, VenueId};
 use booking::inventory::PlaceState;
 use booking::orders::{OrderState, TicketPlace};
-use booking::payments::OnlineState;
+use booking::payments::{Online, OnlineState};
 use booking::plan::{Plan, attribute};
 use booking::{
     Actor, Applied, Change, Command, Idempotency, Loader, Position, Proposal, Record, RecordKey, Rejection, Reply,
@@ -488,7 +488,7 @@ impl Tally {
             }
             Ok(Reply::Order(order)) => {
                 self.orders += 1;
-                *self.paid.entry((order.state, order.online().map(|o| o.state))).or_default() += 1;
+                *self.paid.entry((order.state, order.online().map(Online::state))).or_default() += 1;
             }
             Ok(Reply::Block(_)) => self.blocks += 1,
             Ok(Reply::Entry(_)) => self.waited += 1,

@@ -49,7 +49,7 @@ pub(crate) async fn attempt(cluster: &Cluster, provider: &impl Provider, task: &
     match found {
         Ok(intent) => report(cluster, &order, Some(intent.id.clone()), intent.fact()).await,
         // No intent was made, and none will be: without one there is nothing to settle or to cancel either.
-        Err(Failure::Refused(why)) if online.intent.is_none() && task.duty != Duty::Capture => {
+        Err(Failure::Refused(why)) if online.intent().is_none() && task.duty != Duty::Capture => {
             report(cluster, &order, None, Fact::Refused { why: why.into() }).await
         }
         Err(failure) => failure.into(),
@@ -57,21 +57,22 @@ pub(crate) async fn attempt(cluster: &Cluster, provider: &impl Provider, task: &
 }
 
 fn new_intent(order: &Order, online: &Online) -> NewIntent {
+    let request = online.request().unwrap_or_default();
     NewIntent {
         organization: order.organization,
         order: order.id,
         payment: online.id,
         amount: order.total,
-        return_url: online.return_url.clone(),
-        token: online.token.clone(),
-        description: online.description.clone().unwrap_or_default(),
+        return_url: request.return_url,
+        token: request.token,
+        description: request.description,
     }
 }
 
 /// The intent's name; it is made under the same key if no answer ever told it, so that none can be made later.
 async fn named(provider: &impl Provider, order: &Order, online: &Online) -> Result<Box<str>, Failure> {
-    match &online.intent {
-        Some(known) => Ok(known.clone()),
+    match online.intent() {
+        Some(known) => Ok(known.into()),
         None => provider.make(&new_intent(order, online)).await.map(|intent| intent.id),
     }
 }
@@ -93,7 +94,9 @@ const fn is_over(status: IntentStatus) -> bool {
 }
 
 async fn capture(provider: &impl Provider, online: &Online) -> Result<Intent, Failure> {
-    let Some(intent) = &online.intent else { return Err(Failure::Refused("the payment intent is unknown".to_owned())) };
+    let Some(intent) = online.intent() else {
+        return Err(Failure::Refused("the payment intent is unknown".to_owned()));
+    };
     let done = provider.capture(intent, online.id).await;
     or_as_it_is(provider, intent, done, is_over).await
 }
@@ -117,7 +120,7 @@ async fn void(provider: &impl Provider, order: &Order, online: &Online) -> Resul
 
 async fn refund(cluster: &Cluster, provider: &impl Provider, order: &Order, id: RefundId) -> Attempt {
     let refund = order.refunds.iter().find(|refund| refund.id == id);
-    let intent = order.online().and_then(|online| online.intent.clone());
+    let intent = order.online().and_then(|online| online.intent().map(Box::<str>::from));
     let (Some(refund), Some(intent)) = (refund, intent) else {
         return Attempt::Impossible("the refund's payment is unknown".to_owned());
     };

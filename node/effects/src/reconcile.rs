@@ -7,7 +7,7 @@ use futures_util::StreamExt;
 
 use booking::ids::{OrderId, TaskId};
 use booking::orders::Order;
-use booking::payments::OnlineState;
+use booking::payments::{Online, OnlineState};
 use booking::tasks::Duty;
 use raft::Cluster;
 
@@ -56,7 +56,8 @@ fn awaited(cluster: &Cluster, is_due: impl Fn(u64) -> bool) -> Vec<OrderId> {
 
 async fn ask(cluster: &Cluster, provider: &impl Provider, id: OrderId) {
     let Some(order) = of(cluster, id) else { return };
-    let intent = order.online().filter(|o| o.state == OnlineState::Awaiting).and_then(|o| o.intent.clone());
+    let intent =
+        order.online().filter(|o| o.state() == OnlineState::Awaiting).and_then(|o| o.intent().map(Box::<str>::from));
     let Some(intent) = intent else { return };
     match provider.read(&intent).await {
         Ok(now) if now.status != IntentStatus::Awaiting => {
@@ -108,7 +109,9 @@ async fn look_after_staffs(cluster: &Cluster, provider: &impl Provider) {
         let theirs = page.iter().filter(|task| task.trouble.as_ref().is_some_and(|trouble| trouble.for_good));
         for task in theirs.filter(|task| !matches!(task.duty, Duty::Refund(_))) {
             let Some(order) = of(cluster, task.order) else { continue };
-            let Some(intent) = order.online().and_then(|online| online.intent.clone()) else { continue };
+            let Some(intent) = order.online().and_then(|online| online.intent().map(Box::<str>::from)) else {
+                continue;
+            };
             if let Ok(now) = provider.read(&intent).await
                 && matches!(now.status, IntentStatus::Captured | IntentStatus::Cancelled)
             {
@@ -128,8 +131,8 @@ async fn look_at(cluster: &Cluster, provider: &impl Provider, pace: &Pace, inten
     let young = cluster.now_ms().saturating_sub(intent.made_at_ms) < pace.strays_after.as_millis() as u64;
     let order = of(cluster, id).filter(|order| order.organization == organization);
     let known = order.as_ref().and_then(|order| order.online());
-    let ours = known.is_some_and(|online| online.intent.as_ref().is_none_or(|name| *name == intent.id));
-    match (order.as_ref().filter(|_| ours), known.map(|online| online.state)) {
+    let ours = known.is_some_and(|online| online.intent().is_none_or(|name| *name == *intent.id));
+    match (order.as_ref().filter(|_| ours), known.map(Online::state)) {
         // Its task sees to it.
         (
             Some(_),

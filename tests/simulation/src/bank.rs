@@ -13,6 +13,7 @@ use booking::command::{RefundFact, ReportPayment, ReportRefund, RetryTask};
 use booking::ids::{OrderId, OrganizationId, PaymentId, RefundId, TaskId};
 use booking::inventory::PlaceState;
 use booking::orders::OrderState;
+use booking::payments::Online;
 use booking::refunds::RefundState;
 use booking::tasks::Duty;
 use booking::{Actor, Command, Request, State};
@@ -148,7 +149,7 @@ impl Bank {
     pub(crate) fn open(machines: &Machines) -> String {
         let tell = |state: &State| {
             let orders = state.orders_of(SHOP, OrderId::ALL).filter(|order| order.state == OrderState::Pending);
-            let orders: Vec<_> = orders.map(|order| (order.id, order.online().map(|o| o.state))).collect();
+            let orders: Vec<_> = orders.map(|order| (order.id, order.online().map(Online::state))).collect();
             format!("{orders:?} {:?}", state.tasks(TaskId(0)).collect::<Vec<_>>())
         };
         Self::furthest(machines, tell).unwrap_or_default()
@@ -172,8 +173,8 @@ impl Bank {
             known.insert(online.id, order.id);
             let status = at_bank.map(|kept| kept.intent.status);
             let captured = if status == Some(IntentStatus::Captured) { order.total.amount } else { 0 };
-            if captured != online.captured {
-                wrong(format!("{} has {} captured, the bank {captured}", order.id, online.captured));
+            if captured != online.captured() {
+                wrong(format!("{} has {} captured, the bank {captured}", order.id, online.captured()));
             }
             if matches!(status, Some(IntentStatus::Awaiting | IntentStatus::Authorised)) {
                 wrong(format!("the bank is left waiting for {}: {order:?}", order.id));

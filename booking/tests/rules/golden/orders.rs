@@ -15,7 +15,7 @@ use booking::holds::FromBlock;
 use booking::ids::{PaymentId, RefundId, TaskId, TicketId};
 use booking::money::Money;
 use booking::orders::{Asked, Order, OrderPart, OrderState, OrderStep, Payment, Ticket, TicketPlace, TicketState};
-use booking::payments::{Online, OnlineState};
+use booking::payments::{IntentRequest, Online, OnlineState};
 use booking::prices::Per;
 use booking::refunds::showtime::Refunding;
 use booking::refunds::{Refund, RefundState};
@@ -115,20 +115,16 @@ fn given() -> GivenAnswer {
     GivenAnswer { event: EVENT, question: "b".into(), ticket: Some(1), answer: "c".into() }
 }
 
+/// Every field is set, which no payment that the rules make has: so it is built from its stored form.
 fn online() -> Online {
-    Online {
-        id: PaymentId(0x1b),
-        state: OnlineState::Voided,
-        pays_until_ms: 4,
-        return_url: Some("https://s".into()),
-        token: Some("t".into()),
-        description: Some("e".into()),
-        intent: Some("pi_1".into()),
-        page: Some("https://p".into()),
-        declined: Some("no".into()),
-        captured: 3,
-        task: Some(TASK),
-    }
+    let texts = ["https://s", "t", "e", "pi_1", "https://p", "no"].map(Some);
+    let stored = (PaymentId(0x1b), OnlineState::Voided, 4_u64, texts, 3_i64, Some(TASK));
+    let online: Online = bincode::deserialize(&bincode::serialize(&stored).unwrap()).unwrap();
+    let request =
+        IntentRequest { return_url: Some("https://s".into()), token: Some("t".into()), description: "e".into() };
+    assert_eq!(online.request(), Some(request));
+    assert_eq!([online.intent(), online.page(), online.declined()], ["pi_1", "https://p", "no"].map(Some));
+    online
 }
 
 fn holder() -> Holder {

@@ -157,7 +157,7 @@ impl Point {
     fn likeness(&self) -> Likeness {
         let order = self.order();
         let refunds = order.refunds.iter().map(|r| (r.id, r.state, r.amount, r.attempt)).collect();
-        let online = order.online().unwrap().state;
+        let online = order.online().unwrap().state();
         (self.world.clone(), order.state, online, refunds, self.seats(), self.duties().len())
     }
 
@@ -333,8 +333,8 @@ impl Point {
         assert_ne!(order.state, OrderState::Pending, "it never ends {}", tell());
         assert_eq!(self.duties().len(), failed, "something stays to be done {}", tell());
         match self.world.intent {
-            Some(Intent::Captured) => assert_eq!(online.state, OnlineState::Captured, "{}", tell()),
-            Some(Intent::Cancelled) | None => assert_eq!(online.state, OnlineState::Voided, "{}", tell()),
+            Some(Intent::Captured) => assert_eq!(online.state(), OnlineState::Captured, "{}", tell()),
+            Some(Intent::Cancelled) | None => assert_eq!(online.state(), OnlineState::Voided, "{}", tell()),
             Some(Intent::Awaiting | Intent::Authorised) => panic!("the provider was left waiting {}", tell()),
         }
         // The ledgers agree: what came and did not go back is what the sold places cost.
@@ -394,7 +394,7 @@ fn money_and_seats_agree_in_every_order_of_what_can_happen() {
             if seen.insert(after.likeness()) {
                 after.check();
                 let order = after.order();
-                *ends.entry((order.state, order.online().unwrap().state)).or_default() += 1;
+                *ends.entry((order.state, order.online().unwrap().state())).or_default() += 1;
                 after.clone().complete();
                 todo.push_back(after);
             }

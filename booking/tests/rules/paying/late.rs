@@ -133,7 +133,7 @@ fn what_is_called_off_is_not_paid_for_any_more_and_what_was_is_refunded_whenever
 
     till.say(waiting, Fact::Authorised { amount });
     let order = till.get(waiting);
-    assert_eq!((order.state, order.online().unwrap().state), (OrderState::Cancelled, OnlineState::Voiding));
+    assert_eq!((order.state, order.online().unwrap().state()), (OrderState::Cancelled, OnlineState::Voiding));
     assert_eq!(tasks(&till).iter().filter(|task| task.duty == Duty::Void).count(), 1);
     // What had been asked for comes, and goes back though the refunds had passed it.
     till.say(capturing, Fact::Captured { amount });
@@ -160,11 +160,11 @@ fn an_order_that_nobody_paid_is_forgotten_after_a_day_and_one_that_was_paid_neve
     till.house.must(Command::Tick);
     till.house.now_ms += limits::UNPAID_KEPT_MS;
     till.house.must(Command::Tick);
-    assert_eq!(till.get(given_up).online().unwrap().state, OnlineState::Lapsing, "not before all is settled");
+    assert_eq!(till.get(given_up).online().unwrap().state(), OnlineState::Lapsing, "not before all is settled");
     till.say(given_up, Fact::Cancelled { why: "".into() });
     let order = till.get(given_up);
     let online = order.online().unwrap();
-    assert_eq!((online.state, &online.return_url, &online.page), (OnlineState::Voided, &None, &None));
+    assert_eq!((online.state(), online.request(), online.page()), (OnlineState::Voided, None, None));
     till.house.must(Command::Tick);
     assert!(till.house.state.order(given_up).is_none());
     assert_eq!(till.house.state.orders_of_showtime(ShowtimeId(1)).count(), 1);
@@ -184,7 +184,7 @@ fn an_intent_that_may_bring_money_is_not_resolved_as_left_open() {
     till.house.must(Command::ReportTrouble(trouble));
     assert!(matches!(resolve(&mut till, false), Err(Rejection::Conflicting(_))));
     resolve(&mut till, true).unwrap();
-    assert_eq!(till.get(id).online().unwrap().state, OnlineState::Voided);
+    assert_eq!(till.get(id).online().unwrap().state(), OnlineState::Voided);
     let steps: Vec<OrderStep> = till.get(id).history.iter().map(|(_, _, step)| step.clone()).collect();
     assert!(steps.contains(&OrderStep::Resolved(true, "seen to".into())), "{steps:?}");
 }

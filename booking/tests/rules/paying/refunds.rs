@@ -248,7 +248,7 @@ fn a_cart_succeeds_or_fails_together() {
     let amount = till.get(id).total;
     till.say(id, Fact::Authorised { amount });
     let order = till.get(id);
-    assert_eq!(order.online().unwrap().state, OnlineState::Voiding);
+    assert_eq!(order.online().unwrap().state(), OnlineState::Voiding);
     assert_eq!(order.history.last().unwrap().2, OrderStep::PlacesGone);
     till.say(id, Fact::Cancelled { why: "".into() });
 
@@ -285,7 +285,7 @@ fn another_amount_than_was_asked_for_buys_nothing() {
     let less = Money { amount: 4_749, ..till.get(id).total };
     till.say(id, Fact::Authorised { amount: less });
     let order = till.get(id);
-    assert_eq!((order.state, order.online().unwrap().state), (OrderState::Failed, OnlineState::Voiding));
+    assert_eq!((order.state, order.online().unwrap().state()), (OrderState::Failed, OnlineState::Voiding));
     let id = till.order(&[(1, &[1])]);
     till.say(id, Fact::Captured { amount: less });
     let order = till.get(id);
@@ -295,7 +295,7 @@ fn another_amount_than_was_asked_for_buys_nothing() {
         let id = till.order(&[(1, &[1])]);
         till.say(id, Fact::Captured { amount: Money { amount: nothing, ..less } });
         let order = till.get(id);
-        assert_eq!((order.state, order.online().unwrap().state), (OrderState::Failed, OnlineState::Voided));
+        assert_eq!((order.state, order.online().unwrap().state()), (OrderState::Failed, OnlineState::Voided));
         assert_eq!((order.refunds.len(), till.seat(1, 1)), (0, PlaceState::Free), "nothing came, nothing goes back");
     }
     assert_eq!(invariants::check(&till.house.state), Vec::<String>::new());
