@@ -206,7 +206,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
         ("until" = Option<Time>, Query, description = "Before this time")),
     responses((status = 200, description = "A page of the audit log", body = Page<DeedJson>)))]
 pub(crate) async fn list_any(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.staff(Scope::Cluster)?;
+    reading.caller.must_have(&[Scope::Cluster])?;
     let query: ListQuery = reading.query()?;
     page(&app, any(&query)?, &query).await
 }
@@ -280,7 +280,7 @@ pub(crate) async fn export(Shared(app): Shared<App>, reading: Reading) -> Result
         ("until" = Option<Time>, Query, description = "Before this time")),
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export_any(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
-    reading.caller.staff(Scope::Cluster)?;
+    reading.caller.must_have(&[Scope::Cluster])?;
     let query: ListQuery = reading.query()?;
     let whose = any(&query)?;
     table(app, whose, &query).await

@@ -28,7 +28,7 @@ const PARTS_AHEAD: usize = 4;
         restore`.",
     responses((status = 200, description = "The file", body = String, content_type = "application/octet-stream")))]
 pub(crate) async fn download(Shared(app): Shared<App>, action: Action) -> Result<Response, Problem> {
-    action.caller.staff(Scope::Cluster)?;
+    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     let failed = |error: std::io::Error| {
         tracing::error!(%error, "a backup could not be written");

@@ -31,6 +31,8 @@ const TOKENS_MAX: usize = booking::limits::HOLDS_PER_ORDER_MAX;
 pub(crate) struct Caller {
     staff: Option<Staff>,
     signed_in: Option<SignedIn>,
+    /// Whether the user who is signed in runs the cluster, with or without working for an organization.
+    is_operator: bool,
     /// Whether an access token was shown.
     is_program: bool,
     /// The user for whom a program acts.
@@ -184,16 +186,14 @@ impl Caller {
             // Whoever works for one need not say for which.
             None => user.roles.first().filter(|_| user.roles.len() == 1).map(|(id, _)| *id),
         };
-        let role = organization.and_then(|id| user.role(id));
-        let mut scopes: Vec<Scope> = role.map(|role| role.scopes().to_vec()).unwrap_or_default();
-        if user.is_operator {
-            scopes.extend(OPERATOR);
-        }
-        if !scopes.is_empty() {
-            // An operator who works for none has none: no id of an organization is 0.
-            let organization = organization.filter(|_| role.is_some()).unwrap_or(OrganizationId(0));
-            self.staff = Some(Staff { organization, scopes, actor: Actor::User(user.id) });
-        }
+        self.is_operator = user.is_operator;
+        self.staff = organization.and_then(|organization| {
+            let mut scopes = user.role(organization)?.scopes().to_vec();
+            if user.is_operator {
+                scopes.extend(OPERATOR);
+            }
+            Some(Staff { organization, scopes, actor: Actor::User(user.id) })
+        });
         Ok(())
     }
 
@@ -216,25 +216,32 @@ impl Caller {
 
     /// The organization that it works for.
     pub(crate) fn works_for(&self) -> Option<OrganizationId> {
-        // An operator who works for none has none.
-        self.staff.as_ref().map(|staff| staff.organization).filter(|id| id.0 != 0)
+        self.staff.as_ref().map(|staff| staff.organization)
     }
 
     /// Whether the audit log has what it does: of whoever works somewhere, and of programs.
     pub(crate) fn is_audited(&self) -> bool {
         let works = self.signed_in.as_ref().is_some_and(|who| who.user.is_audited());
-        self.staff.is_some() || self.is_program || works
+        self.is_staff() || self.is_program || works
     }
 
     /// Whether it works for any organization, or runs the cluster.
     pub(crate) fn is_staff(&self) -> bool {
-        self.staff.is_some()
+        self.staff.is_some() || self.is_operator
     }
 
     /// Whether nothing was shown.
     pub(crate) fn is_nobody(&self) -> bool {
         let shows_who = self.staff.is_some() || self.signed_in.is_some() || self.is_program;
         !shows_who && self.tokens.is_empty() && self.tickets.is_empty() && self.entry.is_none()
+    }
+
+    /// Refuses a caller who has none of these scopes, either from an organization or as an operator.
+    pub(crate) fn must_have(&self, scopes: &[Scope]) -> Result<(), Problem> {
+        if self.is_operator && OPERATOR.iter().any(|scope| scopes.contains(scope)) {
+            return Ok(());
+        }
+        self.staff_of(scopes).map(|_| ())
     }
 
     /// For whom it works, which must let it do this.

@@ -67,7 +67,7 @@ pub(crate) fn command(app: &App, name: &str) -> Command {
     request_body = OrganizationBody,
     responses((status = 201, description = "The organization with its first API key", body = OrganizationJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Cluster)?;
+    action.caller.must_have(&[Scope::Cluster])?;
     let body: OrganizationBody = action.json()?;
     let command = command(&app, &body.name);
     let request = action.request(action.mark()?, command);
@@ -82,14 +82,14 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     description = "Your own, or all with the scope `cluster`.",
     responses((status = 200, description = "A page of organizations", body = Page<OrganizationJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let key = reading.caller.staff_of(&Scope::NAMES.map(|(scope, _)| scope))?;
-    let all = key.scopes.contains(&Scope::Cluster);
+    reading.caller.must_have(&Scope::NAMES.map(|(scope, _)| scope))?;
+    let (all, own) = (reading.caller.must_have(&[Scope::Cluster]).is_ok(), reading.caller.works_for());
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<OrganizationId>()?);
     query.only(&[])?;
     let state = app.cluster.state();
-    let seen = state.organizations().filter(|o| after.is_none_or(|a| o.id > a) && (all || o.id == key.organization));
+    let seen = state.organizations().filter(|o| after.is_none_or(|a| o.id > a) && (all || Some(o.id) == own));
     let view = |o: &std::sync::Arc<booking::organizations::Organization>| OrganizationJson {
         id: o.id,
         name: o.name.clone(),

@@ -62,7 +62,7 @@ impl Needs {
             Self::Nothing | Self::Secret => Ok(()),
             Self::Token => caller.must_be_somebody(),
             Self::SignedIn => caller.must_be_signed_in().map(|_| ()),
-            Self::One(scopes) => caller.staff_of(scopes).map(|_| ()),
+            Self::One(scopes) => caller.must_have(scopes),
         }
     }
 

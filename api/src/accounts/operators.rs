@@ -35,7 +35,7 @@ fn view(user: &booking::accounts::User) -> OperatorJson {
 #[utoipa::path(get, path = "/api/v1/cluster/operators", tag = "Cluster", summary = "List operators",
     responses((status = 200, description = "A page of operators", body = Page<OperatorJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.staff(Scope::Cluster)?;
+    reading.caller.must_have(&[Scope::Cluster])?;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<UserId>()?);
@@ -61,7 +61,7 @@ pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<UserId>, action:
 }
 
 async fn set(app: &App, user: UserId, action: &Action, is_operator: bool) -> Result<raft::Answer, Problem> {
-    action.caller.staff(Scope::Cluster)?;
+    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     let answer = app.propose(action, 0, Command::SetOperator(SetOperator { user, is_operator })).await?;
     answer.accepted()?;

@@ -54,7 +54,7 @@ fn all(app: &App) -> (SigningKeysJson, u64) {
 #[utoipa::path(get, path = "/api/v1/cluster/signing-keys", tag = "Cluster", summary = "List the keys that sign tokens",
     responses((status = 200, description = "The keys, oldest first", body = SigningKeysJson)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.staff(Scope::Cluster)?;
+    reading.caller.must_have(&[Scope::Cluster])?;
     reading.fresh(&app, Consistency::Local).await?;
     let (keys, index) = all(&app);
     Ok(Reply::ok(&keys)?.at(index))
@@ -66,7 +66,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
         new key is not in use yet.",
     responses((status = 201, description = "The keys, oldest first", body = SigningKeysJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Cluster)?;
+    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     let id = ring::rotate(&app, action.caller.actor()).await?;
     app.must_find(|state| state.signing_key(id).map(|_| ())).await?;

@@ -100,7 +100,7 @@ impl Wanted {
 }
 
 fn runs_cluster(caller: &Caller) -> bool {
-    caller.staff(Scope::Cluster).is_ok()
+    caller.must_have(&[Scope::Cluster]).is_ok()
 }
 
 #[utoipa::path(get, path = "/api/v1/mails", tag = "Messages", summary = "List sent e-mails and messages",
