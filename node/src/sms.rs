@@ -140,9 +140,11 @@ impl Gateway {
 pub(crate) fn plainly(error: &HttpError, address: &Address) -> String {
     match error {
         HttpError::Connect(_) => format!("cannot connect to {address}"),
-        HttpError::Untrusted(_) | HttpError::Lost(_) | HttpError::TimedOut | HttpError::Malformed(_) => {
-            error.to_string()
-        }
+        HttpError::Untrusted(_)
+        | HttpError::Unsendable(_)
+        | HttpError::Lost(_)
+        | HttpError::TimedOut
+        | HttpError::Malformed(_) => error.to_string(),
     }
 }
 

@@ -4,7 +4,7 @@
 //!
 //! | file | what |
 //! |---|---|
-//! | `address` `http` `rest` | where a node is; a small HTTP/1.1 client; REST calls on top of it |
+//! | `address` `stream` `http` `rest` | where a node is; a connection to it; HTTP over that; REST calls on top of it |
 //! | `members` | giving a new node its vote |
 //! | `output` | what commands print |
 //! | `process` | what ends a process that serves, and how many files it may open |
@@ -19,11 +19,13 @@ mod members;
 mod output;
 mod process;
 mod rest;
+mod stream;
 
 pub use address::Address;
 pub use dates::{now_ms, on_day, timestamp};
-pub use http::{Connection, HttpError, Response, Stream};
+pub use http::{Connection, HttpError, Response};
 pub use members::promote_when_ready;
 pub use output::{Output, Refused, complain, table};
 pub use process::{StopSignals, raise_open_files};
 pub use rest::{Failure, Rest, items, new_key, text};
+pub use stream::Stream;

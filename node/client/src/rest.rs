@@ -77,7 +77,9 @@ impl From<HttpError> for Failure {
         match error {
             HttpError::Connect(why) => Self::NoConnection(why),
             HttpError::Lost(_) | HttpError::TimedOut => Self::NoAnswer(error.to_string()),
-            HttpError::Untrusted(_) | HttpError::Malformed(_) => Self::NoNode(error.to_string()),
+            HttpError::Untrusted(_) | HttpError::Unsendable(_) | HttpError::Malformed(_) => {
+                Self::NoNode(error.to_string())
+            }
         }
     }
 }

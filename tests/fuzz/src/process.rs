@@ -84,7 +84,7 @@ pub(crate) fn answer(bytes: &[u8]) {
         (&far).write_all(bytes).unwrap();
         far.shutdown(std::net::Shutdown::Write).unwrap();
         let address: Address = "http://127.0.0.1:1".parse().unwrap();
-        let mut connection = Connection::over(address, tokio::net::TcpStream::from_std(near).unwrap());
+        let mut connection = Connection::over(address, tokio::net::TcpStream::from_std(near).unwrap()).await.unwrap();
         if flags & 1 == 0 {
             let answered = connection.call("GET", "/", "", b"", ANSWERED_WITHIN).await;
             if let Ok(response) = answered {
