@@ -161,6 +161,7 @@ impl Cluster {
             applied: node.replica.applied(),
             committed: 0,
             last_log: 0,
+            synced: node.core.get().and_then(Core::log).map_or(0, |log| log.durable_index()),
             snapshot: 0,
             purged: 0,
             log_bytes: 0,

@@ -74,6 +74,8 @@ pub struct Status {
     pub committed: u64,
     /// Last index of its log.
     pub last_log: u64,
+    /// Last index that is synced to its own disk. It can be behind `applied`: a majority need not include this node.
+    pub synced: u64,
     /// Index of its newest snapshot; 0 if it has none.
     pub snapshot: u64,
     /// Its log begins after this index; 0 if it has all of it.

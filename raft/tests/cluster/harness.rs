@@ -164,7 +164,8 @@ impl Harness {
         .await
     }
 
-    /// All running nodes have applied the same and have equal digests.
+    /// All running nodes have applied and synced the same, and have equal digests. A node can apply an entry that only the
+    /// others have synced, and would lose it in a power cut.
     pub(crate) async fn settled(&self) -> (u64, u128) {
         let deadline = Instant::now() + PATIENCE;
         loop {
@@ -172,7 +173,8 @@ impl Harness {
             for (_, node) in self.running() {
                 digests.push(node.digest(None).await.unwrap().unwrap());
             }
-            if digests.windows(2).all(|w| w[0] == w[1]) {
+            let synced = self.running().all(|(_, node)| node.status().synced >= digests[0].0);
+            if synced && digests.windows(2).all(|w| w[0] == w[1]) {
                 return digests[0];
             }
             assert!(Instant::now() < deadline, "not settled: {digests:?}");

@@ -195,8 +195,7 @@ async fn cut_tails_of_a_majority_elect_whoever_goes_furthest() {
     for n in 6..=10 {
         h.make_organization(0, n).await.unwrap();
     }
-    h.settled().await;
-    let last = h.node(1).status().last_log;
+    let last = h.settled().await.0;
     h.crash(0, Keep::Nothing).await;
     h.crash(1, Keep::Nothing).await;
     // The first loses what was acknowledged last; the second only what it had begun to write.
@@ -227,7 +226,10 @@ async fn with_a_voter_lost_for_good_an_operator_lets_a_cut_node_lead() {
     }
     h.settled().await;
     let lost = h.id(2);
-    for i in 0..3 {
+    // The two logs that are left end at different entries.
+    h.crash(0, Keep::Nothing).await;
+    h.make_organization(1, 6).await.unwrap();
+    for i in 1..3 {
         h.crash(i, Keep::Nothing).await;
     }
     for i in 0..2 {
@@ -236,16 +238,18 @@ async fn with_a_voter_lost_for_good_an_operator_lets_a_cut_node_lead() {
     }
     let alone = tokio::time::timeout(Duration::from_secs(3), h.node(0).linearizable()).await;
     assert!(!matches!(alone, Ok(Ok(_))), "the third may have what the other two lost");
-    h.stop(0).await;
-    let mut options = h.options(0);
+    // As the manual says: only the node with the longest log can win the other's vote.
+    assert!(h.node(1).status().last_log > h.node(0).status().last_log);
+    h.stop(1).await;
+    let mut options = h.options(1);
     options.trust_cut_tail = true;
-    h.nodes[0] = Some(Cluster::start(options, h.parts(0)).await.unwrap());
-    h.leader(&[0]).await;
-    for n in 1..=5 {
-        assert!(h.make_organization(1, n).await.unwrap().replayed, "{n} was acknowledged");
+    h.nodes[1] = Some(Cluster::start(options, h.parts(1)).await.unwrap());
+    h.leader(&[1]).await;
+    for n in 1..=6 {
+        assert!(h.make_organization(0, n).await.unwrap().replayed, "{n} was acknowledged");
     }
-    h.node(0).remove(lost).await.unwrap();
-    h.make_organization(1, 6).await.unwrap();
+    h.node(1).remove(lost).await.unwrap();
+    h.make_organization(0, 7).await.unwrap();
     h.shutdown().await;
 }
 
