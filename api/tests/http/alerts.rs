@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 
 use crate::accounts::register;
 use crate::support::{Answer, House, Node, id};
-use crate::waitlist::{newest_rules, node};
 
 const HOUR_MS: u64 = 3_600_000;
 
@@ -45,7 +44,7 @@ async fn told(node: &Node, to: &str, count: usize) -> Vec<Arc<Mail>> {
 
 #[tokio::test]
 async fn whoever_asks_before_the_sale_opens_has_the_way_to_the_seats() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = announce(&node, HOUR_MS / 4).await;
     ask(&node, &house, &json!({})).await.problem(400, "malformed-request");
     ask(&node, &house, &json!({"email": "ada"})).await.problem(422, "rule-violated");
@@ -75,7 +74,7 @@ async fn whoever_asks_before_the_sale_opens_has_the_way_to_the_seats() {
 
 #[tokio::test]
 async fn nobody_has_others_written_to_without_end() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = announce(&node, 9 * HOUR_MS).await;
     let body = json!({"email": "ada@example.org"});
     for _ in 0..10 {
@@ -109,7 +108,7 @@ async fn one_click_unsubscribes_and_following_the_link_does_not() {
     const FORM: &str = "application/x-www-form-urlencoded";
     const PARTS: &str =
         "--b\r\nContent-Disposition: form-data; name=\"List-Unsubscribe\"\r\n\r\nOne-Click\r\n--b--\r\n";
-    let node = node().await;
+    let node = Node::start().await;
     let (mail, path) = way_out(&node, "ada@example.org").await;
     let subscription = path.replace("/unsubscribe/", "/api/v1/subscriptions/");
     let subscribed = async || node.buyer("GET", &subscription, &Value::Null).await.expect(200)["subscribed"].clone();
@@ -137,7 +136,7 @@ async fn one_click_unsubscribes_and_following_the_link_does_not() {
 #[tokio::test]
 async fn what_can_wait_is_held_back_at_night() {
     let clock = Arc::new(ManualClock::new(api::moment_ms("2026-12-21T22:30:00Z").unwrap()));
-    let node = newest_rules(Node::start_at(clock.clone()).await).await;
+    let node = Node::start_at(clock.clone()).await;
     let house = House::build(&node).await;
     let hold = node.buyer("POST", &house.holds(), &json!({"places": ["1-1"]})).await.expect(201);
     let buyer = json!({"name": "Ada", "email": "ada@example.org"});
@@ -178,7 +177,7 @@ async fn what_can_wait_is_held_back_at_night() {
 #[tokio::test]
 async fn a_sale_that_opens_at_midnight_is_told_before() {
     let clock = Arc::new(ManualClock::new(api::moment_ms("2026-12-21T22:35:00Z").unwrap()));
-    let node = newest_rules(Node::start_at(clock).await).await;
+    let node = Node::start_at(clock).await;
     let house = announce(&node, 25 * 60_000).await;
     ask(&node, &house, &json!({"email": "ada@example.org"})).await.expect(202);
     let mail = told(&node, "ada@example.org", 1).await.remove(0);

@@ -9,7 +9,7 @@ use tokio::time::Instant;
 
 use crate::images::{png, upload};
 use crate::support::{House, Node, id, showtime};
-use crate::waitlist::{asks, newest, node, path, sell_out};
+use crate::waitlist::{asks, newest, path, sell_out};
 
 /// Another date on the same plan, whose public sale begins in 2098.
 async fn extra_date(node: &Node, house: &House) -> String {
@@ -35,7 +35,7 @@ async fn invited(node: &Node, path: &str) -> Value {
 
 #[tokio::test]
 async fn everybody_who_waits_is_invited_to_an_extra_date_before_its_public_sale() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = House::build(&node).await;
     sell_out(&node, &house).await;
     let invitations = format!("{}/invitations", path(&house));
@@ -106,7 +106,7 @@ async fn everybody_who_waits_is_invited_to_an_extra_date_before_its_public_sale(
 
 #[tokio::test]
 async fn notes_about_a_venue_are_shown_wherever_they_help() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = House::build(&node).await;
     let (venue, notes) = (format!("/api/v1/venues/{}", house.venue), format!("/api/v1/venues/{}/notes", house.venue));
     let empty = json!({"entrance": "", "travel": "", "access": ""});
@@ -154,7 +154,7 @@ async fn notes_about_a_venue_are_shown_wherever_they_help() {
 
 #[tokio::test]
 async fn buyers_see_the_view_from_a_section() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = House::build(&node).await;
     let views = format!("/api/v1/venues/{}/views", house.venue);
     assert_eq!(node.buyer("GET", &views, &Value::Null).await.expect(200), json!({"views": []}));

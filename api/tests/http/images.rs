@@ -11,7 +11,6 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use crate::support::{Answer, Node, id};
-use crate::waitlist;
 
 pub(crate) fn png(width: u32, height: u32, red: u8) -> Vec<u8> {
     let image = RgbImage::from_fn(width, height, |x, y| Rgb([red, (x % 256) as u8, (y % 256) as u8]));
@@ -122,7 +121,7 @@ fn poster(above: [u8; 3], below: [u8; 3]) -> Vec<u8> {
 
 #[tokio::test]
 async fn pages_are_printed_in_the_colours_of_a_poster_and_crop_it_where_staff_say() {
-    let node = waitlist::node().await;
+    let node = Node::start().await;
     let made = upload(&node, &node.key, "once", "image/png", poster([0xf3, 0xbf, 0xae], [0x0d, 0x34, 0x40])).await;
     let image = made.expect(201);
     assert_eq!(image["colors"], json!({"paper": "#f3bfae", "ink": "#21141a", "dark_paper": "#0d3440"}));
@@ -163,7 +162,7 @@ async fn pages_are_printed_in_the_colours_of_a_poster_and_crop_it_where_staff_sa
 /// As older versions left it: a picture whose colours nobody has looked at.
 #[tokio::test]
 async fn the_colours_of_older_pictures_are_found_in_the_background() {
-    let node = waitlist::node().await;
+    let node = Node::start().await;
     let made = upload(&node, &node.key, "", "image/png", poster([0xf3, 0xbf, 0xae], [0x0d, 0x34, 0x40])).await;
     let same = node.cluster.state().image(id(&made.expect(201)).parse().unwrap()).unwrap().clone();
     let older =

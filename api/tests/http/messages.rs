@@ -2,29 +2,20 @@
 //! reminded of.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use booking::ids::MailId;
 use booking::letters::Mail;
 use booking::{Actor, Command, Request};
 use raft::{Clock, ManualClock, SystemClock};
 use serde_json::{Value, json};
-use tokio::time::Instant;
 
 use crate::support::{House, Node, id};
 
 const WALL_MS: u64 = 1_763_800_000_000;
 const HOUR_MS: u64 = 3_600_000;
 
-/// A node under the newest rules, which come into force a moment after it was founded.
 pub(crate) async fn node(clock: Arc<dyn Clock>, sends_letters: bool) -> Node {
-    let node = Node::start_changed(clock, |config| config.sends_letters = sends_letters).await;
-    let began = Instant::now();
-    while node.cluster.status().rules_version < booking::RULES_VERSION {
-        assert!(began.elapsed() < Duration::from_secs(30), "the newest rules are not in force");
-        tokio::task::yield_now().await;
-    }
-    node
+    Node::start_changed(clock, |config| config.sends_letters = sends_letters).await
 }
 
 pub(crate) async fn sell(node: &Node, house: &House, places: &[&str], name: &str) -> Value {

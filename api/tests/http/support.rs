@@ -100,6 +100,12 @@ impl Node {
         let headers = [("x-cluster-secret", SECRET)];
         let founded = node.ask("POST", "/api/v1/cluster/init", &headers, &json!({"organization": "House"})).await;
         founded.expect(201)["key"].as_str().unwrap().clone_into(&mut node.key);
+        // A new cluster begins under the first rules and raises them a moment later.
+        let began = Instant::now();
+        while node.cluster.status().rules_version < booking::RULES_VERSION {
+            assert!(began.elapsed() < Duration::from_secs(30), "the newest rules are not in force");
+            tokio::task::yield_now().await;
+        }
         node
     }
 

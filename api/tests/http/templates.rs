@@ -9,20 +9,14 @@ use booking::letters::Mail;
 use booking::letters::templates::{Language, Occasion, TemplateId, Wording};
 use booking::{Actor, Command, Request};
 use serde_json::{Value, json};
-use tokio::time::Instant;
 
 use crate::accounts::invited;
 use crate::images::{png, upload};
 use crate::support::{Answer, House, Node, id};
 
-/// A node on which the newest rules are in force, its organization, and a house.
+/// A node, its organization, and a house.
 async fn node() -> (Node, String, House) {
     let node = Node::start().await;
-    let began = Instant::now();
-    while node.cluster.status().rules_version < booking::RULES_VERSION {
-        assert!(began.elapsed() < Duration::from_secs(30), "the newest rules are not in force");
-        tokio::task::yield_now().await;
-    }
     let all = node.staff("GET", "/api/v1/organizations", &Value::Null).await.expect(200);
     let house = House::build(&node).await;
     (node, id(&all["items"][0]), house)

@@ -1,7 +1,6 @@
 //! Waitlists over the real router: joined, confirmed by e-mail, offered what comes back, bought; and what staff see of it.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use booking::command::DelayOffer;
 use booking::ids::MailId;
@@ -9,24 +8,8 @@ use booking::letters::Letter;
 use booking::{Actor, Command, Request};
 use raft::ManualClock;
 use serde_json::{Value, json};
-use tokio::time::Instant;
 
 use crate::support::{House, Node, id};
-
-/// A node on which waitlists work: the newest rules come into force a moment after it was founded.
-pub(crate) async fn node() -> Node {
-    newest_rules(Node::start().await).await
-}
-
-/// The node once the newest rules are in force.
-pub(crate) async fn newest_rules(node: Node) -> Node {
-    let began = Instant::now();
-    while node.cluster.status().rules_version < booking::RULES_VERSION {
-        assert!(began.elapsed() < Duration::from_secs(30), "the newest rules are not in force");
-        tokio::task::yield_now().await;
-    }
-    node
-}
 
 /// Sells two seats and takes everything else off sale; returns the order.
 pub(crate) async fn sell_out(node: &Node, house: &House) -> Value {
@@ -62,7 +45,7 @@ pub(crate) fn newest(node: &Node, to: &str) -> (String, String) {
 
 #[tokio::test]
 async fn somebody_waits_is_offered_seats_and_buys_them() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = House::build(&node).await;
     node.buyer("POST", &path(&house), &asks("ada", 2)).await.problem(409, "seats-available");
     let order = sell_out(&node, &house).await;
@@ -101,7 +84,7 @@ async fn somebody_waits_is_offered_seats_and_buys_them() {
 
 #[tokio::test]
 async fn an_entry_is_its_owners_and_can_be_changed_and_left() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = House::build(&node).await;
     let order = sell_out(&node, &house).await;
     let joined = async |name: &str| node.staff("POST", &path(&house), &asks(name, 1)).await.expect(201);
@@ -135,7 +118,7 @@ async fn an_entry_is_its_owners_and_can_be_changed_and_left() {
 
 #[tokio::test]
 async fn staff_see_the_demand_and_decide() {
-    let node = node().await;
+    let node = Node::start().await;
     let house = House::build(&node).await;
     let order = sell_out(&node, &house).await;
     let settings = node.staff("PATCH", &path(&house), &json!({"paused": true, "offer_minutes": 30})).await.expect(200);
@@ -176,7 +159,7 @@ async fn staff_see_the_demand_and_decide() {
 #[tokio::test]
 async fn an_offer_made_at_night_lasts_from_the_morning_on() {
     let clock = Arc::new(ManualClock::new(api::moment_ms("2026-12-21T22:30:00Z").unwrap()));
-    let node = newest_rules(Node::start_at(clock.clone()).await).await;
+    let node = Node::start_at(clock.clone()).await;
     let house = House::build(&node).await;
     let order = sell_out(&node, &house).await;
     let entry = node.staff("POST", &path(&house), &asks("ada", 2)).await.expect(201);
