@@ -3,7 +3,8 @@
 //! (`limits.writes_per_second`), what one address may have open by `peer`.
 //!
 //! Memory is bounded by not being looked up: a limit has a fixed number of buckets, and a hash says whose is which. Two may
-//! share one, which nobody notices unless one of them overdoes it; another node hashes otherwise.
+//! share one, which nobody notices unless one of them overdoes it; another node hashes otherwise. That is 512 KiB for each
+//! limit, and the reason not to use the `governor` crate, which keeps an entry for every key that callers bring.
 
 use std::hash::{BuildHasher, Hash, RandomState};
 use std::sync::atomic::{AtomicU64, Ordering};

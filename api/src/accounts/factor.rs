@@ -5,7 +5,6 @@
 
 use std::fmt::Write as _;
 
-use aws_lc_rs::hmac::{HMAC_SHA1_FOR_LEGACY_USE_ONLY, Key, sign};
 use axum::extract::State as Shared;
 use booking::accounts::{Proof, SecondFactor, User};
 use booking::command::{RemoveSecondFactor, SetSecondFactor};
@@ -29,14 +28,10 @@ use crate::tickets::qr::Squares;
 use crate::time::Time;
 use crate::tokens::{Derived, Tokens};
 
-/// Codes have six digits (RFC 4226 section 5.3).
-const CODES: u32 = 1_000_000;
 /// Clocks may differ by so many steps (RFC 6238 section 5.2).
 const DRIFT: u64 = 1;
 /// Bytes of the secret: as many as SHA-1 has (RFC 4226 section 4).
 const SECRET_BYTES: usize = 20;
-/// Letters of RFC 4648's base 32, which apps read secrets in, and people copy codes from.
-const LETTERS: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 /// Bytes of a recovery code: 50 bits are as good as any number of them when ten can be tried.
 const RECOVERY_LETTERS: usize = 10;
 
@@ -69,17 +64,9 @@ pub(crate) struct OfferJson {
     qr: String,
 }
 
+/// In base 32 (RFC 4648), which apps read secrets in and people can copy.
 fn letters(bytes: &[u8]) -> String {
-    let mut text = String::new();
-    let (mut held, mut bits) = (0_u32, 0);
-    for byte in bytes {
-        (held, bits) = (held << 8 | u32::from(*byte), bits + 8);
-        while bits >= 5 {
-            bits -= 5;
-            text.push(LETTERS.get((held >> bits & 31) as usize).copied().map_or('A', char::from));
-        }
-    }
-    text
+    totp_rs::Secret::new(bytes.into()).to_base32()
 }
 
 fn secret(from: &Derived, user: UserId, seed: u128) -> Vec<u8> {
@@ -93,12 +80,10 @@ fn recovery(from: &Derived, user: UserId, seed: u128, number: u8) -> String {
 
 /// The code of a time step (RFC 4226 section 5.3).
 fn code(secret: &[u8], step: u64) -> String {
-    let tag = sign(&Key::new(HMAC_SHA1_FOR_LEGACY_USE_ONLY, secret), &step.to_be_bytes());
-    let tag = tag.as_ref();
-    let at = usize::from(tag.last().copied().unwrap_or_default() & 15);
-    let bytes = tag.iter().skip(at).take(4);
-    let number = bytes.fold(0_u32, |number, byte| number << 8 | u32::from(*byte)) & 0x7fff_ffff;
-    format!("{:06}", number % CODES)
+    let step_s = limits::CODE_STEP_MS / 1_000;
+    let totp = totp_rs::Builder::new().with_secret(totp_rs::Secret::new(secret.into())).with_step_duration(step_s);
+    // This only skips checks of the secret's length and the number of digits, which are constants here.
+    totp.build_noncompliant().generate(step * step_s).to_string()
 }
 
 /// What a code proves at a time of the wall clock, as phones have it, if anything; all that it could be are compared, in constant time each.

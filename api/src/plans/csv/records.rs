@@ -1,5 +1,8 @@
 //! Splits CSV into lines and fields, whatever program wrote it: lines can end with CR, LF or both, and there can be
 //! spaces around quotes. Deliberately not here: what the fields mean (`header`, `numbers` and the folder's `mod`).
+//!
+//! The `csv` crate does not do this job: its parser never fails, so a quote that is not closed swallows the rest of the
+//! file, and a quote after a space is ordinary text to it.
 
 use std::borrow::Cow;
 
