@@ -1,5 +1,5 @@
 //! `/api/v1/organizations/{organization}/imports`: tickets that were sold in another ticket system become orders here. A dry run says
-//! what does not fit, by line; then all of it is taken in, or nothing.
+//! what does not fit, by line; then all of it is imported, or nothing.
 //!
 //! | file | what |
 //! |---|---|
@@ -39,51 +39,50 @@ use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading};
 use crate::reply::Reply;
 
-/// Lines that are told one by one; of more the rest is counted.
+/// Findings that are listed; the rest are only counted.
 const TOLD_MAX: usize = 1_000;
 
-/// A ticket as another ticket system sold it. Only what names its place must be there.
+/// A ticket sold in another ticket system. Only its showtime and its seat or area are required.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(as = OldTicket)]
 pub(crate) struct LineBody {
-    /// Where it stands in the file, to be told what is wrong with it.
+    /// Its line in the file, for findings.
     line: u32,
-    /// The showtime here that it is for.
     #[schema(value_type = Option<String>)]
     showtime: Option<ShowtimeId>,
-    /// The order's number there. Without one, tickets of one e-mail address, or else of one name, are an order.
+    /// The old order number. Without one, tickets are grouped into orders by e-mail address, or else by name.
     order: String,
-    /// Who bought.
+    /// The buyer's name.
     name: String,
     email: String,
     phone: String,
     language: String,
-    /// The place id of the seat, or all that says which seat it is.
+    /// The seat's id or full label.
     place: String,
     section: String,
     row: String,
     seat: String,
-    /// The price category or the kind of ticket, as its ticket type is called here; the usual one if there is none.
+    /// Name of a ticket type; the standard one if it is empty or unknown.
     ticket_type: String,
-    /// What was paid, everything in it, as it is written there: `45.00`, `1.234,50 €`. What it costs here if it is empty.
+    /// The price paid, including fees: `45.00`, `1.234,50 €`. If empty, the showtime's price.
     price: String,
-    /// What the code on the old ticket says.
+    /// The content of the old ticket's barcode.
     code: String,
 }
 
-/// Tickets to take in.
+/// Tickets to import.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = ImportBody)]
 pub(crate) struct ImportBody {
-    /// Says what would be taken in, and takes nothing in.
+    /// Only check the tickets.
     #[serde(default)]
     preview: bool,
-    /// Takes in what fits and leaves out the rest; else nothing is taken in unless all fits.
+    /// Skip lines with errors. Otherwise one error stops the whole import.
     #[serde(default)]
     leave_out: bool,
-    /// Where it is from, such as the name of a file.
+    /// Where the tickets come from, such as a file name.
     #[serde(default)]
     #[schema(value_type = String, max_length = 200)]
     source: Box<str>,
@@ -91,22 +90,22 @@ pub(crate) struct ImportBody {
     tickets: Vec<LineBody>,
 }
 
-/// What was found of a line.
+/// An error or warning about a line.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = ImportFinding)]
 struct FindingJson {
     line: u32,
-    /// `showtime` (there is none), `place` (there is no such seat), `taken` (it is not free, or an earlier line has it), `code_twice`,
-    /// `code_cut` (a spreadsheet has rounded it), `price` (it cannot be read), `no_price` (the place has none here), `cancelled` (the
-    /// showtime), `buyer` (the name, number or sum breaks a rule); and `address`: there is none that e-mails reach.
+    /// `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`,
+    /// `code_cut` (rounded by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the
+    /// showtime), `buyer` (invalid name, number or total) or `address` (no usable e-mail address).
     why: &'static str,
-    /// What the line says there.
+    /// The value in question.
     says: String,
-    /// Whether it can be taken in all the same.
+    /// True for a warning: the ticket can still be imported.
     fits: bool,
 }
 
-/// What goes into a showtime.
+/// The imported tickets of one showtime.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = ImportShowtime)]
 struct ShowtimeJson {
@@ -117,17 +116,17 @@ struct ShowtimeJson {
     seats: Vec<u32>,
 }
 
-/// What is taken in, or would be.
+/// The result of an import or its preview.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Import)]
 struct ImportJson {
-    /// Whether it was.
+    /// False for a preview.
     done: bool,
     orders: usize,
     tickets: usize,
-    /// Tickets that were taken in before.
+    /// Tickets that were imported earlier.
     known: usize,
-    /// Lines that do not fit.
+    /// Lines with errors.
     wrong: usize,
     /// What was paid for the tickets, by currency.
     paid: Vec<MoneyJson>,
@@ -140,11 +139,10 @@ struct ImportJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Imports)]
 struct ImportsJson {
-    /// Those who can be sent their new tickets, and were not.
+    /// How many have not been sent their new tickets yet.
     untold: usize,
 }
 
-/// What was sent.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = ImportedSent)]
 struct SentJson {
@@ -225,12 +223,11 @@ fn view(import: &mut Import, lines: &[LineBody], (known, done): (usize, bool)) -
 }
 
 #[utoipa::path(post, path = "/api/v1/organizations/{organization}/imports", tag = "Holds and orders",
-    summary = "Take in tickets that were sold in another ticket system",
-    description = "At most 20,000 at once, all or none. With `preview` all is checked and told, and nothing taken in. Tickets that were \
-        taken in before, by their codes, are left out: send a newer export again, and only what is new comes. Nobody is written to. The \
-        codes of old tickets are good at the door until a ticket is transferred.",
-    request_body = ImportBody, responses((status = 200, description = "What was taken in, or would be", body = ImportJson),
-        (status = 409, description = "`conflict`: not all of it fits; `wrong` says how many lines do not")))]
+    summary = "Import tickets sold in another system",
+    description = "Up to 20,000 at once, all or none. Tickets whose codes were imported earlier are skipped, so you can \
+        send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred.",
+    request_body = ImportBody, responses((status = 200, description = "The result", body = ImportJson),
+        (status = 409, description = "`conflict`: some lines have errors; `wrong` says how many")))]
 pub(crate) async fn create(
     Shared(app): Shared<App>,
     Id(organization): Id<OrganizationId>,
@@ -256,7 +253,7 @@ pub(crate) async fn create(
         return Ok(Reply::ok(&told)?.at(app.cluster.applied()));
     }
     if told.wrong > 0 && !leaves_out {
-        let detail = format!("{} lines do not fit: nothing was taken in", told.wrong);
+        let detail = format!("nothing was imported, because {} of the lines cannot be used", told.wrong);
         return Err(Kind::Conflict.detail(detail).with("wrong", told.wrong));
     }
     if command.orders.is_empty() {
@@ -275,8 +272,8 @@ pub(crate) async fn create(
 }
 
 #[utoipa::path(get, path = "/api/v1/organizations/{organization}/imports", tag = "Holds and orders",
-    summary = "Who bought in another ticket system and has no new tickets yet",
-    responses((status = 200, description = "How many", body = ImportsJson)))]
+    summary = "Count imported buyers without new tickets",
+    responses((status = 200, description = "The number of buyers", body = ImportsJson)))]
 pub(crate) async fn read(
     Shared(app): Shared<App>,
     Id(organization): Id<OrganizationId>,
@@ -290,8 +287,8 @@ pub(crate) async fn read(
 
 #[utoipa::path(post, path = "/api/v1/organizations/{organization}/imports/tickets", tag = "Holds and orders",
     summary = "Send buyers of imported orders their new tickets",
-    description = "Everybody who has tickets for a show that is still to come and was not sent them; each once. Their old tickets stay good.",
-    responses((status = 200, description = "How many were written to", body = SentJson)))]
+    description = "Once to each buyer with tickets for a future showtime. The old tickets stay valid.",
+    responses((status = 200, description = "The number of e-mails", body = SentJson)))]
 pub(crate) async fn send(
     Shared(app): Shared<App>,
     Id(organization): Id<OrganizationId>,
