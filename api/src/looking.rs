@@ -6,7 +6,7 @@ use booking::State;
 use crate::app::App;
 
 /// Things taken out of the state at once: bounds the time that it is held.
-const AT_ONCE_MAX: usize = 250;
+pub(crate) const AT_ONCE_MAX: usize = 250;
 
 /// A page of things.
 pub(crate) struct Found<K, T> {

@@ -121,6 +121,7 @@ rows! {
     orders::list                             ORDERS    Read,
     orders::read                             Token     LookUp,
     orders::csv::export                      ORDERS    Read,
+    orders::sales::read                      ORDERS    Read,
     orders::desk::update                     Token     Change,
     orders::cancel                           Token     Change,
     orders::refunds::create                  Token     Change,

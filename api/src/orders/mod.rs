@@ -1,6 +1,7 @@
 //! `/api/v1/orders`: holds become sold places, at the box office or by a payment; and back again.
 //! `answers`: to what events ask. `costs`: what cannot be paid online. `csv`: orders as a table. `desk`: orders changed by staff and buyers. `refunds`: tickets given
-//! back. `reseating`: tickets moved. `search`: orders that staff look for. `sheet`: the table for people. `view`: what they look like.
+//! back. `reseating`: tickets moved. `sales`: sums by day.
+//! `search`: orders that staff look for. `sheet`: the table for people. `view`: what they look like.
 //! Deliberately not here: what the provider calls (see `payments`), what staff see to (see `tasks`).
 
 pub(crate) mod answers;
@@ -9,6 +10,7 @@ pub(crate) mod csv;
 pub(crate) mod desk;
 pub(crate) mod refunds;
 pub(crate) mod reseating;
+pub(crate) mod sales;
 mod search;
 mod sheet;
 pub(crate) mod view;

@@ -39,6 +39,7 @@ mod public;
 mod refusals;
 mod reseating;
 mod roles;
+mod sales;
 mod search;
 mod showtimes;
 mod support;

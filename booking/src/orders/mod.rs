@@ -35,7 +35,7 @@ mod index;
 pub(crate) mod owning;
 pub(crate) mod placing;
 pub(crate) mod reseating;
-mod takings;
+pub mod takings;
 pub mod tickets;
 
 pub use answers::Asked;

@@ -11,7 +11,9 @@ pub(crate) struct Takings(ChunkMap<ShowtimeId, i64>);
 
 impl Takings {
     pub(super) fn turn(&mut self, before: Option<&Order>, after: Option<&Order>) {
-        let paid = |order: Option<&Order>| order.into_iter().flat_map(of).collect::<Vec<_>>();
+        let paid = |order: Option<&Order>| {
+            order.into_iter().flat_map(Order::sold).map(|sold| (sold.showtime, sold.paid)).collect::<Vec<_>>()
+        };
         let (was, now) = (paid(before), paid(after));
         if was != now {
             let less = was.into_iter().map(|(showtime, paid)| (showtime, -paid));
@@ -27,16 +29,27 @@ impl Takings {
     }
 }
 
-/// What was paid for the valid tickets of each part of an order, with its showtime. Fees per order count as long as the part has one.
-fn of(order: &Order) -> impl Iterator<Item = (ShowtimeId, i64)> {
-    // Tickets are in the order of the parts.
-    order.tickets.chunk_by(|one, next| one.part == next.part).filter_map(|tickets| {
-        let part = order.parts.get(usize::from(tickets.first()?.part))?;
-        let mut valid = tickets.iter().filter(|ticket| ticket.is_valid()).peekable();
-        valid.peek()?;
-        let paid: i64 = valid.filter_map(|ticket| Some(ticket.line(order)?.each())).sum();
-        Some((part.showtime, paid + part.places.besides_total()))
-    })
+/// The valid tickets that an order has for one showtime.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Sold {
+    pub showtime: ShowtimeId,
+    pub tickets: usize,
+    /// In minor units, with fees and taxes. Fees per order count as long as one of the tickets is valid.
+    pub paid: i64,
+}
+
+impl Order {
+    /// Its valid tickets, part by part.
+    pub fn sold(&self) -> impl Iterator<Item = Sold> {
+        // Tickets are in the order of the parts.
+        self.tickets.chunk_by(|one, next| one.part == next.part).filter_map(|tickets| {
+            let part = self.parts.get(usize::from(tickets.first()?.part))?;
+            let valid = || tickets.iter().filter(|ticket| ticket.is_valid());
+            valid().next()?;
+            let paid: i64 = valid().filter_map(|ticket| Some(ticket.line(self)?.each())).sum();
+            Some(Sold { showtime: part.showtime, tickets: valid().count(), paid: paid + part.places.besides_total() })
+        })
+    }
 }
 
 impl State {
