@@ -141,7 +141,7 @@ pub struct Scanned {
 /// Scans a ticket. What is wrong with it is the answer, not a refusal: it is what the door wants to know.
 pub(crate) fn scan(state: &mut State, cx: &mut Context, actor: Actor, c: &ScanTicket) -> Result<Reply, Rejection> {
     text::at_most("gate", &c.gate, limits::LABEL_CHARS_MAX)?;
-    let mine = state.showtimes.get(&c.showtime).is_some_and(|s| s.organization == c.organization);
+    let mine = state.catalogue.showtimes.get(&c.showtime).is_some_and(|s| s.organization == c.organization);
     if !mine {
         return Err(Rejection::NotFound(Thing::Showtime));
     }

@@ -133,17 +133,17 @@ impl State {
     /// A hold; one that ended is known for [`limits::ENDED_HOLD_KEPT_MS`]. One that is due may still say `Active`:
     /// compare its deadline.
     pub fn hold(&self, id: HoldId) -> Option<&Arc<Hold>> {
-        self.holds.get(&id)
+        self.seating.holds.get(&id)
     }
 
     /// How many holds are known, ended ones too.
     pub fn holds_len(&self) -> usize {
-        self.holds.len()
+        self.seating.holds.len()
     }
 
     /// The active holds of a showtime, those that end first first.
     pub fn active_holds(&self, showtime: ShowtimeId) -> impl Iterator<Item = HoldId> {
-        self.holds.index().deadlines.at(showtime).map(|(_, id)| id)
+        self.seating.holds.index().deadlines.at(showtime).map(|(_, id)| id)
     }
 }
 
@@ -164,17 +164,17 @@ pub(crate) fn own<'a>(
 
 pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceHold) -> Result<Reply, Rejection> {
     expire_due(state, cx, c.showtime);
-    let showtime = state.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime = state.catalogue.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     on_sale(state, &showtime, cx.now_ms)?;
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
     }
-    if state.holds.contains(&c.id) {
+    if state.seating.holds.contains(&c.id) {
         return Err(Conflict::HoldIdTaken.into());
     }
     let redemption = Redemption::for_hold(state, &showtime, c.voucher.as_deref(), cx.now_ms)?;
     let chooser = Chooser {
-        inventory: state.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?,
+        inventory: state.seating.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?,
         showtime: &showtime,
         now_ms: cx.now_ms,
         // Staff know what they do.
@@ -215,7 +215,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
 
 fn put(state: &mut State, cx: &mut Context, hold: Hold) -> Arc<Hold> {
     let hold = Arc::new(hold);
-    state.holds.insert(&mut cx.journal, hold.id, hold.clone());
+    state.seating.holds.insert(&mut cx.journal, hold.id, hold.clone());
     cx.changes.push(Change::HoldPlaced(hold.id));
     hold
 }
@@ -259,7 +259,7 @@ pub(crate) fn offer(
 /// Selling needs both: the event published and the showtime on sale. Which of the two is still a draft is told by what
 /// is not found. What is held already may be bought also after its event was archived.
 pub(crate) fn on_sale(state: &State, showtime: &Showtime, now_ms: u64) -> Result<(), Rejection> {
-    let event = state.events.get(&showtime.event).ok_or(Rejection::NotFound(Thing::Event))?;
+    let event = state.catalogue.events.get(&showtime.event).ok_or(Rejection::NotFound(Thing::Event))?;
     match (event.details.state, showtime.details.state) {
         // A draft is nobody's business yet.
         (_, ShowtimeState::Draft) => return Err(Rejection::NotFound(Thing::Showtime)),
@@ -323,7 +323,7 @@ pub(crate) fn move_places(
 
 /// The hold, if the caller may act on it.
 fn find(state: &State, id: HoldId, organization: Option<OrganizationId>) -> Result<&Arc<Hold>, Rejection> {
-    let hold = state.holds.get(&id).ok_or(Rejection::NotFound(Thing::Hold))?;
+    let hold = state.seating.holds.get(&id).ok_or(Rejection::NotFound(Thing::Hold))?;
     if organization.is_some_and(|o| o != hold.organization) {
         return Err(Rejection::NotFound(Thing::Hold));
     }
@@ -340,7 +340,7 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
         HoldState::Released => return Err(Conflict::HoldReleased.into()),
         HoldState::Confirmed(_) => return Err(Conflict::HoldOrdered.into()),
     }
-    let of = state.showtimes.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let of = state.catalogue.showtimes.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     if of.details.state == ShowtimeState::Cancelled {
         return Err(Rejection::NotOnSale { from_ms: None });
     }
@@ -356,13 +356,13 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
     }
     let hold = hold.clone();
     end_at(state, cx, &hold, new);
-    state.holds.update(&mut cx.journal, c.id, |hold| hold.extensions_left -= 1);
+    state.seating.holds.update(&mut cx.journal, c.id, |hold| hold.extensions_left -= 1);
     reply(state, c.id)
 }
 
 /// Has an active hold end later, in ms.
 pub(crate) fn end_at(state: &mut State, cx: &mut Context, hold: &Hold, ends_at_ms: u64) {
-    state.holds.update(&mut cx.journal, hold.id, |hold| hold.expires_at_ms = ends_at_ms);
+    state.seating.holds.update(&mut cx.journal, hold.id, |hold| hold.expires_at_ms = ends_at_ms);
     if let Some(key) = hold.answer {
         state.answers.prolong(&mut cx.journal, key, ends_at_ms + limits::IDEMPOTENCY_HOLD_MS);
     }
@@ -384,12 +384,12 @@ pub(crate) fn release(state: &mut State, cx: &mut Context, c: &ReleaseHold) -> R
 }
 
 fn reply(state: &State, id: HoldId) -> Result<Reply, Rejection> {
-    state.holds.get(&id).map(|h| Reply::Hold(h.clone())).ok_or(Rejection::NotFound(Thing::Hold))
+    state.seating.holds.get(&id).map(|h| Reply::Hold(h.clone())).ok_or(Rejection::NotFound(Thing::Hold))
 }
 
 /// Ends an active hold. Unless an order took it over, its places are free again, or back in their block.
 pub(crate) fn end(state: &mut State, cx: &mut Context, id: HoldId, how: HoldState) {
-    let Some(hold) = state.holds.get(&id).cloned() else { return };
+    let Some(hold) = state.seating.holds.get(&id).cloned() else { return };
     if !matches!(how, HoldState::Confirmed(_)) {
         let own = own(&hold.places, hold.from_block.as_deref());
         state.move_places(cx, hold.showtime, hold.serial, own, (PlaceState::Held, PlaceState::Free));
@@ -401,7 +401,7 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, id: HoldId, how: HoldStat
         state.count_use(cx, voucher, |voucher| voucher.held = voucher.held.saturating_sub(1));
     }
     drop(hold);
-    state.holds.update(&mut cx.journal, id, |hold| {
+    state.seating.holds.update(&mut cx.journal, id, |hold| {
         hold.state = how;
         hold.ended_at_ms = Some(cx.now_ms);
     });
@@ -419,8 +419,9 @@ pub(crate) enum Timed {
 
 /// The earliest deadline anywhere: of a hold, or of an order that is to be paid.
 pub(crate) fn next_due(state: &State) -> Option<Due<Timed>> {
-    let hold = state.holds.index().deadlines.first().map(|(at_ms, showtime, id)| (at_ms, showtime, Timed::Hold(id)));
-    let order = state.orders.index().deadlines.first();
+    let hold =
+        state.seating.holds.index().deadlines.first().map(|(at_ms, showtime, id)| (at_ms, showtime, Timed::Hold(id)));
+    let order = state.sales.orders.index().deadlines.first();
     let order = order.map(|(at_ms, showtime, id)| (at_ms, showtime, Timed::Order(id)));
     hold.into_iter().chain(order).min()
 }
@@ -441,8 +442,10 @@ fn expire(state: &mut State, cx: &mut Context, what: Timed) {
 pub(crate) fn expire_due(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
     // Mostly a tick came by, and nothing is due anywhere.
     while next_due(state).is_some_and(|(at_ms, ..)| at_ms <= cx.now_ms) {
-        let hold = state.holds.index().deadlines.at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Hold(id)));
-        let order = state.orders.index().deadlines.at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Order(id)));
+        let hold =
+            state.seating.holds.index().deadlines.at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Hold(id)));
+        let order =
+            state.sales.orders.index().deadlines.at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Order(id)));
         let due = hold.into_iter().chain(order).min().filter(|(at_ms, _)| *at_ms <= cx.now_ms);
         let Some((_, what)) = due else { return };
         expire(state, cx, what);
@@ -479,11 +482,11 @@ fn expire_earliest(state: &mut State, cx: &mut Context) -> Reply {
 /// Forgets ended holds whose time is over, and the oldest of too many: a bounded number.
 pub(crate) fn forget_ended(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let ended = &state.holds.index().ended;
+        let ended = &state.seating.holds.index().ended;
         let Some((until_ms, id)) = ended.first().map(|(k, ())| *k) else { return };
         if until_ms > cx.now_ms && ended.len() <= limits::ENDED_HOLDS_MAX {
             return;
         }
-        state.holds.remove(&mut cx.journal, id);
+        state.seating.holds.remove(&mut cx.journal, id);
     }
 }

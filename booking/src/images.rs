@@ -68,17 +68,17 @@ pub struct EventImage {
 }
 
 pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<Reply, Rejection> {
-    if !state.organizations.contains(&c.organization) {
+    if !state.tenants.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     text::count("files", c.files.len(), 1, limits::FILES_PER_IMAGE_MAX)?;
     if !c.files.windows(2).all(|pair| matches!(pair, [a, b] if a.width < b.width)) {
         return Err(Violation::ImageWidths.into());
     }
-    if state.images.contains(&c.id) {
+    if state.catalogue.images.contains(&c.id) {
         return Err(Conflict::ImageIdTaken.into());
     }
-    state.images.index().census.room_for::<Image>(c.organization, 1)?;
+    state.catalogue.images.index().census.room_for::<Image>(c.organization, 1)?;
     let image = Arc::new(Image {
         id: c.id,
         organization: c.organization,
@@ -88,7 +88,7 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<R
         unused_since_ms: Some(cx.now_ms),
         created_at_ms: cx.now_ms,
     });
-    state.images.insert(&mut cx.journal, c.id, image.clone());
+    state.catalogue.images.insert(&mut cx.journal, c.id, image.clone());
     cx.changes.push(Change::ImageAdded(c.id));
     Ok(Reply::Image(image))
 }
@@ -102,7 +102,7 @@ pub(crate) fn check(state: &State, organization: OrganizationId, images: &[Event
 /// The same of one picture.
 pub(crate) fn check_one(state: &State, organization: OrganizationId, shown: &EventImage) -> Result<(), Rejection> {
     text::at_most("images.alt", &shown.alt, limits::NAME_CHARS_MAX * 2)?;
-    let image = state.images.get(&shown.image).filter(|image| image.organization == organization);
+    let image = state.catalogue.images.get(&shown.image).filter(|image| image.organization == organization);
     image.map(|_| ()).ok_or(Rejection::NotFound(Thing::Image))
 }
 
@@ -118,7 +118,7 @@ pub(crate) fn shown(state: &mut State, cx: &mut Context, before: &[EventImage], 
 
 fn count(state: &mut State, cx: &mut Context, id: ImageId, change: impl FnOnce(u32) -> u32) {
     let now_ms = cx.now_ms;
-    state.images.update(&mut cx.journal, id, |image| {
+    state.catalogue.images.update(&mut cx.journal, id, |image| {
         image.uses = change(image.uses);
         image.unused_since_ms = (image.uses == 0).then_some(now_ms);
     });
@@ -127,9 +127,10 @@ fn count(state: &mut State, cx: &mut Context, id: ImageId, change: impl FnOnce(u
 /// Forgets pictures that nothing has shown for long, a bounded number at a time.
 pub(crate) fn forget_unused(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let due = state.images.index().unused.first().and_then(|(&(at, id), ())| (at <= cx.now_ms).then_some(id));
-        let Some(image) = due.and_then(|id| state.images.remove(&mut cx.journal, id)) else { return };
-        state.image_looks.remove(&mut cx.journal, LookId(image.id));
+        let due =
+            state.catalogue.images.index().unused.first().and_then(|(&(at, id), ())| (at <= cx.now_ms).then_some(id));
+        let Some(image) = due.and_then(|id| state.catalogue.images.remove(&mut cx.journal, id)) else { return };
+        state.catalogue.image_looks.remove(&mut cx.journal, LookId(image.id));
         cx.changes.push(Change::ImageForgotten(image.id));
     }
 }
@@ -176,27 +177,27 @@ impl Index<Image> for ImageIndex {
 impl State {
     /// A picture.
     pub fn image(&self, id: ImageId) -> Option<&Arc<Image>> {
-        self.images.get(&id)
+        self.catalogue.images.get(&id)
     }
 
     /// All pictures, the oldest first.
     pub fn images(&self) -> impl DoubleEndedIterator<Item = &Arc<Image>> {
-        self.images.iter().map(|(_, image)| image)
+        self.catalogue.images.iter().map(|(_, image)| image)
     }
 
     /// Whether a picture has a file with this SHA-256.
     pub fn names_file(&self, hash: &[u8; 32]) -> bool {
-        self.images.index().files.contains(hash)
+        self.catalogue.images.index().files.contains(hash)
     }
 
     /// The SHA-256 of every file of every picture.
     pub fn files(&self) -> impl Iterator<Item = [u8; 32]> {
-        self.images.index().files.iter().map(|(hash, _)| *hash)
+        self.catalogue.images.index().files.iter().map(|(hash, _)| *hash)
     }
 
     /// Another one whenever [`State::files`] are others, and equal when they are.
     pub fn files_digest(&self) -> u128 {
-        self.images.index().files_digest
+        self.catalogue.images.index().files_digest
     }
 }
 

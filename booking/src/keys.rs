@@ -99,16 +99,16 @@ impl Index<ApiKey> for KeyIndex {
 impl State {
     /// The API key whose secret has this SHA-256.
     pub fn api_key_by_hash(&self, hash: &[u8; 32]) -> Option<&Arc<ApiKey>> {
-        self.api_keys.index().by_hash.get(hash).and_then(|id| self.api_keys.get(id))
+        self.tenants.api_keys.index().by_hash.get(hash).and_then(|id| self.tenants.api_keys.get(id))
     }
 
     /// An API key.
     pub fn api_key(&self, id: KeyId) -> Option<&Arc<ApiKey>> {
-        self.api_keys.get(&id)
+        self.tenants.api_keys.get(&id)
     }
 
     /// API keys of an organization.
     pub fn api_keys(&self, organization: OrganizationId) -> impl DoubleEndedIterator<Item = &Arc<ApiKey>> {
-        self.api_keys.iter().map(|(_, k)| k).filter(move |k| k.organization == organization)
+        self.tenants.api_keys.iter().map(|(_, k)| k).filter(move |k| k.organization == organization)
     }
 }

@@ -69,7 +69,7 @@ pub struct Texts {
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization) -> Result<Reply, Rejection> {
     text::name("name", &c.name)?;
-    if state.organizations.contains(&c.id) {
+    if state.tenants.organizations.contains(&c.id) {
         return Err(Conflict::OrganizationIdTaken.into());
     }
     let organization = Organization {
@@ -80,13 +80,13 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization
         brand: Brand::default(),
         version: cx.at.index,
     };
-    state.organizations.insert(&mut cx.journal, c.id, Arc::new(organization));
+    state.tenants.organizations.insert(&mut cx.journal, c.id, Arc::new(organization));
     cx.changes.push(Change::OrganizationChanged(c.id));
     Ok(Reply::Organization(c.id))
 }
 
 pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization) -> Result<Reply, Rejection> {
-    let before = state.organizations.get(&c.id).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
+    let before = state.tenants.organizations.get(&c.id).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
     if before.version != c.expected {
         return Err(Rejection::VersionConflict { version: before.version });
     }
@@ -104,7 +104,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization
     let [was, now] = [&before.brand, &c.brand].map(|brand| brand.images().cloned().collect::<Vec<_>>());
     images::check(state, c.id, &now)?;
     images::shown(state, cx, &was, &now);
-    state.organizations.update(&mut cx.journal, c.id, |organization| {
+    state.tenants.organizations.update(&mut cx.journal, c.id, |organization| {
         organization.name.clone_from(&c.name);
         organization.brand.clone_from(&c.brand);
         organization.version = cx.at.index;
@@ -116,26 +116,26 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization
 /// Has new ticket codes signed with another key. Codes of the keys before stay good for as long as doors take them.
 pub(crate) fn rotate_ticket_key(state: &mut State, cx: &mut Context, c: &RotateTicketKey) -> Result<Reply, Rejection> {
     let mut organization =
-        state.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
+        state.tenants.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
     let after = Arc::make_mut(&mut organization);
     let used_up = || Rejection::from(Conflict::TooManyTicketKeys);
     after.ticket_key = after.ticket_key.checked_add(1).ok_or_else(used_up)?;
-    state.organizations.insert(&mut cx.journal, c.organization, organization);
+    state.tenants.organizations.insert(&mut cx.journal, c.organization, organization);
     Ok(Reply::Organization(c.organization))
 }
 
 pub(crate) fn create_key(state: &mut State, cx: &mut Context, c: &CreateApiKey) -> Result<Reply, Rejection> {
-    if !state.organizations.contains(&c.organization) {
+    if !state.tenants.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     text::name("name", &c.name)?;
     if c.scopes.is_empty() {
         return Err(Violation::NoScopes.into());
     }
-    if state.api_keys.contains(&c.id) || state.api_key_by_hash(&c.hash).is_some() {
+    if state.tenants.api_keys.contains(&c.id) || state.api_key_by_hash(&c.hash).is_some() {
         return Err(Conflict::ApiKeyIdTaken.into());
     }
-    state.api_keys.index().census.room_for::<ApiKey>(c.organization, 1)?;
+    state.tenants.api_keys.index().census.room_for::<ApiKey>(c.organization, 1)?;
     let mut scopes = c.scopes.clone();
     scopes.sort_unstable();
     scopes.dedup();
@@ -149,15 +149,15 @@ pub(crate) fn create_key(state: &mut State, cx: &mut Context, c: &CreateApiKey) 
         created_at_ms: cx.now_ms,
         used_at_ms: None,
     };
-    state.api_keys.insert(&mut cx.journal, c.id, Arc::new(key));
+    state.tenants.api_keys.insert(&mut cx.journal, c.id, Arc::new(key));
     cx.changes.push(Change::ApiKeyChanged(c.id));
     Ok(Reply::ApiKey(c.id))
 }
 
 pub(crate) fn revoke_key(state: &mut State, cx: &mut Context, c: &RevokeApiKey) -> Result<Reply, Rejection> {
-    let key = state.api_keys.get(&c.id).filter(|k| k.organization == c.organization);
+    let key = state.tenants.api_keys.get(&c.id).filter(|k| k.organization == c.organization);
     key.ok_or(Rejection::NotFound(Thing::ApiKey))?;
-    state.api_keys.remove(&mut cx.journal, c.id);
+    state.tenants.api_keys.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::ApiKeyChanged(c.id));
     Ok(Reply::ApiKey(c.id))
 }
@@ -165,8 +165,8 @@ pub(crate) fn revoke_key(state: &mut State, cx: &mut Context, c: &RevokeApiKey) 
 /// Keeps that keys were used, to the hour: other nodes may have told already.
 pub(crate) fn mark_keys_used(state: &mut State, cx: &mut Context, keys: &[KeyId]) -> Reply {
     for id in keys {
-        if state.api_keys.get(id).is_some_and(|key| key.is_use_news(cx.now_ms)) {
-            state.api_keys.update(&mut cx.journal, *id, |key| key.used_at_ms = Some(cx.now_ms));
+        if state.tenants.api_keys.get(id).is_some_and(|key| key.is_use_news(cx.now_ms)) {
+            state.tenants.api_keys.update(&mut cx.journal, *id, |key| key.used_at_ms = Some(cx.now_ms));
         }
     }
     Reply::Done

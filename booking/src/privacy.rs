@@ -49,36 +49,36 @@ pub struct RetentionId(pub OrganizationId);
 
 /// Staff say how long personal data is kept; without months, for as long as there are orders.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetRetention) -> Result<Reply, Rejection> {
-    if !state.organizations.contains(&c.organization) {
+    if !state.tenants.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     let id = RetentionId(c.organization);
     let Some(months) = c.months else {
-        state.retentions.remove(&mut cx.journal, id);
+        state.tenants.retentions.remove(&mut cx.journal, id);
         return Ok(Reply::Done);
     };
     text::between("months", months, 1, limits::RETENTION_MONTHS_MAX)?;
     // From the first show on: a shorter time also holds for what is long over.
     let (upto, order) = ((0, ShowtimeId(0)), OrderId(0));
     let retention = Retention { organization: c.organization, months, upto, order };
-    state.retentions.insert(&mut cx.journal, id, Arc::new(retention));
+    state.tenants.retentions.insert(&mut cx.journal, id, Arc::new(retention));
     Ok(Reply::Done)
 }
 
 /// Erases whoever has an address, in what an organization knows: orders, tickets that were passed on to them, answers, notes, e-mails about
 /// them, places on waitlists. A bounded number of orders is looked at; the reply says where to go on.
 pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &EraseBuyer) -> Result<Reply, Rejection> {
-    if !state.organizations.contains(&c.organization) {
+    if !state.tenants.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     if text::address_key(&c.email).is_none() {
         return Err(Violation::NotAnEmailAddress { member: "email".into() }.into());
     }
-    let rest = state.orders.index().behind(c.organization, c.after);
+    let rest = state.sales.orders.index().behind(c.organization, c.after);
     let some: Vec<OrderId> = rest.take(limits::ORDERS_SEARCHED_MAX).collect();
     let mut rewritten = 0;
     for id in &some {
-        let Some(order) = state.orders.get(id).cloned() else { continue };
+        let Some(order) = state.sales.orders.get(id).cloned() else { continue };
         let bought = text::is_same_address(&order.buyer.email, &c.email);
         if bought || order.tickets.iter().any(|t| t.holder.as_ref().is_some_and(|holder| holder.has(&c.email))) {
             desk::blank(state, cx, actor, &order, (bought, Holders::With(&c.email)));
@@ -97,7 +97,9 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
 
 /// Whoever is erased waits for nothing.
 fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<(), Rejection> {
-    let here = |showtime: &ShowtimeId| state.showtimes.get(showtime).is_some_and(|s| s.organization == c.organization);
+    let here = |showtime: &ShowtimeId| {
+        state.catalogue.showtimes.get(showtime).is_some_and(|s| s.organization == c.organization)
+    };
     let lists = state.waitlists.lists.iter().map(|(id, _)| id.0).filter(here);
     let entries: Vec<EntryId> =
         lists.filter_map(|showtime| state.waitlists.of_address(showtime, &c.email)).map(|entry| entry.id).collect();
@@ -111,13 +113,13 @@ fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<()
 
 /// Which showtime of an organization has its turn next, and when, in ms.
 fn next(state: &State, retention: &Retention) -> Option<(u64, Turn)> {
-    let turn = state.showtimes.index().next_start(retention.organization, retention.upto)?;
+    let turn = state.catalogue.showtimes.index().next_start(retention.organization, retention.upto)?;
     Some((turn.0.saturating_add(retention.ms()), turn))
 }
 
 /// When buyers are to be forgotten next, in ms.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
-    state.retentions.iter().filter_map(|(_, retention)| next(state, retention)).map(|(due_ms, _)| due_ms).min()
+    state.tenants.retentions.iter().filter_map(|(_, retention)| next(state, retention)).map(|(due_ms, _)| due_ms).min()
 }
 
 /// Forgets buyers whose time is over, a bounded number at a time.
@@ -127,8 +129,11 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
     }
     let mut left = limits::FORGOTTEN_PER_TICK_MAX;
     while left > 0 {
-        let due =
-            state.retentions.iter().filter_map(|(id, of)| next(state, of).map(|(due_ms, turn)| (due_ms, *id, turn)));
+        let due = state
+            .tenants
+            .retentions
+            .iter()
+            .filter_map(|(id, of)| next(state, of).map(|(due_ms, turn)| (due_ms, *id, turn)));
         let Some((_, id, turn)) = due.min().filter(|(due_ms, ..)| *due_ms <= cx.now_ms) else { return };
         left = left.saturating_sub(forget(state, cx, id, turn, left).max(1));
     }
@@ -136,20 +141,20 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
 
 /// Goes on with a showtime; answers how many orders were looked at.
 fn forget(state: &mut State, cx: &mut Context, id: RetentionId, turn: Turn, most: usize) -> usize {
-    let Some(retention) = state.retentions.get(&id).cloned() else { return 0 };
+    let Some(retention) = state.tenants.retentions.get(&id).cloned() else { return 0 };
     let from = OrderId(retention.order.0.saturating_add(1));
     let some: Vec<Arc<Order>> =
         state.orders_of_showtime_within(turn.1, from..=OrderId(u128::MAX)).take(most).cloned().collect();
     let over_ms = cx.now_ms.saturating_sub(retention.ms());
     for order in &some {
-        let showtimes = order.parts.iter().filter_map(|part| state.showtimes.get(&part.showtime));
+        let showtimes = order.parts.iter().filter_map(|part| state.catalogue.showtimes.get(&part.showtime));
         // An order for several shows waits for the last one.
         if showtimes.map(|showtime| showtime.details.starts_at_ms).max().is_some_and(|last| last <= over_ms) {
             desk::blank(state, cx, Actor::Node, order, (true, Holders::Go));
         }
     }
     let is_last = some.len() < most;
-    state.retentions.update(&mut cx.journal, id, |of| match some.last() {
+    state.tenants.retentions.update(&mut cx.journal, id, |of| match some.last() {
         Some(order) if !is_last => of.order = order.id,
         Some(_) | None => (of.upto, of.order) = (turn, OrderId(0)),
     });
@@ -160,6 +165,6 @@ fn forget(state: &mut State, cx: &mut Context, id: RetentionId, turn: Turn, most
 impl State {
     /// For how many months after a show an organization keeps personal data of buyers; none: as long as there are orders.
     pub fn retention_months(&self, organization: OrganizationId) -> Option<u8> {
-        self.retentions.get(&RetentionId(organization)).map(|of| of.months)
+        self.tenants.retentions.get(&RetentionId(organization)).map(|of| of.months)
     }
 }

@@ -102,51 +102,51 @@ macro_rules! records {
 
 records! {
     /// An organization.
-    Organization(id: OrganizationId) => organizations: organizations::Organization,
+    Organization(id: OrganizationId) => tenants.organizations: organizations::Organization,
     /// An API key.
-    ApiKey(id: KeyId) => api_keys: keys::ApiKey,
+    ApiKey(id: KeyId) => tenants.api_keys: keys::ApiKey,
     /// A venue.
-    Venue(id: VenueId) => venues: catalogue::Venue,
+    Venue(id: VenueId) => catalogue.venues: catalogue::Venue,
     /// A plan.
-    Plan(id: PlanId) => plans: plan::Plan,
+    Plan(id: PlanId) => catalogue.plans: plan::Plan,
     /// An event.
-    Event(id: EventId) => events: catalogue::Event,
+    Event(id: EventId) => catalogue.events: catalogue::Event,
     /// A showtime, without its places.
-    Showtime(id: ShowtimeId) => showtimes: catalogue::Showtime,
+    Showtime(id: ShowtimeId) => catalogue.showtimes: catalogue::Showtime,
     /// A stretch of a showtime's seats: `CELLS_PER_RECORD` from the so many-th on.
-    Cells(showtime: ShowtimeId, chunk: u32) => inventories: Vec<u64>,
+    Cells(showtime: ShowtimeId, chunk: u32) => seating.inventories: Vec<u64>,
     /// The counts of a showtime's areas.
-    Areas(showtime: ShowtimeId) => inventories: Vec<inventory::AreaCounts>,
+    Areas(showtime: ShowtimeId) => seating.inventories: Vec<inventory::AreaCounts>,
     /// A block.
-    Block(id: BlockId) => blocks: blocks::Block,
+    Block(id: BlockId) => seating.blocks: blocks::Block,
     /// A hold.
-    Hold(id: HoldId) => holds: holds::Hold,
+    Hold(id: HoldId) => seating.holds: holds::Hold,
     /// An order with its tickets.
-    Order(id: OrderId) => orders: orders::Order,
+    Order(id: OrderId) => sales.orders: orders::Order,
     /// A recorded answer.
     Answer(key: u128) => answers: idempotency::Answer,
     /// A picture, without its bytes.
-    Image(id: ImageId) => images: images::Image,
+    Image(id: ImageId) => catalogue.images: images::Image,
     /// Prices that were in force once.
-    Prices(id: prices::PricesId) => old_prices: prices::Prices,
+    Prices(id: prices::PricesId) => catalogue.old_prices: prices::Prices,
     /// A voucher.
-    Voucher(id: VoucherId) => vouchers: vouchers::Voucher,
+    Voucher(id: VoucherId) => sales.vouchers: vouchers::Voucher,
     /// A task.
     Task(id: TaskId) => tasks: tasks::Task,
     /// A user.
-    User(id: UserId) => users: accounts::User,
+    User(id: UserId) => accounts.users: accounts::User,
     /// A session.
-    Session(id: SessionId) => sessions: accounts::Session,
+    Session(id: SessionId) => accounts.sessions: accounts::Session,
     /// A link.
-    Link(id: LinkId) => links: accounts::Link,
+    Link(id: LinkId) => accounts.links: accounts::Link,
     /// A letter.
-    Mail(id: MailId) => mails: letters::Mail,
+    Mail(id: MailId) => messages.mails: letters::Mail,
     /// A signing key.
-    SigningKey(id: SigningKeyId) => signing_keys: issuer::SigningKey,
+    SigningKey(id: SigningKeyId) => issuer.signing_keys: issuer::SigningKey,
     /// A client.
-    Client(id: ClientId) => clients: issuer::Client,
+    Client(id: ClientId) => issuer.clients: issuer::Client,
     /// A grant.
-    Grant(id: GrantId) => grants: issuer::Grant,
+    Grant(id: GrantId) => issuer.grants: issuer::Grant,
     /// Something that somebody did.
     Deed(id: audit::DeedId) => deeds: audit::Deed,
     /// A showtime's waitlist, without its entries.
@@ -154,33 +154,33 @@ records! {
     /// An entry on a waitlist.
     Entry(id: EntryId) => waitlists.entries: waitlist::Entry,
     /// An organization's own words for an e-mail.
-    Template(id: letters::templates::TemplateId) => templates: letters::templates::Template,
+    Template(id: letters::templates::TemplateId) => messages.templates: letters::templates::Template,
     /// Somebody is told when a sale opens.
-    Alert(id: alerts::AlertId) => alerts: alerts::Alert,
+    Alert(id: alerts::AlertId) => messages.alerts: alerts::Alert,
     /// Somebody has unsubscribed.
-    Unsubscribed(id: letters::consent::SubscriptionId) => unsubscribed: letters::consent::Unsubscribed,
+    Unsubscribed(id: letters::consent::SubscriptionId) => messages.unsubscribed: letters::consent::Unsubscribed,
     /// The quiet hours of an organization.
-    QuietHours(id: letters::quiet::QuietHoursId) => quiet_hours: letters::quiet::QuietHours,
+    QuietHours(id: letters::quiet::QuietHoursId) => messages.quiet_hours: letters::quiet::QuietHours,
     /// How somebody is reached besides by e-mail.
-    Contact(id: contacts::ContactId) => contacts: contacts::Contact,
+    Contact(id: contacts::ContactId) => messages.contacts: contacts::Contact,
     /// How pages show a picture.
-    ImageLook(id: images::LookId) => image_looks: images::ImageLook,
+    ImageLook(id: images::LookId) => catalogue.image_looks: images::ImageLook,
     /// An extra date for those who wait for another.
     ExtraDate(id: waitlist::extra::ExtraDateId) => extra_dates.dates: waitlist::extra::ExtraDate,
     /// Somebody's turn at an extra date.
     Invited(id: waitlist::extra::InvitedId) => extra_dates.invited: waitlist::extra::Invited,
     /// What visitors should know of a venue.
-    VenueNotes(id: catalogue::notes::VenueNotesId) => venue_notes: catalogue::notes::VenueNotes,
+    VenueNotes(id: catalogue::notes::VenueNotesId) => catalogue.venue_notes: catalogue::notes::VenueNotes,
     /// What an organization says by itself, and how far that is.
-    Schedule(id: rounds::ScheduleId) => rounds.schedules: rounds::Schedule,
+    Schedule(id: rounds::ScheduleId) => messages.rounds.schedules: rounds::Schedule,
     /// A message to people with tickets for a showtime, without its e-mails.
-    Round(id: RoundId) => rounds.all: rounds::Round,
+    Round(id: RoundId) => messages.rounds.all: rounds::Round,
     /// The views from a venue's sections.
-    VenueViews(id: catalogue::views::VenueViewsId) => venue_views: catalogue::views::VenueViews,
+    VenueViews(id: catalogue::views::VenueViewsId) => catalogue.venue_views: catalogue::views::VenueViews,
     /// How long an organization keeps personal data of buyers.
-    Retention(id: privacy::RetentionId) => retentions: privacy::Retention,
+    Retention(id: privacy::RetentionId) => tenants.retentions: privacy::Retention,
     /// What an order has that was sold in another ticket system.
-    Imported(id: OrderId) => imports: moving::Imported,
+    Imported(id: OrderId) => sales.imports: moving::Imported,
     /// What an organization was filled with to try it out.
-    Example(id: example::ExampleId) => examples: example::Example,
+    Example(id: example::ExampleId) => tenants.examples: example::Example,
 }

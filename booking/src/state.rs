@@ -6,56 +6,55 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::links::{self, Links};
-use crate::accounts::sessions::{self, Sessions};
-use crate::accounts::users::{self, Users};
+use crate::accounts::links;
+use crate::accounts::sessions;
+use crate::accounts::users;
 use crate::accounts::{factor, members, passkeys};
 use crate::admission;
-use crate::alerts::{self, Alerts};
+use crate::alerts;
 use crate::audit::{self, Deeds};
-use crate::blocks::{self, Blocks};
-use crate::catalogue::notes::{self, VenueNotes};
-use crate::catalogue::views::{self, VenueViews};
-use crate::catalogue::{Event, Showtimes, Venue, deleting, events, series, showtimes, venues};
-use crate::census::Census;
+use crate::blocks;
+use crate::catalogue::notes;
+use crate::catalogue::views;
+use crate::catalogue::{deleting, events, series, showtimes, venues};
 use crate::change::{Applied, Change, Reply};
 use crate::command::{AreaQuantity, Command, Proposal};
-use crate::contacts::{self, Contact};
+use crate::contacts;
 use crate::digest::Digest;
-use crate::example::{self, Example};
-use crate::holds::{self, HoldState, Holds};
+use crate::example;
+use crate::holds::{self, HoldState};
 use crate::idempotency::{Answer, Answers};
 use crate::ids::ShowtimeId;
-use crate::images::{self, ImageLook, Images};
-use crate::inventory::{Cell, Inventories, PlaceState};
-use crate::issuer::clients::{self, Clients};
-use crate::issuer::grants::{self, Grants};
-use crate::issuer::{SigningKey, signing};
-use crate::keys::ApiKeys;
-use crate::letters::consent::{self, Unsubscribed};
-use crate::letters::quiet::{self, QuietHours};
-use crate::letters::templates::{self, Template};
-use crate::letters::{self, Mails};
+use crate::images;
+use crate::inventory::{Cell, PlaceState};
+use crate::issuer::clients;
+use crate::issuer::grants;
+use crate::issuer::signing;
+use crate::letters;
+use crate::letters::consent;
+use crate::letters::quiet;
+use crate::letters::templates;
 use crate::limits;
-use crate::moving::{self, Imports};
-use crate::orders::{Orders, awaits, desk, placing, reseating};
-use crate::organizations::{self, Organization};
+use crate::moving;
+use crate::orders::{awaits, desk, placing, reseating};
+use crate::organizations;
 use crate::payments::reports;
-use crate::plan::Plan;
-use crate::prices::Prices;
-use crate::privacy::{self, Retention};
+use crate::privacy;
 use crate::record::RecordKey;
 use crate::refunds;
 use crate::rejection::Rejection;
-use crate::rounds::{self, Rounds};
+use crate::rounds;
 use crate::table::{Journal, Table};
 use crate::tasks::{self, Task};
-use crate::vouchers::{self, Vouchers};
+use crate::vouchers;
 use crate::waitlist::extra::ExtraDates;
 use crate::waitlist::sharing::{self, CameBack};
 use crate::waitlist::{Waitlists, delaying, inviting, joining};
 
+mod owners;
 mod reading;
+
+use owners::{Accounts, Catalogue, Issuer, Messages, Sales, Seating, Tenants};
 
 /// The newest rules version that this program knows.
 pub const RULES_VERSION: u32 = 4;
@@ -125,43 +124,18 @@ pub struct State {
     pub(crate) meta: Meta,
     /// Digest of all records but `meta`.
     pub(crate) digest: Digest,
-    pub(crate) organizations: Table<Organization>,
-    pub(crate) api_keys: ApiKeys,
-    pub(crate) venues: Table<Venue, Census>,
-    pub(crate) venue_notes: Table<VenueNotes>,
-    pub(crate) venue_views: Table<VenueViews>,
-    pub(crate) plans: Table<Plan, Census>,
-    pub(crate) events: Table<Event, Census>,
-    pub(crate) showtimes: Showtimes,
-    pub(crate) inventories: Inventories,
-    pub(crate) old_prices: Table<Prices>,
-    pub(crate) blocks: Blocks,
-    pub(crate) holds: Holds,
-    pub(crate) orders: Orders,
+    pub(crate) tenants: Tenants,
+    pub(crate) catalogue: Catalogue,
+    pub(crate) seating: Seating,
+    pub(crate) sales: Sales,
     pub(crate) answers: Answers,
-    pub(crate) images: Images,
-    pub(crate) image_looks: Table<ImageLook>,
-    pub(crate) vouchers: Vouchers,
     pub(crate) tasks: Table<Task>,
-    pub(crate) users: Users,
-    pub(crate) sessions: Sessions,
-    pub(crate) links: Links,
-    pub(crate) signing_keys: Table<SigningKey>,
-    pub(crate) clients: Clients,
-    pub(crate) grants: Grants,
+    pub(crate) accounts: Accounts,
+    pub(crate) issuer: Issuer,
     pub(crate) deeds: Deeds,
-    pub(crate) mails: Mails,
-    pub(crate) templates: Table<Template>,
-    pub(crate) unsubscribed: Table<Unsubscribed>,
-    pub(crate) quiet_hours: Table<QuietHours>,
-    pub(crate) contacts: Table<Contact>,
-    pub(crate) alerts: Alerts,
+    pub(crate) messages: Messages,
     pub(crate) waitlists: Waitlists,
     pub(crate) extra_dates: ExtraDates,
-    pub(crate) rounds: Rounds,
-    pub(crate) retentions: Table<Retention>,
-    pub(crate) imports: Imports,
-    pub(crate) examples: Table<Example>,
 }
 
 impl State {
@@ -365,7 +339,7 @@ impl State {
         (seats, areas): (impl Iterator<Item = u32> + Clone, impl Iterator<Item = AreaQuantity>),
         (from, to): (PlaceState, PlaceState),
     ) {
-        let Some(inventory) = self.inventories.get_mut(&showtime) else { return };
+        let Some(inventory) = self.seating.inventories.get_mut(&showtime) else { return };
         for seat in seats.clone() {
             inventory.set_seat(&mut cx.journal, cx.at.index, seat, Cell::new(to, owner));
         }

@@ -42,10 +42,11 @@ impl Loader {
     /// The state. Fails if records contradict one another.
     pub fn finish(self) -> Result<State, String> {
         let Self { mut state, mut loading } = self;
-        let showtimes: Vec<_> = state.showtimes.iter().map(|(id, s)| (*id, s.details.plan)).collect();
+        let showtimes: Vec<_> = state.catalogue.showtimes.iter().map(|(id, s)| (*id, s.details.plan)).collect();
         for (id, plan) in showtimes {
-            let plan = state.plans.get(&plan).cloned().ok_or_else(|| format!("the plan of {id} is missing"))?;
-            state.inventories.finish(&mut loading, id, &plan)?;
+            let plan =
+                state.catalogue.plans.get(&plan).cloned().ok_or_else(|| format!("the plan of {id} is missing"))?;
+            state.seating.inventories.finish(&mut loading, id, &plan)?;
         }
         if let Some(id) = loading.places.keys().next() {
             return Err(format!("there are places of {id}, which is missing"));
@@ -54,7 +55,7 @@ impl Loader {
         for organization in timetable::organizations(&state) {
             timetable::follow(&mut state, organization);
         }
-        let on_alert: Vec<ShowtimeId> = state.alerts.showtimes().collect();
+        let on_alert: Vec<ShowtimeId> = state.messages.alerts.showtimes().collect();
         for showtime in on_alert {
             alerts::follow(&mut state, showtime);
         }
@@ -76,10 +77,20 @@ impl Loader {
 fn share_answers(state: &mut State) {
     let same = |reply: &Reply| {
         if let Reply::Order(order) = reply {
-            return state.orders.get(&order.id).filter(|kept| *kept == order).map(|kept| Reply::Order(kept.clone()));
+            return state
+                .sales
+                .orders
+                .get(&order.id)
+                .filter(|kept| *kept == order)
+                .map(|kept| Reply::Order(kept.clone()));
         }
         if let Reply::Hold(hold) = reply {
-            return state.holds.get(&hold.id).filter(|kept| *kept == hold).map(|kept| Reply::Hold(kept.clone()));
+            return state
+                .seating
+                .holds
+                .get(&hold.id)
+                .filter(|kept| *kept == hold)
+                .map(|kept| Reply::Hold(kept.clone()));
         }
         None
     };

@@ -61,7 +61,7 @@ impl SecondFactor {
 
 /// Counts a try before the code is compared, so that there are no more tries than this, through however many nodes.
 pub(crate) fn count_try(state: &mut State, cx: &mut Context, id: UserId) -> Result<Reply, Rejection> {
-    let user = state.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
     let factor = user.second_factor.as_deref().ok_or(Rejection::NotFound(Thing::User))?;
     let free_at_ms = factor.tries_free_at_ms.max(cx.now_ms) + limits::CODE_PAUSE_MS;
     let too_many_ms = free_at_ms.saturating_sub(cx.now_ms + limits::CODE_PAUSE_MS * limits::CODE_TRIES);
@@ -74,7 +74,7 @@ pub(crate) fn count_try(state: &mut State, cx: &mut Context, id: UserId) -> Resu
 
 /// Checks what a user with a second factor proves, who has one; the rule that asks takes it with [`take`].
 pub(crate) fn check(state: &State, id: UserId, proof: Option<Proof>) -> Result<Option<SecondFactor>, Rejection> {
-    let factor = state.users.get(&id).and_then(|user| user.second_factor.as_deref());
+    let factor = state.accounts.users.get(&id).and_then(|user| user.second_factor.as_deref());
     match (factor, proof) {
         (None, _) => Ok(None),
         (Some(factor), Some(proof)) => factor.taken(proof).map(Some),
@@ -99,7 +99,7 @@ fn change(state: &mut State, cx: &mut Context, id: UserId, change: impl FnOnce(&
 
 /// Sets one up; whoever is signed in elsewhere must sign in with it.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSecondFactor) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.second_factor.is_some() {
         return Err(Conflict::SecondFactorExists.into());
     }
@@ -112,7 +112,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSecondFactor) -> R
 
 /// Turns it off: by a proof of it, or without one by whoever runs the cluster.
 pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemoveSecondFactor) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.second_factor.is_none() {
         return Err(Conflict::NoSecondFactor.into());
     }

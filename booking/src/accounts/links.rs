@@ -19,7 +19,7 @@ use crate::text;
 pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskLink) -> Result<Reply, Rejection> {
     check_email("email", &c.email)?;
     if let Some(user) = c.of {
-        state.users.get(&user).ok_or(Rejection::NotFound(Thing::User))?;
+        state.accounts.users.get(&user).ok_or(Rejection::NotFound(Thing::User))?;
     }
     let purpose = c.of.map_or(Purpose::Account, Purpose::Address);
     // Each purpose for itself: nobody is kept from an account by others who want its address.
@@ -31,7 +31,7 @@ pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskLink) -> Result<Re
 }
 
 pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<Reply, Rejection> {
-    state.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
+    state.tenants.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
     check_email("email", &c.email)?;
     if state.user_by_address(&c.email).is_some_and(|user| user.role(c.organization).is_some()) {
         return Err(Conflict::AlreadyMember.into());
@@ -53,18 +53,18 @@ fn send(
     purpose: Purpose,
     for_ms: u64,
 ) -> Result<(), Rejection> {
-    if state.links.contains(&id) {
+    if state.accounts.links.contains(&id) {
         return Err(Conflict::LinkIdTaken.into());
     }
     let email: Box<str> = email.trim_ascii().into();
     let link = Link { id, email: email.clone(), purpose, sent_at_ms: cx.now_ms, ends_at_ms: cx.now_ms + for_ms };
-    state.links.insert(&mut cx.journal, id, Arc::new(link));
+    state.accounts.links.insert(&mut cx.journal, id, Arc::new(link));
     letters::write(state, cx, &email, Letter::Link(id, purpose));
     Ok(())
 }
 
 pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeInvitation) -> Result<Reply, Rejection> {
-    if !state.links.index().invitations.contains(&(c.organization, c.id)) {
+    if !state.accounts.links.index().invitations.contains(&(c.organization, c.id)) {
         return Err(Rejection::NotFound(Thing::Link));
     }
     take_out(state, cx, c.id);
@@ -72,13 +72,13 @@ pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeInvitation) 
 }
 
 pub(crate) fn take_out(state: &mut State, cx: &mut Context, id: LinkId) {
-    state.links.remove(&mut cx.journal, id);
+    state.accounts.links.remove(&mut cx.journal, id);
 }
 
 /// Does what the link is for, and ends all links of its kind to the address. The reply is the user; the link, if it must be
 /// followed again for the rest.
 pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Result<Reply, Rejection> {
-    let link = state.links.get(&c.link).filter(|link| link.ends_at_ms > cx.now_ms).cloned();
+    let link = state.accounts.links.get(&c.link).filter(|link| link.ends_at_ms > cx.now_ms).cloned();
     let link = link.ok_or(Rejection::NotFound(Thing::Link))?;
     let known = state.user_by_address(&link.email).cloned();
     let user = match (link.purpose, known) {
@@ -92,7 +92,7 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Res
         }
         (Purpose::Account, None) => users::make(state, cx, &link.email, c)?,
         (Purpose::Invitation(organization, role), known) => {
-            let organization = state.organizations.get(&organization).map(|of| of.id);
+            let organization = state.tenants.organizations.get(&organization).map(|of| of.id);
             let organization = organization.ok_or(Rejection::NotFound(Thing::Organization))?;
             let user = match known {
                 Some(user) => user.id,
@@ -123,7 +123,8 @@ fn end_like(state: &mut State, cx: &mut Context, followed: &Link) {
 /// Forgets links that cannot be followed any more, a bounded number at a time.
 pub(crate) fn forget_ended(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let ended = state.links.index().ends.first().and_then(|(&(at_ms, id), ())| (at_ms <= cx.now_ms).then_some(id));
+        let ended =
+            state.accounts.links.index().ends.first().and_then(|(&(at_ms, id), ())| (at_ms <= cx.now_ms).then_some(id));
         let Some(id) = ended else { return };
         take_out(state, cx, id);
     }
@@ -162,19 +163,19 @@ impl Index<Link> for LinkIndex {
 impl State {
     /// A link that was not followed yet; one that has ended may still be known: compare its end.
     pub fn link(&self, id: LinkId) -> Option<&Arc<Link>> {
-        self.links.get(&id)
+        self.accounts.links.get(&id)
     }
 
     /// Invitations of an organization that nobody followed yet, the oldest first.
     pub fn invitations_of(&self, organization: OrganizationId) -> impl DoubleEndedIterator<Item = &Arc<Link>> {
         let range = (organization, LinkId(0))..=(organization, LinkId(u128::MAX));
-        self.links.index().invitations.range(range).filter_map(|((_, id), ())| self.links.get(id))
+        self.accounts.links.index().invitations.range(range).filter_map(|((_, id), ())| self.accounts.links.get(id))
     }
 
     fn links_at<'a>(&'a self, email: &'a str) -> impl Iterator<Item = &'a Arc<Link>> {
         let key = text::address_key(email).unwrap_or_default();
-        let links = self.links.index().by_address.range((key, LinkId(0))..=(key, LinkId(u128::MAX)));
-        let links = links.filter_map(|((_, id), ())| self.links.get(id));
+        let links = self.accounts.links.index().by_address.range((key, LinkId(0))..=(key, LinkId(u128::MAX)));
+        let links = links.filter_map(|((_, id), ())| self.accounts.links.get(id));
         links.filter(move |link| text::is_same_address(&link.email, email))
     }
 }

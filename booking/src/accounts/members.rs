@@ -12,7 +12,7 @@ use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 
 pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).filter(|user| user.role(c.organization).is_some());
+    let user = state.accounts.users.get(&c.user).filter(|user| user.role(c.organization).is_some());
     let user = user.ok_or(Rejection::NotFound(Thing::User))?;
     if c.role != Some(Role::Owner) && user.is_last_owner(state, c.organization) {
         return Err(Conflict::LastOwner.into());
@@ -27,7 +27,7 @@ pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Resu
 
 /// Makes a member owner, and the owner staff: an organization is without an owner, or with one too many, at no time.
 pub(crate) fn transfer(state: &mut State, cx: &mut Context, c: &TransferOwnership) -> Result<Reply, Rejection> {
-    let role = |id| state.users.get(&id).and_then(|user| user.role(c.organization));
+    let role = |id| state.accounts.users.get(&id).and_then(|user| user.role(c.organization));
     if role(c.from) != Some(Role::Owner) {
         return Err(Conflict::NotAnOwner.into());
     }
@@ -42,7 +42,7 @@ pub(crate) fn transfer(state: &mut State, cx: &mut Context, c: &TransferOwnershi
 }
 
 pub(crate) fn set_operator(state: &mut State, cx: &mut Context, c: &SetOperator) -> Result<Reply, Rejection> {
-    state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     users::change(state, cx, c.user, |user| user.is_operator = c.is_operator);
     Ok(Reply::User(c.user))
 }
@@ -54,7 +54,7 @@ pub(crate) fn join(
     id: UserId,
     (organization, role): (OrganizationId, Role),
 ) -> Result<(), Rejection> {
-    let user = state.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
     if user.role(organization) >= Some(role) {
         return Ok(());
     }
@@ -79,23 +79,25 @@ impl State {
     /// The members of an organization, in the order of their ids.
     pub fn members_of(&self, organization: OrganizationId) -> impl DoubleEndedIterator<Item = &Arc<User>> {
         let range = (organization, UserId(0))..=(organization, UserId(u128::MAX));
-        self.users.index().members.range(range).filter_map(|((_, id), ())| self.users.get(id))
+        self.accounts.users.index().members.range(range).filter_map(|((_, id), ())| self.accounts.users.get(id))
     }
 
     /// Those who run the cluster, in the order of their ids.
     pub fn operators(&self) -> impl DoubleEndedIterator<Item = &Arc<User>> {
-        self.users.index().operators.iter().filter_map(|(id, ())| self.users.get(id))
+        self.accounts.users.index().operators.iter().filter_map(|(id, ())| self.accounts.users.get(id))
     }
 
     /// Whether whoever asks may do this for the organization.
     pub fn may(&self, actor: Actor, organization: OrganizationId, scope: Scope) -> bool {
         match actor {
             Actor::Key(id) => self
+                .tenants
                 .api_keys
                 .get(&id)
                 .is_some_and(|key| key.organization == organization && key.scopes.contains(&scope)),
-            Actor::User(id) => self.users.get(&id).is_some_and(|user| user.may(organization, scope)),
+            Actor::User(id) => self.accounts.users.get(&id).is_some_and(|user| user.may(organization, scope)),
             Actor::Client(id) => self
+                .issuer
                 .clients
                 .get(&id)
                 .is_some_and(|client| client.organization == organization && client.details.scopes.contains(&scope)),
@@ -108,9 +110,9 @@ impl State {
     /// Whether whoever asks works for the organization, whatever the task.
     pub(crate) fn works_for(&self, actor: Actor, organization: OrganizationId) -> bool {
         match actor {
-            Actor::Key(id) => self.api_keys.get(&id).is_some_and(|key| key.organization == organization),
-            Actor::User(id) => self.users.get(&id).is_some_and(|user| user.role(organization).is_some()),
-            Actor::Client(id) => self.clients.get(&id).is_some_and(|client| client.organization == organization),
+            Actor::Key(id) => self.tenants.api_keys.get(&id).is_some_and(|key| key.organization == organization),
+            Actor::User(id) => self.accounts.users.get(&id).is_some_and(|user| user.role(organization).is_some()),
+            Actor::Client(id) => self.issuer.clients.get(&id).is_some_and(|client| client.organization == organization),
             Actor::Node | Actor::Buyer => false,
         }
     }

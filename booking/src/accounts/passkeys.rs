@@ -55,7 +55,7 @@ impl Passkey {
 }
 
 pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddPasskey) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     text::name("name", &c.name)?;
     let sizes = [&c.credential, &c.key].map(|bytes| (1..=limits::PASSKEY_BYTES_MAX).contains(&bytes.len()));
     if sizes != [true, true] {
@@ -86,7 +86,7 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddPasskey) -> Result
 }
 
 pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemovePasskey) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if !user.passkeys.iter().any(|passkey| passkey.id == c.id) {
         return Err(Rejection::NotFound(Thing::Passkey));
     }
@@ -96,7 +96,7 @@ pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemovePasskey) -> 
 
 /// Keeps what a passkey of the user signed, or refuses what was taken before.
 pub(crate) fn take(state: &mut State, cx: &mut Context, id: UserId, signed: &Signed) -> Result<(), Rejection> {
-    let user = state.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
     let passkey = user.passkeys.iter().find(|passkey| passkey.id == signed.passkey);
     if !passkey.ok_or(Rejection::NotFound(Thing::Passkey))?.takes(signed) {
         return Err(Conflict::PasskeyResponseUsed.into());

@@ -14,11 +14,11 @@ use crate::state::{Context, State};
 use crate::table::{Index, Table};
 
 pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.password_at != c.password_at {
         return Err(Conflict::PasswordChanged.into());
     }
-    if state.sessions.contains(&c.id) {
+    if state.accounts.sessions.contains(&c.id) {
         return Err(Conflict::SessionIdTaken.into());
     }
     if let Some(Proof::Passkey(signed)) = &c.proof {
@@ -38,7 +38,7 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Re
         began_at_ms: cx.now_ms,
         ends_at_ms: cx.now_ms + limits::SESSION_MS,
     };
-    state.sessions.insert(&mut cx.journal, c.id, Arc::new(session));
+    state.accounts.sessions.insert(&mut cx.journal, c.id, Arc::new(session));
     cx.changes.push(Change::SessionChanged(c.id));
     Ok(Reply::Session(c.id))
 }
@@ -47,7 +47,7 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Re
 pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndSessions) -> Result<Reply, Rejection> {
     match c.id {
         Some(id) => {
-            state.sessions.get(&id).filter(|s| s.user == c.user).ok_or(Rejection::NotFound(Thing::Session))?;
+            state.accounts.sessions.get(&id).filter(|s| s.user == c.user).ok_or(Rejection::NotFound(Thing::Session))?;
             take_out(state, cx, id);
         }
         None => end_all(state, cx, c.user, c.but),
@@ -64,7 +64,7 @@ pub(crate) fn end_all(state: &mut State, cx: &mut Context, user: UserId, but: Op
 }
 
 fn take_out(state: &mut State, cx: &mut Context, id: SessionId) {
-    if state.sessions.remove(&mut cx.journal, id).is_some() {
+    if state.accounts.sessions.remove(&mut cx.journal, id).is_some() {
         grants::end_all(state, cx, id);
         cx.changes.push(Change::SessionChanged(id));
     }
@@ -73,8 +73,13 @@ fn take_out(state: &mut State, cx: &mut Context, id: SessionId) {
 /// Forgets sessions that have ended, a bounded number at a time.
 pub(crate) fn forget_ended(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let ended =
-            state.sessions.index().ends.first().and_then(|(&(at_ms, id), ())| (at_ms <= cx.now_ms).then_some(id));
+        let ended = state
+            .accounts
+            .sessions
+            .index()
+            .ends
+            .first()
+            .and_then(|(&(at_ms, id), ())| (at_ms <= cx.now_ms).then_some(id));
         let Some(id) = ended else { return };
         take_out(state, cx, id);
     }
@@ -108,12 +113,12 @@ impl Index<Session> for SessionIndex {
 impl State {
     /// A session; one that has ended may still be known: compare its end.
     pub fn session(&self, id: SessionId) -> Option<&Arc<Session>> {
-        self.sessions.get(&id)
+        self.accounts.sessions.get(&id)
     }
 
     /// The sessions of a user, the oldest first.
     pub fn sessions_of(&self, user: UserId) -> impl DoubleEndedIterator<Item = &Arc<Session>> {
         let range = (user, SessionId(0))..=(user, SessionId(u128::MAX));
-        self.sessions.index().by_user.range(range).filter_map(|((_, id), ())| self.sessions.get(id))
+        self.accounts.sessions.index().by_user.range(range).filter_map(|((_, id), ())| self.accounts.sessions.get(id))
     }
 }

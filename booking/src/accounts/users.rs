@@ -22,15 +22,15 @@ pub(crate) fn make(state: &mut State, cx: &mut Context, email: &str, c: &FollowL
     text::name("name", name)?;
     let password = c.password.as_deref().ok_or(Violation::PasswordRequired)?;
     check_hash(password)?;
-    if state.users.contains(&c.user) {
+    if state.accounts.users.contains(&c.user) {
         return Err(Conflict::UserIdTaken.into());
     }
-    if state.users.len() >= limits::USERS_MAX {
+    if state.accounts.users.len() >= limits::USERS_MAX {
         return Err(Violation::TooManyUsers { max: limits::USERS_MAX }.into());
     }
     // Another address with the same key is as good as impossible, and must not be taken for this one.
     let key = text::address_key(email);
-    if key.is_none_or(|key| state.users.index().by_address.contains(&key)) {
+    if key.is_none_or(|key| state.accounts.users.index().by_address.contains(&key)) {
         return Err(Conflict::AddressTaken.into());
     }
     let user = User {
@@ -46,7 +46,7 @@ pub(crate) fn make(state: &mut State, cx: &mut Context, email: &str, c: &FollowL
         created_at_ms: cx.now_ms,
         version: cx.at.index,
     };
-    state.users.insert(&mut cx.journal, c.user, Arc::new(user));
+    state.accounts.users.insert(&mut cx.journal, c.user, Arc::new(user));
     cx.changes.push(Change::UserChanged(c.user));
     Ok(c.user)
 }
@@ -61,7 +61,7 @@ fn check_hash(hash: &str) -> Result<(), Rejection> {
 /// Changes a user and says so.
 pub(crate) fn change(state: &mut State, cx: &mut Context, id: UserId, change: impl FnOnce(&mut User)) {
     let index = cx.at.index;
-    let changed = state.users.update(&mut cx.journal, id, |user| {
+    let changed = state.accounts.users.update(&mut cx.journal, id, |user| {
         change(user);
         user.version = index;
     });
@@ -80,14 +80,14 @@ pub(crate) fn replace_password(
         user.password = password.into();
         user.password_at = index;
     });
-    if let Some(to) = state.users.get(&id).map(|user| user.email.clone()) {
+    if let Some(to) = state.accounts.users.get(&id).map(|user| user.email.clone()) {
         letters::write(state, cx, &to, Letter::PasswordSet);
     }
     Ok(())
 }
 
 pub(crate) fn set_password(state: &mut State, cx: &mut Context, c: &SetPassword) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.password_at != c.password_at {
         return Err(Conflict::PasswordChanged.into());
     }
@@ -103,7 +103,7 @@ pub(crate) fn set_password(state: &mut State, cx: &mut Context, c: &SetPassword)
 }
 
 pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateUser) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.version != c.expected {
         return Err(Rejection::VersionConflict { version: user.version });
     }
@@ -115,9 +115,9 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateUser) -> Res
 /// Gives a user an address that was proved; the old one is told. What was bought with the old one stays the user's: whoever
 /// bought very much has the new address only once it was asked for often enough, which the reply tells.
 pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, email: &str) -> Result<bool, Rejection> {
-    let before = state.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?.clone();
+    let before = state.accounts.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?.clone();
     let key = text::address_key(email).ok_or_else(|| Violation::Empty { member: "email".into() })?;
-    if state.users.index().by_address.get(&key).is_some_and(|other| *other != id) {
+    if state.accounts.users.index().by_address.get(&key).is_some_and(|other| *other != id) {
         return Err(Conflict::AddressTaken.into());
     }
     if !desk::claim(state, cx, &before) {
@@ -131,7 +131,7 @@ pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, em
 /// Removes a user with all sessions, links, and letters to the address, and what is personal in the user's orders. Whoever has
 /// very many is there until it was asked for often enough: then the reply is the user.
 pub(crate) fn delete(state: &mut State, cx: &mut Context, actor: Actor, c: &DeleteUser) -> Result<Reply, Rejection> {
-    let user = state.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?.clone();
+    let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?.clone();
     if let Some((organization, _)) = user.roles.iter().find(|(of, _)| user.is_last_owner(state, *of)) {
         return Err(Conflict::LastOwnerOf { organization: *organization }.into());
     }
@@ -140,18 +140,19 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, actor: Actor, c: &Dele
         return Ok(Reply::User(c.user));
     }
     sessions::end_all(state, cx, c.user, None);
-    let links = state.links.iter().map(|(_, link)| link);
+    let links = state.accounts.links.iter().map(|(_, link)| link);
     let theirs = links.filter(|link| user.has(&link.email) || link.purpose == Purpose::Address(c.user));
     let theirs: Vec<LinkId> = theirs.map(|link| link.id).collect();
     for id in theirs {
         links::take_out(state, cx, id);
     }
-    let letters: Vec<_> = state.mails.iter().filter(|(_, mail)| user.has(&mail.to)).map(|(id, _)| *id).collect();
+    let letters: Vec<_> =
+        state.messages.mails.iter().filter(|(_, mail)| user.has(&mail.to)).map(|(id, _)| *id).collect();
     for id in letters {
-        state.mails.remove(&mut cx.journal, id);
+        state.messages.mails.remove(&mut cx.journal, id);
     }
     alerts::forget(state, cx, &user.email, None);
-    state.users.remove(&mut cx.journal, c.user);
+    state.accounts.users.remove(&mut cx.journal, c.user);
     cx.changes.push(Change::UserChanged(c.user));
     Ok(Reply::Done)
 }
@@ -193,12 +194,12 @@ impl Index<User> for UserIndex {
 impl State {
     /// A user.
     pub fn user(&self, id: UserId) -> Option<&Arc<User>> {
-        self.users.get(&id)
+        self.accounts.users.get(&id)
     }
 
     /// The user who has this address.
     pub fn user_by_address(&self, email: &str) -> Option<&Arc<User>> {
-        let id = self.users.index().by_address.get(&text::address_key(email)?)?;
-        self.users.get(id).filter(|user| user.has(email))
+        let id = self.accounts.users.index().by_address.get(&text::address_key(email)?)?;
+        self.accounts.users.get(id).filter(|user| user.has(email))
     }
 }

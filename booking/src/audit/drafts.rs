@@ -31,7 +31,7 @@ fn of(organization: OrganizationId, action: Action, object: impl ToString + Copy
 /// Of somebody with an account: where the user works, and in the cluster's row if she or he runs it. What buyers do with
 /// their accounts is nobody's business.
 fn about(state: &State, user: UserId, action: Action) -> Draft {
-    let known = state.users.get(&user);
+    let known = state.accounts.users.get(&user);
     let works = known.into_iter().flat_map(|user| user.roles.iter().map(|(organization, _)| *organization));
     let runs = known.filter(|user| user.is_operator).map(|_| CLUSTER);
     Draft { whose: works.chain(runs).collect(), ..of(CLUSTER, action, user) }
@@ -53,15 +53,15 @@ impl Draft {
 
 impl State {
     fn title(&self, event: EventId) -> &str {
-        self.events.get(&event).map_or("", |event| &event.details.title)
+        self.catalogue.events.get(&event).map_or("", |event| &event.details.title)
     }
 
     fn title_of(&self, showtime: ShowtimeId) -> &str {
-        self.showtimes.get(&showtime).map_or("", |showtime| self.title(showtime.event))
+        self.catalogue.showtimes.get(&showtime).map_or("", |showtime| self.title(showtime.event))
     }
 
     fn venue_name(&self, venue: VenueId) -> &str {
-        self.venues.get(&venue).map_or("", |venue| &venue.details.name)
+        self.catalogue.venues.get(&venue).map_or("", |venue| &venue.details.name)
     }
 }
 
@@ -71,13 +71,12 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
     Some(match command {
         Command::CreateOrganization(c) => of(CLUSTER, Action::OrganizationCreated, c.id).named(&c.name),
         Command::CreateApiKey(c) => of(c.organization, Action::KeyCreated, c.id).named(&c.name),
-        Command::RevokeApiKey(c) => {
-            of(c.organization, Action::KeyRevoked, c.id).named(state.api_keys.get(&c.id).map_or("", |key| &key.name))
-        }
+        Command::RevokeApiKey(c) => of(c.organization, Action::KeyRevoked, c.id)
+            .named(state.tenants.api_keys.get(&c.id).map_or("", |key| &key.name)),
         Command::CreateVenue(c) => of(c.organization, Action::VenueCreated, c.id).named(&c.details.name),
         Command::UpdateVenue(c) => of(c.organization, Action::VenueChanged, c.id).named(&c.details.name),
         Command::DeleteVenue(c) => of(c.organization, Action::VenueDeleted, c.id)
-            .named(state.venues.get(&c.id).map_or("", |v| &v.details.name)),
+            .named(state.catalogue.venues.get(&c.id).map_or("", |v| &v.details.name)),
         Command::ImportPlan(plan) => of(plan.organization, Action::PlanImported, plan.id).named(&plan.name),
         Command::CreateEvent(c) => of(c.organization, Action::EventCreated, c.id).named(&c.details.title),
         Command::UpdateEvent(c) => of(c.organization, Action::EventChanged, c.id).named(&c.details.title),
@@ -103,7 +102,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         }
         Command::UpdateVoucher(c) => of(c.organization, Action::VoucherChanged, c.id).named(&c.details.note),
         Command::DeleteVoucher(c) => {
-            let note = state.vouchers.get(&c.id).map_or("", |voucher| &voucher.details.note);
+            let note = state.sales.vouchers.get(&c.id).map_or("", |voucher| &voucher.details.note);
             of(c.organization, Action::VoucherDeleted, c.id).named(note)
         }
         Command::PlaceOrder(c) => sale(c)?,
@@ -158,14 +157,14 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::UpdateClient(c) => of(c.organization, Action::ClientChanged, c.id).named(&c.details.name),
         Command::DeleteClient(c) => of(c.organization, Action::ClientDeleted, c.id).named(state.program(c.id)),
         Command::Authorize(c) => {
-            let user = state.sessions.get(&c.session)?.user;
+            let user = state.accounts.sessions.get(&c.session)?.user;
             let program = about(state, user, Action::ProgramAllowed).named(state.program(c.client));
             Draft { object: c.client.to_string().into(), ..program }
         }
         Command::RedeemCode(c) => reused(state, c.client, c.id)?,
         Command::RefreshGrant(c) => reused(state, c.client, c.id)?,
         Command::EndGrant(c) => {
-            let grant = state.grants.get(&c.id).filter(|_| c.user.is_some())?;
+            let grant = state.issuer.grants.get(&c.id).filter(|_| c.user.is_some())?;
             let program = about(state, grant.user, Action::ProgramEnded).named(state.program(grant.client));
             Draft { object: grant.client.to_string().into(), ..program }
         }
@@ -195,7 +194,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
             .named(state.title_of(c.showtime))
             .counting(c.message.people as usize),
         Command::StopMessage(c) => {
-            let showtime = state.rounds.get(c.id)?.showtime;
+            let showtime = state.messages.rounds.get(c.id)?.showtime;
             of(c.organization, Action::MessageStopped, showtime).named(state.title_of(showtime))
         }
         // Only that it was done, and once.
@@ -207,9 +206,8 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::SendImported(c) if !c.goes_on => of(c.organization, Action::ImportedTicketsSent, c.organization),
         Command::SetMessages(c) => of(c.organization, Action::MessagesChanged, c.organization),
         Command::DeleteShowtime(c) => of(c.organization, Action::ShowtimeDeleted, c.id).named(state.title_of(c.id)),
-        Command::DeletePlan(c) => {
-            of(c.organization, Action::PlanDeleted, c.id).named(state.plans.get(&c.id).map_or("", |plan| &plan.name))
-        }
+        Command::DeletePlan(c) => of(c.organization, Action::PlanDeleted, c.id)
+            .named(state.catalogue.plans.get(&c.id).map_or("", |plan| &plan.name)),
         Command::MakeExample(c) => {
             of(c.organization, Action::ExampleMade, c.venue.id).named(&c.venue.details.name).counting(c.events.len())
         }
@@ -262,11 +260,11 @@ fn named(role: Option<Role>) -> &'static str {
 fn blocked(state: &State, id: BlockId) -> usize {
     let places =
         |areas: &[crate::command::AreaQuantity]| areas.iter().map(|area| area.quantity as usize).sum::<usize>();
-    state.blocks.get(&id).map_or(0, |block| block.seats.len() + places(&block.areas))
+    state.seating.blocks.get(&id).map_or(0, |block| block.seats.len() + places(&block.areas))
 }
 
 fn showtime(state: &State, c: &UpdateShowtime) -> Draft {
-    let was = state.showtimes.get(&c.id).map(|showtime| showtime.details.state);
+    let was = state.catalogue.showtimes.get(&c.id).map(|showtime| showtime.details.state);
     let cancelled = c.details.state == ShowtimeState::Cancelled && was != Some(ShowtimeState::Cancelled);
     let action = if cancelled { Action::ShowtimeCancelled } else { Action::ShowtimeChanged };
     of(c.organization, action, c.id).named(state.title_of(c.id))
@@ -284,13 +282,13 @@ fn sale(c: &PlaceOrder) -> Option<Draft> {
 
 /// What staff do to the hold of somebody else; whoever bears its token is its holder.
 fn hold(state: &State, organization: OrganizationId, id: HoldId, action: Action) -> Option<Draft> {
-    let hold = state.holds.get(&id).filter(|hold| hold.state == HoldState::Active)?;
+    let hold = state.seating.holds.get(&id).filter(|hold| hold.state == HoldState::Active)?;
     Some(of(organization, action, id).named(state.title_of(hold.showtime)).counting(hold.places.count() as usize))
 }
 
 /// Whoever follows a link is nobody before, and the link's user after.
 fn followed(state: &State, c: &FollowLink) -> Option<Draft> {
-    let link = state.links.get(&c.link)?;
+    let link = state.accounts.links.get(&c.link)?;
     let known = state.user_by_address(&link.email).map(|user| user.id);
     Some(match link.purpose {
         Purpose::Account => about(state, known?, Action::PasswordSet).by(known?),
@@ -304,12 +302,12 @@ fn followed(state: &State, c: &FollowLink) -> Option<Draft> {
 
 /// Written down only if it ends the grant.
 fn reused(state: &State, client: ClientId, grant: GrantId) -> Option<Draft> {
-    let organization = state.clients.get(&client)?.organization;
+    let organization = state.issuer.clients.get(&client)?.organization;
     Some(of(organization, Action::TokenReused, grant).named(state.program(client)))
 }
 
 impl State {
     fn program(&self, id: ClientId) -> &str {
-        self.clients.get(&id).map_or("", |client| &client.details.name)
+        self.issuer.clients.get(&id).map_or("", |client| &client.details.name)
     }
 }

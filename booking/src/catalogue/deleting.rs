@@ -19,7 +19,7 @@ use crate::waitlist::WaitlistId;
 
 pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteShowtime) -> Result<Reply, Rejection> {
     expire_due(state, cx, c.id);
-    let showtime = state.showtimes.get(&c.id).filter(|showtime| showtime.organization == c.organization);
+    let showtime = state.catalogue.showtimes.get(&c.id).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     example::removing::clear_at_once(state, cx, &showtime)?;
     if let Some(why) = in_the_way(state, c.id) {
@@ -46,21 +46,21 @@ pub(crate) fn take_out(state: &mut State, cx: &mut Context, showtime: &Showtime)
     let id = showtime.id;
     let blocks: Vec<BlockId> = state.blocks_of(id).map(|block| block.id).collect();
     for block in blocks {
-        state.blocks.remove(&mut cx.journal, block);
+        state.seating.blocks.remove(&mut cx.journal, block);
     }
     let all = PricesId { showtime: id, number: 0 }..=PricesId { showtime: id, number: u32::MAX };
-    let prices: Vec<PricesId> = state.old_prices.range(all).map(|(prices, _)| *prices).collect();
+    let prices: Vec<PricesId> = state.catalogue.old_prices.range(all).map(|(prices, _)| *prices).collect();
     for prices in prices {
-        state.old_prices.remove(&mut cx.journal, prices);
+        state.catalogue.old_prices.remove(&mut cx.journal, prices);
     }
-    let rounds: Vec<RoundId> = state.rounds.of_showtime(id).map(|round| round.id).collect();
+    let rounds: Vec<RoundId> = state.messages.rounds.of_showtime(id).map(|round| round.id).collect();
     for round in rounds {
-        state.rounds.all.remove(&mut cx.journal, round);
+        state.messages.rounds.all.remove(&mut cx.journal, round);
     }
     state.extra_dates.forget_showtime(&mut cx.journal, id);
     state.waitlists.lists.remove(&mut cx.journal, WaitlistId(id));
-    state.inventories.close(&mut cx.journal, id);
-    state.showtimes.remove(&mut cx.journal, id);
+    state.seating.inventories.close(&mut cx.journal, id);
+    state.catalogue.showtimes.remove(&mut cx.journal, id);
     timetable::follow(state, showtime.organization);
     // Those who asked to be told of its sale are forgotten with the next ticks.
     alerts::follow(state, id);
@@ -70,12 +70,12 @@ pub(crate) fn take_out(state: &mut State, cx: &mut Context, showtime: &Showtime)
 }
 
 pub(crate) fn delete_plan(state: &mut State, cx: &mut Context, c: &DeletePlan) -> Result<Reply, Rejection> {
-    let plan = state.plans.get(&c.id).filter(|plan| plan.organization == c.organization);
+    let plan = state.catalogue.plans.get(&c.id).filter(|plan| plan.organization == c.organization);
     let plan = plan.cloned().ok_or(Rejection::NotFound(Thing::Plan))?;
     if has_showtimes(state, &plan) {
         return Err(Conflict::PlanHasShowtimes.into());
     }
-    if state.orders.index().needs(c.id) {
+    if state.sales.orders.index().needs(c.id) {
         return Err(Conflict::PlanHasOrders.into());
     }
     take_plan_out(state, cx, &plan);
@@ -89,12 +89,12 @@ fn has_showtimes(state: &State, plan: &Plan) -> bool {
 
 /// Whether nothing is on a plan, and nobody needs it to say which seats they had.
 pub(crate) fn is_unused(state: &State, plan: &Plan) -> bool {
-    !state.orders.index().needs(plan.id) && !has_showtimes(state, plan)
+    !state.sales.orders.index().needs(plan.id) && !has_showtimes(state, plan)
 }
 
 pub(crate) fn take_plan_out(state: &mut State, cx: &mut Context, plan: &Arc<Plan>) {
     let id: PlanId = plan.id;
-    state.inventories.forget_plan(id);
-    state.plans.remove(&mut cx.journal, id);
+    state.seating.inventories.forget_plan(id);
+    state.catalogue.plans.remove(&mut cx.journal, id);
     cx.changes.push(Change::PlanDeleted(id));
 }

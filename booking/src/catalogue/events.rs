@@ -33,19 +33,19 @@ fn check(details: &EventDetails) -> Result<(), Rejection> {
 }
 
 fn find(state: &State, id: EventId, organization: OrganizationId) -> Result<&Arc<Event>, Rejection> {
-    state.events.get(&id).filter(|e| e.organization == organization).ok_or(Rejection::NotFound(Thing::Event))
+    state.catalogue.events.get(&id).filter(|e| e.organization == organization).ok_or(Rejection::NotFound(Thing::Event))
 }
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Result<Reply, Rejection> {
-    if !state.organizations.contains(&c.organization) {
+    if !state.tenants.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     check(&c.details)?;
     images::check(state, c.organization, &c.details.images)?;
-    if state.events.contains(&c.id) {
+    if state.catalogue.events.contains(&c.id) {
         return Err(Conflict::EventIdTaken.into());
     }
-    state.events.index().room_for::<Event>(c.organization, 1)?;
+    state.catalogue.events.index().room_for::<Event>(c.organization, 1)?;
     let event = Arc::new(Event {
         id: c.id,
         organization: c.organization,
@@ -55,7 +55,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Re
         changed_at_ms: cx.now_ms,
     });
     images::shown(state, cx, &[], &c.details.images);
-    state.events.insert(&mut cx.journal, c.id, event.clone());
+    state.catalogue.events.insert(&mut cx.journal, c.id, event.clone());
     cx.changes.push(Change::EventChanged(c.id));
     Ok(Reply::Event(event))
 }
@@ -79,7 +79,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateEvent) -> Re
         }
     }
     images::shown(state, cx, &shown, &c.details.images);
-    state.events.update(&mut cx.journal, c.id, |event| {
+    state.catalogue.events.update(&mut cx.journal, c.id, |event| {
         event.details = c.details.clone();
         event.version = cx.at.index;
         event.changed_at_ms = cx.now_ms;
@@ -101,7 +101,7 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteEvent) -> Re
         return Err(Conflict::EventHasShowtimes.into());
     }
     images::shown(state, cx, &shown, &[]);
-    state.events.remove(&mut cx.journal, c.id);
+    state.catalogue.events.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::EventChanged(c.id));
     Ok(Reply::Done)
 }

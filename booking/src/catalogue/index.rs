@@ -86,18 +86,23 @@ impl ShowtimeIndex {
 impl State {
     /// A showtime.
     pub fn showtime(&self, id: ShowtimeId) -> Option<&Arc<Showtime>> {
-        self.showtimes.get(&id)
+        self.catalogue.showtimes.get(&id)
     }
 
     /// All showtimes, the oldest first.
     pub fn showtimes(&self) -> impl DoubleEndedIterator<Item = &Arc<Showtime>> {
-        self.showtimes.iter().map(|(_, s)| s)
+        self.catalogue.showtimes.iter().map(|(_, s)| s)
     }
 
     /// The showtimes of an event, the oldest first.
     pub fn showtimes_of(&self, event: EventId) -> impl DoubleEndedIterator<Item = &Arc<Showtime>> {
         let range = (event, ShowtimeId(0))..=(event, ShowtimeId(u128::MAX));
-        self.showtimes.index().by_event.range(range).filter_map(|((_, id), ())| self.showtimes.get(id))
+        self.catalogue
+            .showtimes
+            .index()
+            .by_event
+            .range(range)
+            .filter_map(|((_, id), ())| self.catalogue.showtimes.get(id))
     }
 
     /// Showtimes by their start, then by id: of one organization or of all, from a start (ms) and id on, up to another start,
@@ -109,6 +114,11 @@ impl State {
         until_ms: u64,
     ) -> impl Iterator<Item = &Arc<Showtime>> {
         let range = (of, from_ms, from)..(of, until_ms, ShowtimeId(0));
-        self.showtimes.index().by_start.range(range).filter_map(|((.., id), ())| self.showtimes.get(id))
+        self.catalogue
+            .showtimes
+            .index()
+            .by_start
+            .range(range)
+            .filter_map(|((.., id), ())| self.catalogue.showtimes.get(id))
     }
 }

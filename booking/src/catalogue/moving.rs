@@ -124,8 +124,8 @@ impl Moving {
     /// What a change of a showtime to these details, on another plan, would do to its places. Refused if there is no such
     /// showtime or plan, or the tiers do not fit the plan.
     pub fn trial(state: &State, showtime: ShowtimeId, details: &ShowtimeDetails) -> Result<Self, Rejection> {
-        let of = state.showtimes.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
-        let inventory = state.inventories.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let of = state.catalogue.showtimes.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let inventory = state.seating.inventories.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
         let plan = showtimes::plan_of(state, details, of.organization)?;
         let tiers = check_prices(&details.prices, &plan)?;
         Ok(Self::of(inventory, &plan, (&of.tier_of_category, &tiers)))
@@ -195,12 +195,12 @@ fn tier(of_category: &[Option<u16>], category: Option<u16>) -> Option<u16> {
 
 /// Carries a whole move out: the places, and whoever owns them. Holds and orders that are over keep the plan they were of.
 pub(crate) fn carry_out(state: &mut State, cx: &mut Context, showtime: ShowtimeId, moving: &Moving, fresh: Inventory) {
-    let Some(inventory) = state.inventories.get_mut(&showtime) else { return };
+    let Some(inventory) = state.seating.inventories.get_mut(&showtime) else { return };
     let to = Renumbering { moving, old: inventory.plan().clone(), new: fresh.plan().clone() };
     inventory.move_to(&mut cx.journal, cx.at.index, fresh, &moving.seats, &moving.areas);
     let holds: Vec<HoldId> = state.active_holds(showtime).collect();
     for id in holds {
-        state.holds.update(&mut cx.journal, id, |hold| {
+        state.seating.holds.update(&mut cx.journal, id, |hold| {
             to.places(&mut hold.places);
             if let Some(from) = &mut hold.from_block {
                 to.plain(&mut from.seats, &mut from.areas);
@@ -209,7 +209,7 @@ pub(crate) fn carry_out(state: &mut State, cx: &mut Context, showtime: ShowtimeI
     }
     let blocks: Vec<BlockId> = state.blocks_of(showtime).map(|b| b.id).collect();
     for id in blocks {
-        state.blocks.update(&mut cx.journal, id, |block| {
+        state.seating.blocks.update(&mut cx.journal, id, |block| {
             block.plan = to.new.id;
             to.plain(&mut block.seats, &mut block.areas);
         });
@@ -222,7 +222,7 @@ pub(crate) fn carry_out(state: &mut State, cx: &mut Context, showtime: ShowtimeI
     let owning = state.orders_of_showtime(showtime).filter(|order| order.owns().is_some());
     let orders: Vec<OrderId> = owning.map(|order| order.id).collect();
     for id in orders {
-        state.orders.update(&mut cx.journal, id, |order| {
+        state.sales.orders.update(&mut cx.journal, id, |order| {
             for (index, part) in (0_u16..).zip(order.parts.iter_mut()).filter(|(_, p)| p.showtime == showtime) {
                 to.places(&mut part.places);
                 if let Some(from) = &mut part.from_block {

@@ -36,11 +36,11 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetVenueNotes) -> Res
         text::at_most(member, value, limits::VENUE_NOTE_CHARS_MAX)?;
     }
     if c.notes == VenueNotes::default() {
-        state.venue_notes.remove(&mut cx.journal, VenueNotesId(c.venue));
+        state.catalogue.venue_notes.remove(&mut cx.journal, VenueNotesId(c.venue));
     } else {
-        state.venue_notes.insert(&mut cx.journal, VenueNotesId(c.venue), Arc::new(c.notes.clone()));
+        state.catalogue.venue_notes.insert(&mut cx.journal, VenueNotesId(c.venue), Arc::new(c.notes.clone()));
     }
-    state.venues.update(&mut cx.journal, c.venue, |venue| venue.version = cx.at.index);
+    state.catalogue.venues.update(&mut cx.journal, c.venue, |venue| venue.version = cx.at.index);
     cx.changes.push(Change::VenueChanged(c.venue));
     Ok(Reply::Done)
 }
@@ -49,6 +49,6 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetVenueNotes) -> Res
 impl State {
     /// What visitors should know of a venue; none if nobody wrote anything.
     pub fn venue_notes(&self, venue: VenueId) -> Option<&Arc<VenueNotes>> {
-        self.venue_notes.get(&VenueNotesId(venue))
+        self.catalogue.venue_notes.get(&VenueNotesId(venue))
     }
 }

@@ -13,18 +13,18 @@ use crate::state::{Context, State};
 use crate::text;
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtimes) -> Result<Reply, Rejection> {
-    let event = state.events.get(&c.event).filter(|e| e.organization == c.organization);
+    let event = state.catalogue.events.get(&c.event).filter(|e| e.organization == c.organization);
     event.ok_or(Rejection::NotFound(Thing::Event))?;
     text::count("showtimes", c.times.len(), 1, limits::SERIES_MAX)?;
     let making = Making::of(state, &c.details, c.organization, c.plan.as_ref())?;
     let mut ids = BTreeSet::new();
     for times in &c.times {
-        if state.showtimes.contains(&times.id) || !ids.insert(times.id) {
+        if state.catalogue.showtimes.contains(&times.id) || !ids.insert(times.id) {
             return Err(Conflict::ShowtimeIdTaken.into());
         }
         check_times(times)?;
     }
-    state.showtimes.index().census.room_for::<Showtime>(c.organization, c.times.len())?;
+    state.catalogue.showtimes.index().census.room_for::<Showtime>(c.organization, c.times.len())?;
     making.take_plan_in(state, cx);
     for times in &c.times {
         insert(state, cx, (times.id, c.organization, c.event), making.at(times));

@@ -22,7 +22,12 @@ use crate::text;
 use crate::waitlist::joining;
 
 fn find(state: &State, id: ShowtimeId, organization: OrganizationId) -> Result<&Arc<Showtime>, Rejection> {
-    state.showtimes.get(&id).filter(|s| s.organization == organization).ok_or(Rejection::NotFound(Thing::Showtime))
+    state
+        .catalogue
+        .showtimes
+        .get(&id)
+        .filter(|s| s.organization == organization)
+        .ok_or(Rejection::NotFound(Thing::Showtime))
 }
 
 pub(crate) fn plan_of(
@@ -30,7 +35,7 @@ pub(crate) fn plan_of(
     d: &ShowtimeDetails,
     organization: OrganizationId,
 ) -> Result<Arc<Plan>, Rejection> {
-    let plan = state.plans.get(&d.plan).filter(|p| p.organization == organization);
+    let plan = state.catalogue.plans.get(&d.plan).filter(|p| p.organization == organization);
     plan.cloned().ok_or(Rejection::NotFound(Thing::Plan))
 }
 
@@ -63,7 +68,7 @@ fn check_order(show: (u64, Option<u64>), sale: (Option<u64>, Option<u64>)) -> Re
 
 /// Puts new prices in force. Those before are kept under their number if something may have been held at them.
 fn reprice(state: &mut State, cx: &mut Context, id: ShowtimeId, new: &Arc<Prices>) -> Result<(), Rejection> {
-    let Some(showtime) = state.showtimes.get(&id) else { return Ok(()) };
+    let Some(showtime) = state.catalogue.showtimes.get(&id) else { return Ok(()) };
     let (old, number, offered) = (showtime.details.prices.clone(), showtime.prices, showtime.offered);
     if old == *new || !offered {
         return Ok(());
@@ -72,8 +77,8 @@ fn reprice(state: &mut State, cx: &mut Context, id: ShowtimeId, new: &Arc<Prices
         let max = limits::PRICES_KEPT_MAX;
         return Err(Conflict::TooManyPriceChanges { max }.into());
     }
-    state.old_prices.insert(&mut cx.journal, PricesId { showtime: id, number }, old);
-    state.showtimes.update(&mut cx.journal, id, |showtime| showtime.prices = number + 1);
+    state.catalogue.old_prices.insert(&mut cx.journal, PricesId { showtime: id, number }, old);
+    state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| showtime.prices = number + 1);
     Ok(())
 }
 
@@ -98,7 +103,7 @@ impl Making {
             None => (plan_of(state, details, owner)?, false),
             Some(own) => {
                 let same = |p: &&Arc<Plan>| p.organization == owner && p.venue == own.venue && p.hash == own.hash;
-                match state.plans.iter().map(|(_, p)| p).find(same) {
+                match state.catalogue.plans.iter().map(|(_, p)| p).find(same) {
                     Some(plan) => (plan.clone(), false),
                     None if own.organization != owner => return Err(Rejection::NotFound(Thing::Venue)),
                     None => check_plan(state, own).map(|()| (own.clone(), true))?,
@@ -141,7 +146,7 @@ pub(crate) fn insert(
     (id, organization, event): (ShowtimeId, OrganizationId, EventId),
     making: Making,
 ) -> Arc<Showtime> {
-    state.inventories.open(id, &making.plan, cx.at.index);
+    state.seating.inventories.open(id, &making.plan, cx.at.index);
     let offered = making.details.state != ShowtimeState::Draft;
     let showtime = Arc::new(Showtime {
         id,
@@ -158,20 +163,20 @@ pub(crate) fn insert(
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
     });
-    state.showtimes.insert(&mut cx.journal, id, showtime.clone());
+    state.catalogue.showtimes.insert(&mut cx.journal, id, showtime.clone());
     timetable::follow(state, organization);
     cx.changes.push(Change::ShowtimeChanged(id));
     showtime
 }
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtime) -> Result<Reply, Rejection> {
-    let event = state.events.get(&c.event).filter(|e| e.organization == c.organization);
+    let event = state.catalogue.events.get(&c.event).filter(|e| e.organization == c.organization);
     event.ok_or(Rejection::NotFound(Thing::Event))?;
     let making = Making::of(state, &c.details, c.organization, c.plan.as_ref())?;
-    if state.showtimes.contains(&c.id) {
+    if state.catalogue.showtimes.contains(&c.id) {
         return Err(Conflict::ShowtimeIdTaken.into());
     }
-    state.showtimes.index().census.room_for::<Showtime>(c.organization, 1)?;
+    state.catalogue.showtimes.index().census.room_for::<Showtime>(c.organization, 1)?;
     making.take_plan_in(state, cx);
     Ok(Reply::Showtime(insert(state, cx, (c.id, c.organization, c.event), making)))
 }
@@ -189,7 +194,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     if was == ShowtimeState::Cancelled && c.details.state != ShowtimeState::Cancelled {
         return Err(Conflict::ShowtimeCancelled.into());
     }
-    let inventory = state.inventories.get(&c.id).ok_or(Rejection::NotFound(Thing::Showtime))?.clone();
+    let inventory = state.seating.inventories.get(&c.id).ok_or(Rejection::NotFound(Thing::Showtime))?.clone();
     let used = inventory.total().of(PlaceState::Free) != inventory.total().total();
     if used && c.details.state == ShowtimeState::Draft && was != ShowtimeState::Draft {
         return Err(Conflict::ShowtimeInUse.into());
@@ -210,7 +215,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     }
     reprice(state, cx, c.id, &c.details.prices)?;
     if let Some(moving) = moving {
-        let fresh = state.inventories.all_free(c.id, &plan, cx.at.index);
+        let fresh = state.seating.inventories.all_free(c.id, &plan, cx.at.index);
         cx.changes.push(Change::PlanChanged(c.id));
         moving::carry_out(state, cx, c.id, &moving, fresh);
     }
@@ -221,7 +226,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     } else {
         showtime.moved
     };
-    state.showtimes.update(&mut cx.journal, c.id, |showtime| {
+    state.catalogue.showtimes.update(&mut cx.journal, c.id, |showtime| {
         showtime.details = c.details.clone();
         showtime.tier_of_category = tier_of_category;
         showtime.offered |= c.details.state != ShowtimeState::Draft;

@@ -41,18 +41,18 @@ pub(crate) fn zone(zone: &str) -> Result<(), Rejection> {
 }
 
 pub(crate) fn find(state: &State, id: VenueId, organization: OrganizationId) -> Result<&Arc<Venue>, Rejection> {
-    state.venues.get(&id).filter(|v| v.organization == organization).ok_or(Rejection::NotFound(Thing::Venue))
+    state.catalogue.venues.get(&id).filter(|v| v.organization == organization).ok_or(Rejection::NotFound(Thing::Venue))
 }
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVenue) -> Result<Reply, Rejection> {
-    if !state.organizations.contains(&c.organization) {
+    if !state.tenants.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     check(&c.details)?;
-    if state.venues.contains(&c.id) {
+    if state.catalogue.venues.contains(&c.id) {
         return Err(Conflict::VenueIdTaken.into());
     }
-    state.venues.index().room_for::<Venue>(c.organization, 1)?;
+    state.catalogue.venues.index().room_for::<Venue>(c.organization, 1)?;
     let venue = Arc::new(Venue {
         id: c.id,
         organization: c.organization,
@@ -60,7 +60,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVenue) -> Re
         version: cx.at.index,
         created_at_ms: cx.now_ms,
     });
-    state.venues.insert(&mut cx.journal, c.id, venue.clone());
+    state.catalogue.venues.insert(&mut cx.journal, c.id, venue.clone());
     cx.changes.push(Change::VenueChanged(c.id));
     Ok(Reply::Venue(venue))
 }
@@ -71,7 +71,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVenue) -> Re
         return Err(Rejection::VersionConflict { version });
     }
     check(&c.details)?;
-    state.venues.update(&mut cx.journal, c.id, |venue| {
+    state.catalogue.venues.update(&mut cx.journal, c.id, |venue| {
         venue.details = c.details.clone();
         venue.version = cx.at.index;
     });
@@ -81,11 +81,11 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVenue) -> Re
 
 pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVenue) -> Result<Reply, Rejection> {
     find(state, c.id, c.organization)?;
-    if state.plans.iter().any(|(_, p)| p.venue == c.id) {
+    if state.catalogue.plans.iter().any(|(_, p)| p.venue == c.id) {
         return Err(Conflict::VenueHasPlans.into());
     }
-    state.venues.remove(&mut cx.journal, c.id);
-    state.venue_notes.remove(&mut cx.journal, VenueNotesId(c.id));
+    state.catalogue.venues.remove(&mut cx.journal, c.id);
+    state.catalogue.venue_notes.remove(&mut cx.journal, VenueNotesId(c.id));
     views::put(state, cx, c.id, Vec::new());
     cx.changes.push(Change::VenueChanged(c.id));
     Ok(Reply::Done)
@@ -104,10 +104,10 @@ pub(crate) fn check_plan(state: &State, plan: &Plan) -> Result<(), Rejection> {
     if let Some(defect) = plan.defect() {
         return Err(Rejection::BadPlan(defect));
     }
-    if state.plans.contains(&plan.id) {
+    if state.catalogue.plans.contains(&plan.id) {
         return Err(Conflict::PlanIdTaken.into());
     }
-    state.plans.index().room_for::<Plan>(plan.organization, 1)
+    state.catalogue.plans.index().room_for::<Plan>(plan.organization, 1)
 }
 
 /// Takes a plan in that was checked.
@@ -115,6 +115,6 @@ pub(crate) fn take_in(state: &mut State, cx: &mut Context, plan: &Arc<Plan>) {
     let mut plan = Arc::unwrap_or_clone(plan.clone());
     plan.created_at_ms = cx.now_ms;
     let id = plan.id;
-    state.plans.insert(&mut cx.journal, id, Arc::new(plan));
+    state.catalogue.plans.insert(&mut cx.journal, id, Arc::new(plan));
     cx.changes.push(Change::PlanImported(id));
 }

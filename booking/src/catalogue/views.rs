@@ -58,13 +58,14 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetVenueViews) -> Res
 /// The pictures are counted as shown as long as they are here.
 pub(crate) fn put(state: &mut State, cx: &mut Context, venue: VenueId, views: Vec<View>) {
     let id = VenueViewsId(venue);
-    let was: Vec<EventImage> = state.venue_views.get(&id).map_or_else(Vec::new, |was| was.images().cloned().collect());
+    let was: Vec<EventImage> =
+        state.catalogue.venue_views.get(&id).map_or_else(Vec::new, |was| was.images().cloned().collect());
     let now = VenueViews(views);
     images::shown(state, cx, &was, &now.images().cloned().collect::<Vec<_>>());
     if now.0.is_empty() {
-        state.venue_views.remove(&mut cx.journal, id);
+        state.catalogue.venue_views.remove(&mut cx.journal, id);
     } else {
-        state.venue_views.insert(&mut cx.journal, id, Arc::new(now));
+        state.catalogue.venue_views.insert(&mut cx.journal, id, Arc::new(now));
     }
 }
 
@@ -72,6 +73,6 @@ pub(crate) fn put(state: &mut State, cx: &mut Context, venue: VenueId, views: Ve
 impl State {
     /// The views from a venue's sections.
     pub fn venue_views(&self, venue: VenueId) -> &[View] {
-        self.venue_views.get(&VenueViewsId(venue)).map_or(&[], |views| &views.0)
+        self.catalogue.venue_views.get(&VenueViewsId(venue)).map_or(&[], |views| &views.0)
     }
 }

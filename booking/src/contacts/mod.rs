@@ -140,7 +140,7 @@ fn beside(letter: &Letter) -> Option<(ContactId, [bool; 2])> {
 /// Where else a letter goes, for whoever chose that; not where the same waits to be sent already.
 pub(crate) fn also_to(state: &State, letter: &Letter) -> Vec<String> {
     let Some((id, [by_text, by_push])) = beside(letter) else { return Vec::new() };
-    let Some(contact) = state.contacts.get(&id) else { return Vec::new() };
+    let Some(contact) = state.messages.contacts.get(&id) else { return Vec::new() };
     let phone = contact.phone.iter().filter(|_| by_text && texts(state, id) < limits::TEXTS_PER_ORDER_MAX);
     let browsers = contact.browsers.iter().filter(|_| by_push);
     let all = phone.map(|phone| format!("{TO_PHONE}{phone}"));
@@ -168,15 +168,15 @@ impl State {
 
     /// How somebody is reached besides by e-mail.
     pub fn contact(&self, id: ContactId) -> Option<&Arc<Contact>> {
-        self.contacts.get(&id)
+        self.messages.contacts.get(&id)
     }
 
     /// The browser that a notification goes to, and whose it is; none if it takes none any more.
     pub fn subscription(&self, mail: MailId) -> Option<(ContactId, &Subscription)> {
-        let mail = self.mails.get(&mail)?;
+        let mail = self.messages.mails.get(&mail)?;
         let (id, _) = beside(&mail.letter)?;
         let browser = browser(&mail.to)?;
-        let found = self.contacts.get(&id)?.browsers.iter().find(|one| one.id() == browser)?;
+        let found = self.messages.contacts.get(&id)?.browsers.iter().find(|one| one.id() == browser)?;
         Some((id, found))
     }
 }

@@ -66,7 +66,7 @@ pub struct Extent {
 impl Example {
     /// Whether an order is for nothing else. One that is stays.
     fn has(&self, state: &State, order: &Order) -> bool {
-        let event = |showtime: ShowtimeId| state.showtimes.get(&showtime).map(|showtime| showtime.event);
+        let event = |showtime: ShowtimeId| state.catalogue.showtimes.get(&showtime).map(|showtime| showtime.event);
         order.parts.iter().all(|part| event(part.showtime).is_none_or(|event| self.events.contains(&event)))
     }
 }
@@ -87,7 +87,7 @@ pub(crate) fn make(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeEx
     }
     let events = c.events.iter().map(|of| of.event.id).collect();
     let example = Example { organization: c.organization, venue: c.venue.id, events, removing: None };
-    state.examples.insert(&mut cx.journal, ExampleId(c.organization), example.into());
+    state.tenants.examples.insert(&mut cx.journal, ExampleId(c.organization), example.into());
     Ok(Reply::Done)
 }
 
@@ -124,12 +124,12 @@ fn fill(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeExample) -> R
 impl State {
     /// The example of an organization, until it is gone.
     pub fn example(&self, organization: OrganizationId) -> Option<&Example> {
-        self.examples.get(&ExampleId(organization)).map(|example| &**example)
+        self.tenants.examples.get(&ExampleId(organization)).map(|example| &**example)
     }
 
     /// How much there is of an example.
     pub fn extent_of(&self, example: &Example) -> Extent {
-        let events = example.events.iter().filter(|event| self.events.contains(event));
+        let events = example.events.iter().filter(|event| self.catalogue.events.contains(event));
         events.fold(Extent::default(), |sum, event| {
             let showtimes = self.showtimes_of(*event);
             showtimes.fold(Extent { events: sum.events + 1, ..sum }, |sum, showtime| Extent {
@@ -144,7 +144,7 @@ impl State {
     /// Events that play in the example's venue and are none of its own: they stay, and the venue with them.
     pub fn guests_of(&self, example: &Example) -> Vec<EventId> {
         let all = self.showtimes_by_start(Some(example.organization), (0, ShowtimeId(0)), u64::MAX);
-        let is_there = |plan| self.plans.get(&plan).is_some_and(|plan| plan.venue == example.venue);
+        let is_there = |plan| self.catalogue.plans.get(&plan).is_some_and(|plan| plan.venue == example.venue);
         let guests = all.filter(|of| !example.events.contains(&of.event) && is_there(of.details.plan));
         let mut guests: Vec<EventId> = guests.map(|showtime| showtime.event).collect();
         guests.sort_unstable();

@@ -5,14 +5,14 @@ use crate::state::State;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, user) in state.users.iter() {
+    for (id, user) in state.accounts.users.iter() {
         if state.user_by_address(&user.email).map(|found| found.id) != Some(*id) {
             broken.push(format!("{id} is not found by the address"));
         }
         if user.roles.len() > limits::ROLES_PER_USER_MAX || !user.roles.is_sorted_by(|(a, _), (b, _)| a < b) {
             broken.push(format!("the roles of {id} are too many, not in order, or twice for an organization"));
         }
-        for (organization, _) in user.roles.iter().filter(|(of, _)| !state.organizations.contains(of)) {
+        for (organization, _) in user.roles.iter().filter(|(of, _)| !state.tenants.organizations.contains(of)) {
             broken.push(format!("{id} is a member of {organization}, which is missing"));
         }
         let sessions = state.sessions_of(*id).count();
@@ -20,7 +20,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{id} has {sessions} sessions"));
         }
     }
-    for (id, _) in state.sessions.iter().filter(|(_, session)| !state.users.contains(&session.user)) {
+    for (id, _) in state.accounts.sessions.iter().filter(|(_, session)| !state.accounts.users.contains(&session.user)) {
         broken.push(format!("{id} is nobody's"));
     }
     broken

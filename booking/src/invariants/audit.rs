@@ -11,7 +11,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("deed {} of {} does not follow", next.id.number, next.id.organization));
         }
     }
-    for organization in state.organizations.iter().map(|(id, _)| *id).chain([crate::audit::CLUSTER]) {
+    for organization in state.tenants.organizations.iter().map(|(id, _)| *id).chain([crate::audit::CLUSTER]) {
         let count = state.deeds(organization).count() as u64;
         if count > limits::DEEDS_MAX {
             broken.push(format!("{count} deeds of {organization}"));

@@ -5,9 +5,9 @@ use crate::state::State;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, contact) in state.contacts.iter() {
+    for (id, contact) in state.messages.contacts.iter() {
         let is_there = match id {
-            ContactId::Order(order) => state.orders.contains(order),
+            ContactId::Order(order) => state.sales.orders.contains(order),
             ContactId::Entry(entry) => state.waitlists.entry(*entry).is_some(),
         };
         if !is_there {

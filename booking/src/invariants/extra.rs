@@ -21,20 +21,24 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{} was invited to {} and has an offer elsewhere", id.entry, id.to));
         }
     }
-    for (id, _) in state.venue_notes.iter() {
-        if state.venues.get(&id.0).is_none() {
+    for (id, _) in state.catalogue.venue_notes.iter() {
+        if state.catalogue.venues.get(&id.0).is_none() {
             broken.push(format!("there are notes about {}, which is missing", id.0));
         }
     }
-    for (id, _) in state.venue_views.iter() {
-        if state.venues.get(&id.0).is_none() {
+    for (id, _) in state.catalogue.venue_views.iter() {
+        if state.catalogue.venues.get(&id.0).is_none() {
             broken.push(format!("there are views in {}, which is missing", id.0));
         }
     }
-    for (id, example) in state.examples.iter() {
+    for (id, example) in state.tenants.examples.iter() {
         let is_mine = |of: &OrganizationId| *of == id.0;
-        let events = example.events.iter().filter_map(|event| state.events.get(event)).map(|event| &event.organization);
-        let venue = state.venues.get(&example.venue).map(|venue| &venue.organization);
+        let events = example
+            .events
+            .iter()
+            .filter_map(|event| state.catalogue.events.get(event))
+            .map(|event| &event.organization);
+        let venue = state.catalogue.venues.get(&example.venue).map(|venue| &venue.organization);
         if example.organization != id.0 || !events.chain(venue).all(is_mine) {
             broken.push(format!("the example of {} is made of what others have", id.0));
         }

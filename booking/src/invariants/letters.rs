@@ -5,10 +5,10 @@ use crate::state::State;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, _) in state.mails.iter().filter(|(_, mail)| mail.to.is_empty()) {
+    for (id, _) in state.messages.mails.iter().filter(|(_, mail)| mail.to.is_empty()) {
         broken.push(format!("{id} goes nowhere"));
     }
-    if !state.alerts.agree(|showtime| alerts::due_ms(state, showtime)) {
+    if !state.messages.alerts.agree(|showtime| alerts::due_ms(state, showtime)) {
         broken.push("who is told when a sale opens is not known by time".to_owned());
     }
     broken

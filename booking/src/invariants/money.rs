@@ -10,7 +10,7 @@ use crate::tasks::Duty;
 /// Names each rule that is broken.
 pub(crate) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, order) in state.orders.iter() {
+    for (id, order) in state.sales.orders.iter() {
         let mut wrong: Vec<&str> = Vec::new();
         wrong.extend(tickets(state, order));
         wrong.extend(sums(order));
@@ -18,7 +18,7 @@ pub(crate) fn check(state: &State) -> Vec<String> {
         wrong.extend(duties(state, order));
         broken.extend(wrong.into_iter().map(|what| format!("{id}: {what}: {order:?}")));
     }
-    let wanted: usize = state.orders.iter().map(|(_, order)| tasks_of(order).count()).sum();
+    let wanted: usize = state.sales.orders.iter().map(|(_, order)| tasks_of(order).count()).sum();
     if wanted != state.tasks.len() {
         broken.push(format!("orders ask for {wanted} tasks, the outbox has {}", state.tasks.len()));
     }

@@ -8,7 +8,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     for (id, entry) in state.waitlists.entries.iter() {
         let offer = if let EntryState::Offered(hold) = entry.state { Some(hold) } else { None };
-        let hold = offer.and_then(|hold| state.holds.get(&hold)).filter(|hold| hold.state == HoldState::Active);
+        let hold = offer.and_then(|hold| state.seating.holds.get(&hold)).filter(|hold| hold.state == HoldState::Active);
         let right = hold.is_some_and(|h| h.showtime == entry.showtime && h.places.count() == entry.wishes.quantity);
         if offer.is_some() && !right {
             broken.push(format!("{id} is offered what is not held for it"));

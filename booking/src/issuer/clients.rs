@@ -14,10 +14,10 @@ use crate::table::{Index, Table};
 use crate::text;
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> Result<Reply, Rejection> {
-    if !state.organizations.contains(&c.organization) {
+    if !state.tenants.organizations.contains(&c.organization) {
         return Err(Rejection::NotFound(Thing::Organization));
     }
-    if state.clients.contains(&c.id) {
+    if state.issuer.clients.contains(&c.id) {
         return Err(Conflict::ClientIdTaken.into());
     }
     if state.clients_of(c.organization).count() >= limits::CLIENTS_MAX {
@@ -35,7 +35,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> R
 }
 
 pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateClient) -> Result<Reply, Rejection> {
-    let before = state.clients.get(&c.id).filter(|client| client.organization == c.organization);
+    let before = state.issuer.clients.get(&c.id).filter(|client| client.organization == c.organization);
     let before = before.ok_or(Rejection::NotFound(Thing::Client))?;
     if before.version != c.expected {
         return Err(Rejection::VersionConflict { version: before.version });
@@ -46,19 +46,24 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateClient) -> R
 
 fn put(state: &mut State, cx: &mut Context, client: Client) -> Reply {
     let client = Arc::new(client);
-    state.clients.insert(&mut cx.journal, client.id, Arc::clone(&client));
+    state.issuer.clients.insert(&mut cx.journal, client.id, Arc::clone(&client));
     cx.changes.push(Change::ClientChanged(client.id));
     Reply::Client(client)
 }
 
 /// Removes a client with all that users let it do.
 pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteClient) -> Result<Reply, Rejection> {
-    state.clients.get(&c.id).filter(|k| k.organization == c.organization).ok_or(Rejection::NotFound(Thing::Client))?;
+    state
+        .issuer
+        .clients
+        .get(&c.id)
+        .filter(|k| k.organization == c.organization)
+        .ok_or(Rejection::NotFound(Thing::Client))?;
     let grants: Vec<GrantId> = state.grants_of_client(c.id).map(|grant| grant.id).collect();
     for id in grants {
         grants::take_out(state, cx, id);
     }
-    state.clients.remove(&mut cx.journal, c.id);
+    state.issuer.clients.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::ClientChanged(c.id));
     Ok(Reply::Done)
 }
@@ -128,18 +133,18 @@ impl Index<Client> for ClientIndex {
 impl State {
     /// Whether anybody registered a program.
     pub fn has_clients(&self) -> bool {
-        !self.clients.is_empty()
+        !self.issuer.clients.is_empty()
     }
 
     /// A client.
     pub fn client(&self, id: ClientId) -> Option<&Arc<Client>> {
-        self.clients.get(&id)
+        self.issuer.clients.get(&id)
     }
 
     /// The clients of an organization, in the order of their ids.
     pub fn clients_of(&self, organization: OrganizationId) -> impl DoubleEndedIterator<Item = &Arc<Client>> {
         let range = (organization, ClientId(0))..=(organization, ClientId(u128::MAX));
-        self.clients.index().by_organization.range(range).filter_map(|((_, id), ())| self.clients.get(id))
+        self.issuer.clients.index().by_organization.range(range).filter_map(|((_, id), ())| self.issuer.clients.get(id))
     }
 }
 

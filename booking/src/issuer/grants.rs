@@ -13,14 +13,14 @@ use crate::state::{Context, State};
 use crate::table::{Index, Table};
 
 pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> Result<Reply, Rejection> {
-    let client = state.clients.get(&c.client).ok_or(Rejection::NotFound(Thing::Client))?;
+    let client = state.issuer.clients.get(&c.client).ok_or(Rejection::NotFound(Thing::Client))?;
     let foreign = |granted: &&Granted| matches!(granted, Granted::Scope(s) if !client.details.scopes.contains(s));
     if let Some(granted) = c.granted.iter().find(foreign) {
         return Err(
             Violation::ScopeNotAllowed { client: client.details.name.clone(), scope: granted.name().into() }.into()
         );
     }
-    let session = state.sessions.get(&c.session).ok_or(Rejection::NotFound(Thing::Session))?;
+    let session = state.accounts.sessions.get(&c.session).ok_or(Rejection::NotFound(Thing::Session))?;
     if session.ends_at_ms <= cx.now_ms {
         return Err(Rejection::NotFound(Thing::Session));
     }
@@ -28,7 +28,7 @@ pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> R
     if c.terms.nonce.as_ref().is_some_and(|nonce| nonce.len() > limits::NONCE_BYTES_MAX) {
         return Err(Violation::NonceTooLong { max: limits::NONCE_BYTES_MAX }.into());
     }
-    if state.grants.contains(&c.id) {
+    if state.issuer.grants.contains(&c.id) {
         return Err(Conflict::GrantIdTaken.into());
     }
     while state.grants_of_session(c.session).count() >= limits::GRANTS_PER_SESSION_MAX {
@@ -41,7 +41,7 @@ pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> R
     let begun = Stage::Code { terms: c.terms.clone(), until_ms: cx.now_ms + limits::CODE_MS };
     let grant =
         Grant { id: c.id, client: c.client, user, session: c.session, granted, stage: begun, given_at_ms: cx.now_ms };
-    state.grants.insert(&mut cx.journal, c.id, Arc::new(grant));
+    state.issuer.grants.insert(&mut cx.journal, c.id, Arc::new(grant));
     cx.changes.push(Change::GrantChanged(c.id));
     Ok(Reply::Grant { id: c.id, generation: 0 })
 }
@@ -77,7 +77,7 @@ pub(crate) fn refresh(state: &mut State, cx: &mut Context, c: &RefreshGrant) -> 
 
 fn go_on(state: &mut State, cx: &mut Context, id: GrantId, generation: u32) -> Reply {
     let live = Stage::Live { generation, at_ms: cx.now_ms };
-    state.grants.update(&mut cx.journal, id, |grant| grant.stage = live);
+    state.issuer.grants.update(&mut cx.journal, id, |grant| grant.stage = live);
     cx.changes.push(Change::GrantChanged(id));
     Reply::Grant { id, generation }
 }
@@ -89,7 +89,7 @@ fn end_now(state: &mut State, cx: &mut Context, id: GrantId) -> Reply {
 
 /// Ends a grant, for its program or for its user. One that is not there has ended already.
 pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndGrant) -> Result<Reply, Rejection> {
-    let grant = state.grants.get(&c.id).filter(|grant| {
+    let grant = state.issuer.grants.get(&c.id).filter(|grant| {
         c.client.is_none_or(|client| client == grant.client) && c.user.is_none_or(|user| user == grant.user)
     });
     grant.ok_or(Rejection::NotFound(Thing::Grant))?;
@@ -98,11 +98,11 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndGrant) -> Result<R
 }
 
 fn find(state: &State, id: GrantId, client: ClientId) -> Result<&Arc<Grant>, Rejection> {
-    state.grants.get(&id).filter(|grant| grant.client == client).ok_or(Rejection::NotFound(Thing::Grant))
+    state.issuer.grants.get(&id).filter(|grant| grant.client == client).ok_or(Rejection::NotFound(Thing::Grant))
 }
 
 pub(crate) fn take_out(state: &mut State, cx: &mut Context, id: GrantId) {
-    if state.grants.remove(&mut cx.journal, id).is_some() {
+    if state.issuer.grants.remove(&mut cx.journal, id).is_some() {
         cx.changes.push(Change::GrantChanged(id));
     }
 }
@@ -142,17 +142,17 @@ impl Index<Grant> for GrantIndex {
 impl State {
     /// A grant.
     pub fn grant(&self, id: GrantId) -> Option<&Arc<Grant>> {
-        self.grants.get(&id)
+        self.issuer.grants.get(&id)
     }
 
     /// What was granted in a session, the oldest first.
     pub fn grants_of_session(&self, session: SessionId) -> impl DoubleEndedIterator<Item = &Arc<Grant>> {
         let range = (session, GrantId(0))..=(session, GrantId(u128::MAX));
-        self.grants.index().by_session.range(range).filter_map(|((_, id), ())| self.grants.get(id))
+        self.issuer.grants.index().by_session.range(range).filter_map(|((_, id), ())| self.issuer.grants.get(id))
     }
 
     pub(crate) fn grants_of_client(&self, client: ClientId) -> impl DoubleEndedIterator<Item = &Arc<Grant>> {
         let range = (client, GrantId(0))..=(client, GrantId(u128::MAX));
-        self.grants.index().by_client.range(range).filter_map(|((_, id), ())| self.grants.get(id))
+        self.issuer.grants.index().by_client.range(range).filter_map(|((_, id), ())| self.issuer.grants.get(id))
     }
 }

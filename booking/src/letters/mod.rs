@@ -114,7 +114,9 @@ impl Letter {
         match self {
             Self::Waitlist(entry, _) => state.waitlists.entry(*entry).map(|entry| entry.organization),
             Self::Trial(template, _) => Some(template.organization),
-            Self::SaleOpens(showtime, _) => state.showtimes.get(showtime).map(|showtime| showtime.organization),
+            Self::SaleOpens(showtime, _) => {
+                state.catalogue.showtimes.get(showtime).map(|showtime| showtime.organization)
+            }
             Self::Link(..)
             | Self::PasswordSet
             | Self::AddressChanged
@@ -131,7 +133,7 @@ impl Letter {
             | Self::Reminder(_)
             | Self::Thanks(_)
             | Self::Message(_) => {
-                self.order().and_then(|order| state.orders.get(&order)).map(|order| order.organization)
+                self.order().and_then(|order| state.sales.orders.get(&order)).map(|order| order.organization)
             }
         }
     }
@@ -283,13 +285,13 @@ pub(crate) fn write_to(state: &mut State, cx: &mut Context, to: &str, letter: Le
     let organization = letter.organization(state);
     let (at_ms, since_ms) = (cx.now_ms, cx.now_ms);
     let mail = Mail { id, organization, to: to.into(), letter, at_ms, since_ms, delivery: Delivery::Waiting };
-    state.mails.insert(&mut cx.journal, id, Arc::new(mail));
+    state.messages.mails.insert(&mut cx.journal, id, Arc::new(mail));
     cx.changes.push(Change::MailWritten(id));
 }
 
 /// Takes note of what came of sending a letter. One that was sent stays so, whatever a leader of before says late.
 pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> Result<Reply, Rejection> {
-    let Some(mail) = state.mails.get(&c.id) else { return Ok(Reply::Done) };
+    let Some(mail) = state.messages.mails.get(&c.id) else { return Ok(Reply::Done) };
     let is_news = match (&mail.delivery, &c.failed) {
         (Delivery::Waiting, _) | (Delivery::Failed { .. }, None) => true,
         (Delivery::Sent { .. }, _) | (Delivery::Failed { .. }, Some(_)) => false,
@@ -308,7 +310,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> R
 
 /// Has a letter sent that was not.
 pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryLetter) -> Result<Reply, Rejection> {
-    let mail = state.mails.get(&c.id).ok_or(Rejection::NotFound(Thing::Letter))?;
+    let mail = state.messages.mails.get(&c.id).ok_or(Rejection::NotFound(Thing::Letter))?;
     if let Delivery::Sent { .. } = mail.delivery {
         return Err(Conflict::MailSent.into());
     }
@@ -318,7 +320,7 @@ pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryLetter) -> Res
 
 fn deliver(state: &mut State, cx: &mut Context, id: MailId, delivery: Delivery) {
     let now_ms = cx.now_ms;
-    state.mails.update(&mut cx.journal, id, |mail| {
+    state.messages.mails.update(&mut cx.journal, id, |mail| {
         if delivery == Delivery::Waiting {
             mail.since_ms = now_ms;
         }
@@ -334,7 +336,7 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, order: &Order) {
     let theirs = state.mails_of(order.id).filter(|mail| is_theirs(&mail.to));
     let theirs: Vec<MailId> = theirs.map(|mail| mail.id).collect();
     for id in theirs {
-        state.mails.remove(&mut cx.journal, id);
+        state.messages.mails.remove(&mut cx.journal, id);
     }
 }
 
@@ -342,13 +344,13 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, order: &Order) {
 /// the order of their time.
 pub(crate) fn forget_old(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let Some(oldest) = state.mails.range(..).next().map(|(_, mail)| mail) else { return };
+        let Some(oldest) = state.messages.mails.range(..).next().map(|(_, mail)| mail) else { return };
         let is_old = oldest.at_ms.saturating_add(limits::MAIL_KEPT_MS) <= cx.now_ms;
-        if !is_old && state.mails.len() <= limits::MAILS_MAX {
+        if !is_old && state.messages.mails.len() <= limits::MAILS_MAX {
             return;
         }
-        let over = state.mails.index().over().first().map(|(id, ())| *id).filter(|_| !is_old);
+        let over = state.messages.mails.index().over().first().map(|(id, ())| *id).filter(|_| !is_old);
         let id = over.unwrap_or(oldest.id);
-        state.mails.remove(&mut cx.journal, id);
+        state.messages.mails.remove(&mut cx.journal, id);
     }
 }

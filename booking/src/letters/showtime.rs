@@ -69,13 +69,15 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, id: ShowtimeId, turn: T
 
 /// Not a new version of the showtime: nothing that staff edit is different.
 fn change(state: &mut State, cx: &mut Context, id: ShowtimeId, telling: Option<Telling>) {
-    state.showtimes.update(&mut cx.journal, id, |showtime| showtime.telling = telling.map(Box::new));
+    state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| showtime.telling = telling.map(Box::new));
 }
 
 /// Writes the next letters.
 pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
-    let Some(id) = state.showtimes.index().telling() else { return };
-    let Some(telling) = state.showtimes.get(&id).and_then(|showtime| showtime.telling.clone()) else { return };
+    let Some(id) = state.catalogue.showtimes.index().telling() else { return };
+    let Some(telling) = state.catalogue.showtimes.get(&id).and_then(|showtime| showtime.telling.clone()) else {
+        return;
+    };
     let rest = OrderId(telling.upto.0.saturating_add(1))..=OrderId(u128::MAX);
     let (mut news, mut upto, mut looked_at) = (Vec::new(), telling.upto, 0);
     let mut orders = state.orders_of_showtime_within(id, rest);

@@ -81,9 +81,10 @@ impl State {
     }
 
     fn at(&self, organization: OrganizationId, of: &OldShowtime) -> Result<At<'_>, Rejection> {
-        let showtime = self.showtimes.get(&of.showtime).filter(|showtime| showtime.organization == organization);
+        let showtime =
+            self.catalogue.showtimes.get(&of.showtime).filter(|showtime| showtime.organization == organization);
         let (showtime, inventory) =
-            showtime.zip(self.inventories.get(&of.showtime)).ok_or(Rejection::NotFound(Thing::Showtime))?;
+            showtime.zip(self.seating.inventories.get(&of.showtime)).ok_or(Rejection::NotFound(Thing::Showtime))?;
         if showtime.details.plan != of.plan || showtime.prices != of.prices {
             return Err(Rejection::PlanChanged);
         }

@@ -48,19 +48,19 @@ impl Awaited {
 impl State {
     /// Refunds of an organization that the provider has not taken yet.
     pub fn refunds_pending(&self, organization: OrganizationId) -> u32 {
-        self.orders.index().awaited.refunds(organization)
+        self.sales.orders.index().awaited.refunds(organization)
     }
 }
 
 /// Forgets orders that nobody ever paid, and the oldest of too many: a bounded number.
 pub(crate) fn forget_unpaid(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let unpaid = &state.orders.index().awaited.unpaid;
+        let unpaid = &state.sales.orders.index().awaited.unpaid;
         let Some((at_ms, id)) = unpaid.first().map(|(key, ())| *key) else { return };
         if at_ms > cx.now_ms && unpaid.len() <= limits::UNPAID_KEPT_MAX {
             return;
         }
         contacts::forget(state, cx, ContactId::Order(id));
-        state.orders.remove(&mut cx.journal, id);
+        state.sales.orders.remove(&mut cx.journal, id);
     }
 }

@@ -99,22 +99,22 @@ impl State {
     }
 
     fn orders_at(&self, key: u128) -> impl Iterator<Item = &Arc<Order>> {
-        let ids = self.orders.index().buyers.orders.range((key, OrderId(0))..=(key, OrderId(u128::MAX))).rev();
-        ids.filter_map(|((_, id), ())| self.orders.get(id))
+        let ids = self.sales.orders.index().buyers.orders.range((key, OrderId(0))..=(key, OrderId(u128::MAX))).rev();
+        ids.filter_map(|((_, id), ())| self.sales.orders.get(id))
     }
 
     /// How many places of a showtime a buyer has, over all orders that are not over. An account stands for its address and
     /// the other way round: neither is a way to have more.
     pub fn places_of_buyer(&self, showtime: ShowtimeId, email: &str, account: Option<UserId>) -> u32 {
-        let account = account.and_then(|id| self.users.get(&id));
+        let account = account.and_then(|id| self.accounts.users.get(&id));
         let addresses = [Some(email), account.map(|user| &*user.email)];
         let accounts = [account, self.user_by_address(email)];
         let keys = addresses.into_iter().flatten().filter_map(text::address_key);
         let keys = keys.chain(accounts.into_iter().flatten().map(|user| account_key(user.id)));
-        let buyers = &self.orders.index().buyers;
+        let buyers = &self.sales.orders.index().buyers;
         let range = |key| (showtime, key, OrderId(0))..=(showtime, key, OrderId(u128::MAX));
         let ids: BTreeSet<OrderId> =
             keys.flat_map(|key| buyers.owning.range(range(key)).map(|((.., id), ())| *id)).collect();
-        ids.iter().filter_map(|id| self.orders.get(id)).map(|order| order.places_at(showtime)).sum()
+        ids.iter().filter_map(|id| self.sales.orders.get(id)).map(|order| order.places_at(showtime)).sum()
     }
 }

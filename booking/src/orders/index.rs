@@ -107,12 +107,12 @@ pub struct Deadline(Due<OrderId>);
 impl State {
     /// An order.
     pub fn order(&self, id: OrderId) -> Option<&Arc<Order>> {
-        self.orders.get(&id)
+        self.sales.orders.get(&id)
     }
 
     /// How many orders there are.
     pub fn orders_len(&self) -> usize {
-        self.orders.len()
+        self.sales.orders.len()
     }
 
     /// The orders of an organization with ids from one to another, the oldest first.
@@ -122,7 +122,7 @@ impl State {
         ids: RangeInclusive<OrderId>,
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         let range = (organization, *ids.start())..=(organization, *ids.end());
-        self.orders.index().by_organization.range(range).filter_map(|((_, id), ())| self.orders.get(id))
+        self.sales.orders.index().by_organization.range(range).filter_map(|((_, id), ())| self.sales.orders.get(id))
     }
 
     /// The orders with places of a showtime, the oldest first.
@@ -137,19 +137,19 @@ impl State {
         ids: RangeInclusive<OrderId>,
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         let range = (showtime, *ids.start())..=(showtime, *ids.end());
-        self.orders.index().by_showtime.range(range).filter_map(|((_, id), ())| self.orders.get(id))
+        self.sales.orders.index().by_showtime.range(range).filter_map(|((_, id), ())| self.sales.orders.get(id))
     }
 
     /// The order that a ticket is of.
     pub fn order_of_ticket(&self, id: TicketId) -> Option<&Arc<Order>> {
-        self.orders.index().by_ticket.get(&id).and_then(|order| self.orders.get(order))
+        self.sales.orders.index().by_ticket.get(&id).and_then(|order| self.sales.orders.get(order))
     }
 
     /// The orders that are to be paid, each once for each showtime of it, in the order of their deadlines, with those.
     /// After one deadline, if it is given.
     pub fn orders_to_be_paid(&self, after: Option<Deadline>) -> impl Iterator<Item = (Deadline, &Arc<Order>)> {
         let from = after.map_or(Bound::Unbounded, |after| Bound::Excluded(after.0));
-        let due = self.orders.index().deadlines.all().range((from, Bound::Unbounded));
-        due.filter_map(|(due, ())| Some((Deadline(*due), self.orders.get(&due.2)?)))
+        let due = self.sales.orders.index().deadlines.all().range((from, Bound::Unbounded));
+        due.filter_map(|(due, ())| Some((Deadline(*due), self.sales.orders.get(&due.2)?)))
     }
 }

@@ -43,13 +43,13 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, order: &Order, serials: 
 /// Whether all places that the order gave back are free, numbered as they were, at showtimes that take place; and staff
 /// have not removed a voucher of it meanwhile.
 pub(crate) fn can_be_taken_again(state: &State, order: &Order) -> bool {
-    if !redemption::uses(&order.parts).iter().all(|id| state.vouchers.contains(id)) {
+    if !redemption::uses(&order.parts).iter().all(|id| state.sales.vouchers.contains(id)) {
         return false;
     }
     let mut areas: BTreeMap<(ShowtimeId, u16), u32> = BTreeMap::new();
     for part in &order.parts {
         let (Some(showtime), Some(inventory)) =
-            (state.showtimes.get(&part.showtime), state.inventories.get(&part.showtime))
+            (state.catalogue.showtimes.get(&part.showtime), state.seating.inventories.get(&part.showtime))
         else {
             return false;
         };
@@ -71,7 +71,7 @@ pub(crate) fn can_be_taken_again(state: &State, order: &Order) -> bool {
 
 /// Whether all showtimes of the order were cancelled.
 pub(crate) fn is_called_off(state: &State, order: &Order) -> bool {
-    let mut of = order.parts.iter().filter_map(|part| state.showtimes.get(&part.showtime));
+    let mut of = order.parts.iter().filter_map(|part| state.catalogue.showtimes.get(&part.showtime));
     of.all(|showtime| showtime.details.state == ShowtimeState::Cancelled)
 }
 

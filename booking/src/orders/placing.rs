@@ -25,13 +25,14 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     if c.holds.is_empty() || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
-    let showtimes: Vec<ShowtimeId> = c.holds.iter().filter_map(|h| state.holds.get(h)).map(|h| h.showtime).collect();
+    let showtimes: Vec<ShowtimeId> =
+        c.holds.iter().filter_map(|h| state.seating.holds.get(h)).map(|h| h.showtime).collect();
     for showtime in showtimes {
         holds::expire_due(state, cx, showtime);
     }
     check_buyer(&c.buyer)?;
     check_pay(c)?;
-    if state.orders.contains(&c.id) {
+    if state.sales.orders.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
     }
     let taken = check_holds(state, c)?;
@@ -94,7 +95,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         order.history.push((cx.now_ms, actor, OrderStep::Paid));
     }
     let order = Arc::new(order);
-    state.orders.insert(&mut cx.journal, c.id, order.clone());
+    state.sales.orders.insert(&mut cx.journal, c.id, order.clone());
     cx.changes.push(Change::OrderChanged(c.id));
     if is_paid {
         cx.changes.push(Change::OrderPaid(c.id));
@@ -137,7 +138,10 @@ fn payment(
         Pay::Online { id, return_url, token } => (*id, return_url.clone(), token.clone()),
     };
     // The strictest of its showtimes says how long.
-    let times = parts.iter().filter_map(|part| state.showtimes.get(&part.showtime)).map(|s| s.details.payment_time_ms);
+    let times = parts
+        .iter()
+        .filter_map(|part| state.catalogue.showtimes.get(&part.showtime))
+        .map(|s| s.details.payment_time_ms);
     let time_ms = times.min().unwrap_or(limits::PAYMENT_TIME_MS);
     let task = tasks::add(state, cx, (organization, c.id), Duty::CreateIntent);
     let request = IntentRequest { return_url, token, description: description(state, parts) };
@@ -146,7 +150,8 @@ fn payment(
 
 /// The titles of what is paid for, each once.
 fn description(state: &State, parts: &[OrderPart]) -> Box<str> {
-    let event = |part: &OrderPart| state.events.get(&state.showtimes.get(&part.showtime)?.event).cloned();
+    let event =
+        |part: &OrderPart| state.catalogue.events.get(&state.catalogue.showtimes.get(&part.showtime)?.event).cloned();
     let events: Vec<_> = parts.iter().filter_map(event).collect();
     let mut titles: Vec<&str> = events.iter().map(|event| &*event.details.title).collect();
     titles.dedup();
@@ -181,7 +186,7 @@ fn check_holds(state: &State, c: &PlaceOrder) -> Result<Vec<Arc<Hold>>, Rejectio
     let mut taken: Vec<Arc<Hold>> = Vec::with_capacity(c.holds.len());
     for id in &c.holds {
         let mine = taken.first().map(|h| h.organization).or(c.organization);
-        let hold = state.holds.get(id).filter(|h| mine.is_none_or(|mine| h.organization == mine));
+        let hold = state.seating.holds.get(id).filter(|h| mine.is_none_or(|mine| h.organization == mine));
         let hold = hold.ok_or(Rejection::NotFound(Thing::Hold))?;
         match hold.state {
             HoldState::Active => {}
@@ -201,7 +206,7 @@ fn check_holds(state: &State, c: &PlaceOrder) -> Result<Vec<Arc<Hold>>, Rejectio
 /// A single hold was checked when it was placed: what was held is what is bought.
 fn check_showtimes(state: &State, taken: &[Arc<Hold>]) -> Result<(), Rejection> {
     for hold in taken {
-        let showtime = state.showtimes.get(&hold.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let showtime = state.catalogue.showtimes.get(&hold.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
         if showtime.details.state == ShowtimeState::Cancelled {
             return Err(Rejection::NotOnSale { from_ms: None });
         }
@@ -224,7 +229,7 @@ fn check_share(state: &State, c: &PlaceOrder, taken: &[Arc<Hold>], account: Opti
     }
     for hold in taken.iter().filter(|_| !c.beyond_limit) {
         let showtime = hold.showtime;
-        let limit = state.showtimes.get(&showtime).and_then(|of| of.details.max_places_per_buyer);
+        let limit = state.catalogue.showtimes.get(&showtime).and_then(|of| of.details.max_places_per_buyer);
         let Some(max) = limit else { continue };
         let wanted: u32 = taken.iter().filter(|h| h.showtime == showtime).map(|h| h.places.count()).sum();
         let has = state.places_of_buyer(showtime, &c.buyer.email, account);

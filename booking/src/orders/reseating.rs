@@ -30,13 +30,14 @@ struct Move {
 
 pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Reseat) -> Result<Reply, Rejection> {
     holds::expire_due(state, cx, c.showtime);
-    let showtime = state.showtimes.get(&c.showtime).filter(|showtime| showtime.organization == c.organization);
+    let showtime =
+        state.catalogue.showtimes.get(&c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
     }
     text::count("moves", c.moves.len(), 1, limits::RESEATS_MAX)?;
-    let inventory = state.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let inventory = state.seating.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     let plan = inventory.plan().clone();
     let mut moves = find(state, c)?;
     check_seats(inventory, &moves, c.opens_blocks)?;
@@ -135,7 +136,7 @@ fn check_areas(inventory: &Inventory, moves: &[Move]) -> Result<(), Rejection> {
 
 /// What of the new places is taken out of which block.
 fn blocked(state: &State, c: &Reseat, moves: &[Move]) -> Vec<FromBlock> {
-    let Some(inventory) = state.inventories.get(&c.showtime) else { return Vec::new() };
+    let Some(inventory) = state.seating.inventories.get(&c.showtime) else { return Vec::new() };
     let mut by_serial: BTreeMap<u64, Vec<u32>> = BTreeMap::new();
     for seat in moves.iter().filter_map(|one| one.to.apart().0.next()) {
         if let Some(cell) = inventory.seat(seat).filter(|cell| cell.state() == PlaceState::Blocked) {

@@ -55,6 +55,6 @@ impl Order {
 impl State {
     /// What was paid for the valid tickets of a showtime, everything in it, in minor units.
     pub fn takings(&self, showtime: ShowtimeId) -> i64 {
-        self.orders.index().takings.0.get(&showtime).copied().unwrap_or(0)
+        self.sales.orders.index().takings.0.get(&showtime).copied().unwrap_or(0)
     }
 }

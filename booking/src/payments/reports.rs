@@ -20,7 +20,7 @@ use crate::waitlist::inviting;
 
 /// The provider says something. What is no news, or comes too late to matter, changes nothing.
 pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportPayment) -> Result<Reply, Rejection> {
-    let order = state.orders.get(&c.order).filter(|o| o.organization == c.organization).cloned();
+    let order = state.sales.orders.get(&c.order).filter(|o| o.organization == c.organization).cloned();
     let order = order.ok_or(Rejection::NotFound(Thing::Order))?;
     let online = order.online().ok_or(Rejection::NotFound(Thing::Payment))?;
     if let (Some(known), Some(said)) = (online.intent(), c.intent.as_deref())
@@ -40,7 +40,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &Repo
     let input = if in_vain { Input::GivenUp } else { input };
     let captured = if let Fact::Captured { amount } = c.fact { Some(amount.amount.max(0)) } else { None };
     take_as(state, cx, actor, c.order, (input, captured), why);
-    let ended = state.orders.get(&c.order).is_some_and(|now| now.state != order.state);
+    let ended = state.sales.orders.get(&c.order).is_some_and(|now| now.state != order.state);
     if in_vain && ended {
         letters::orders::tell(state, cx, c.order, Letter::PaymentFailed(c.order));
     }
@@ -67,7 +67,7 @@ fn input_of<'a>(order: &Order, c: &'a ReportPayment) -> (Input, Option<&'a str>)
 }
 
 fn reply(state: &State, id: OrderId) -> Result<Reply, Rejection> {
-    state.orders.get(&id).map(|order| Reply::Order(order.clone())).ok_or(Rejection::NotFound(Thing::Order))
+    state.sales.orders.get(&id).map(|order| Reply::Order(order.clone())).ok_or(Rejection::NotFound(Thing::Order))
 }
 
 /// What a fact tells besides, if it is news.
@@ -79,7 +79,7 @@ fn news(online: &Online, c: &ReportPayment) -> Option<News> {
 
 /// Takes note of what a fact tells besides.
 fn learn(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportPayment) {
-    let Some(online) = state.orders.get(&c.order).and_then(|o| o.online()) else { return };
+    let Some(online) = state.sales.orders.get(&c.order).and_then(|o| o.online()) else { return };
     let Some(news) = news(online, c) else { return };
     let declined = news.declined.clone();
     change(state, cx, c.order, |order, now_ms| {
@@ -106,7 +106,9 @@ impl State {
     }
 
     fn is_old_payment_news(&self, c: &ReportPayment) -> bool {
-        let Some(order) = self.orders.get(&c.order).filter(|o| o.organization == c.organization) else { return false };
+        let Some(order) = self.sales.orders.get(&c.order).filter(|o| o.organization == c.organization) else {
+            return false;
+        };
         let Some(online) = order.online() else { return false };
         let (input, _) = input_of(order, c);
         // Places that are free now may be taken, and the other way round: either is news.
@@ -119,7 +121,7 @@ impl State {
     /// Whether the provider is being asked for just what this says: its answer is on its way too, and makes it old news.
     pub fn is_being_asked(&self, report: &Command) -> bool {
         if let Command::ReportPayment(c) = report {
-            let state = self.orders.get(&c.order).and_then(|o| o.online()).map(Online::state);
+            let state = self.sales.orders.get(&c.order).and_then(|o| o.online()).map(Online::state);
             matches!(
                 (state, &c.fact),
                 (Some(OnlineState::Creating), Fact::Created { .. })
@@ -127,7 +129,7 @@ impl State {
                     | (Some(OnlineState::Lapsing | OnlineState::Voiding), Fact::Cancelled { .. })
             )
         } else if let Command::ReportRefund(c) = report {
-            let refund = self.orders.get(&c.order).and_then(|o| o.refunds.iter().find(|r| r.id == c.refund));
+            let refund = self.sales.orders.get(&c.order).and_then(|o| o.refunds.iter().find(|r| r.id == c.refund));
             let pending = refund.is_some_and(|r| r.state == RefundState::Pending && r.attempt == c.attempt);
             pending && !matches!(c.fact, RefundFact::Failed { .. })
         } else {
@@ -152,7 +154,7 @@ pub(crate) fn tell(order: &mut Order, now_ms: u64, actor: Actor, step: OrderStep
 /// Changes an order's record and says so.
 pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, with: impl FnOnce(&mut Order, u64)) {
     let (now_ms, index) = (cx.now_ms, cx.at.index);
-    state.orders.update(&mut cx.journal, id, |order| {
+    state.sales.orders.update(&mut cx.journal, id, |order| {
         with(order, now_ms);
         order.version = index;
     });
@@ -161,7 +163,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, with: imp
 
 /// Something happens to an order's payment that is no report of the provider.
 pub(crate) fn take(state: &mut State, cx: &mut Context, actor: Actor, id: OrderId, input: Input, why: Option<&str>) {
-    let total = state.orders.get(&id).map(|order| order.total.amount);
+    let total = state.sales.orders.get(&id).map(|order| order.total.amount);
     let captured = total.filter(|_| input == Input::Captured);
     take_as(state, cx, actor, id, (input, captured), why);
 }
@@ -174,7 +176,7 @@ fn take_as(
     (input, captured): (Input, Option<i64>),
     why: Option<&str>,
 ) {
-    let Some(order) = state.orders.get(&id).cloned() else { return };
+    let Some(order) = state.sales.orders.get(&id).cloned() else { return };
     let Some(online) = order.online() else { return };
     let free = online.state() == OnlineState::Lapsing && owning::can_be_taken_again(state, &order);
     let Some(step) = next(online.state(), input, free) else { return };
@@ -218,7 +220,7 @@ fn take_as(
         }
     });
     if after == OrderState::Paid
-        && let Some(order) = state.orders.get(&id).cloned()
+        && let Some(order) = state.sales.orders.get(&id).cloned()
     {
         cx.changes.push(Change::OrderPaid(id));
         inviting::bought(state, cx, id);

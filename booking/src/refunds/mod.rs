@@ -86,7 +86,7 @@ pub struct RefundRule {
 
 /// The order, if the caller may act on it: staff of its organization, or whoever bears its token.
 pub(crate) fn find(state: &State, id: OrderId, organization: Option<OrganizationId>) -> Result<Arc<Order>, Rejection> {
-    let order = state.orders.get(&id).filter(|o| organization.is_none_or(|mine| mine == o.organization));
+    let order = state.sales.orders.get(&id).filter(|o| organization.is_none_or(|mine| mine == o.organization));
     order.cloned().ok_or(Rejection::NotFound(Thing::Order))
 }
 
@@ -165,12 +165,13 @@ fn rule_for_buyer(state: &State, now_ms: u64, order: &Order, tickets: &[Ticket])
     }
     for ticket in tickets {
         let part = order.parts.get(usize::from(ticket.part));
-        let showtime =
-            part.and_then(|p| state.showtimes.get(&p.showtime)).ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let showtime = part
+            .and_then(|p| state.catalogue.showtimes.get(&p.showtime))
+            .ok_or(Rejection::NotFound(Thing::Showtime))?;
         if showtime.is_another_date(order.placed_at_ms, now_ms) {
             continue;
         }
-        let rule = state.events.get(&showtime.event).and_then(|e| e.details.refunds);
+        let rule = state.catalogue.events.get(&showtime.event).and_then(|e| e.details.refunds);
         let rule = rule.ok_or(Violation::NotRefundable)?;
         if now_ms.saturating_add(rule.until_before_start_ms) > showtime.details.starts_at_ms {
             return Err(Violation::RefundTooLate.into());
@@ -261,7 +262,7 @@ pub(crate) fn free(state: &mut State, cx: &mut Context, parts: &mut [OrderPart],
 
 /// Money came that no tickets could be had for: all of it goes back. The reason is for staff; buyers are told by their letter.
 pub(crate) fn all_back(state: &mut State, cx: &mut Context, actor: Actor, id: OrderId, reason: &str) {
-    let Some(order) = state.orders.get(&id).cloned() else { return };
+    let Some(order) = state.sales.orders.get(&id).cloned() else { return };
     let amount = order.received() - order.given_back();
     if amount <= 0 {
         return;

@@ -84,14 +84,14 @@ impl Rounds {
 /// Puts a schedule in, in place of the one that there was.
 pub(crate) fn set_schedule(state: &mut State, cx: &mut Context, schedule: Schedule) {
     let organization = schedule.organization;
-    state.rounds.schedules.insert(&mut cx.journal, ScheduleId(organization), Arc::new(schedule));
+    state.messages.rounds.schedules.insert(&mut cx.journal, ScheduleId(organization), Arc::new(schedule));
     follow(state, organization);
 }
 
 /// The schedule of an organization, or when its showtimes begin, has changed or is loaded.
 pub(crate) fn follow(state: &mut State, organization: OrganizationId) {
     let dues = state.dues(organization);
-    let rounds = &mut state.rounds;
+    let rounds = &mut state.messages.rounds;
     let before = rounds.dues.get(&organization).copied().unwrap_or_default();
     if before != dues {
         rounds.due.turn(entries(before), entries(dues));
@@ -105,7 +105,7 @@ fn entries(dues: [Option<Due>; 2]) -> impl Iterator<Item = (Due, ())> + Clone {
 
 /// All organizations that anything can be due of.
 pub(crate) fn organizations(state: &State) -> BTreeSet<OrganizationId> {
-    let with_schedule = state.rounds.schedules.iter().map(|(id, _)| id.0);
+    let with_schedule = state.messages.rounds.schedules.iter().map(|(id, _)| id.0);
     state.showtimes().map(|showtime| showtime.organization).chain(with_schedule).collect()
 }
 
@@ -115,13 +115,13 @@ pub(crate) fn agrees(state: &State) -> bool {
     for organization in organizations(state) {
         due.turn(std::iter::empty(), entries(state.dues(organization)));
     }
-    due == state.rounds.due
+    due == state.messages.rounds.due
 }
 
 impl State {
     fn dues(&self, organization: OrganizationId) -> [Option<Due>; 2] {
-        let Some(schedule) = self.rounds.schedule(organization) else {
-            let any = self.showtimes.index().next_start(organization, (0, ShowtimeId(0)));
+        let Some(schedule) = self.messages.rounds.schedule(organization) else {
+            let any = self.catalogue.showtimes.index().next_start(organization, (0, ShowtimeId(0)));
             return [any.map(|_| (0, organization, Errand::Remind)), None];
         };
         [Errand::Remind, Errand::Thank]
@@ -135,7 +135,7 @@ impl State {
             Errand::Remind => (settings.reminder_hours > 0, schedule.reminded),
             Errand::Thank => (settings.thanks, schedule.thanked),
         };
-        let next = self.showtimes.index().next_start(schedule.organization, upto).filter(|_| is_on)?;
+        let next = self.catalogue.showtimes.index().next_start(schedule.organization, upto).filter(|_| is_on)?;
         let due_ms = match errand {
             Errand::Remind => next.0.saturating_sub(settings.reminded_ahead_ms()),
             Errand::Thank => next.0.saturating_add(limits::THANKED_AFTER_MS),

@@ -40,7 +40,7 @@ impl State {
     /// when buyers are to be forgotten, or an example is to be removed.
     pub fn next_due_ms(&self) -> Option<u64> {
         if refunds::showtime::is_due(self)
-            || self.showtimes.index().telling().is_some()
+            || self.catalogue.showtimes.index().telling().is_some()
             || self.extra_dates.next().is_some()
         {
             return Some(self.meta.now_ms);
@@ -61,45 +61,45 @@ impl State {
     }
     /// An organization.
     pub fn organization(&self, id: OrganizationId) -> Option<&Arc<Organization>> {
-        self.organizations.get(&id)
+        self.tenants.organizations.get(&id)
     }
     /// All organizations.
     pub fn organizations(&self) -> impl DoubleEndedIterator<Item = &Arc<Organization>> {
-        self.organizations.iter().map(|(_, o)| o)
+        self.tenants.organizations.iter().map(|(_, o)| o)
     }
     /// A venue.
     pub fn venue(&self, id: VenueId) -> Option<&Arc<Venue>> {
-        self.venues.get(&id)
+        self.catalogue.venues.get(&id)
     }
     /// All venues, the oldest first.
     pub fn venues(&self) -> impl DoubleEndedIterator<Item = &Arc<Venue>> {
-        self.venues.iter().map(|(_, v)| v)
+        self.catalogue.venues.iter().map(|(_, v)| v)
     }
     /// A seating plan.
     pub fn plan(&self, id: PlanId) -> Option<&Arc<Plan>> {
-        self.plans.get(&id)
+        self.catalogue.plans.get(&id)
     }
     /// All seating plans, the oldest first.
     pub fn plans(&self) -> impl DoubleEndedIterator<Item = &Arc<Plan>> {
-        self.plans.iter().map(|(_, p)| p)
+        self.catalogue.plans.iter().map(|(_, p)| p)
     }
     /// An event.
     pub fn event(&self, id: EventId) -> Option<&Arc<Event>> {
-        self.events.get(&id)
+        self.catalogue.events.get(&id)
     }
     /// All events, the oldest first.
     pub fn events(&self) -> impl DoubleEndedIterator<Item = &Arc<Event>> {
-        self.events.iter().map(|(_, e)| e)
+        self.catalogue.events.iter().map(|(_, e)| e)
     }
     /// The places of a showtime.
     pub fn inventory(&self, id: ShowtimeId) -> Option<&Arc<Inventory>> {
-        self.inventories.get(&id)
+        self.seating.inventories.get(&id)
     }
     /// Prices of a showtime by their number: those in force, or what was once.
     pub fn prices_of(&self, showtime: ShowtimeId, number: u32) -> Option<Arc<Prices>> {
-        let current = self.showtimes.get(&showtime).filter(|s| s.prices == number);
+        let current = self.catalogue.showtimes.get(&showtime).filter(|s| s.prices == number);
         let current = current.map(|s| s.details.prices.clone());
-        current.or_else(|| self.old_prices.get(&PricesId { showtime, number }).cloned())
+        current.or_else(|| self.catalogue.old_prices.get(&PricesId { showtime, number }).cloned())
     }
     /// A task of the outbox.
     pub fn task(&self, id: TaskId) -> Option<&Arc<Task>> {

@@ -51,7 +51,7 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Res
     if !state.follows(WAITLISTS) {
         return Err(Conflict::WaitlistsNeedUpgrade.into());
     }
-    let showtime = state.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime = state.catalogue.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     holds::on_sale(state, &showtime, cx.now_ms)?;
     text::name("buyer.name", &c.buyer.name)?;
     check_email("buyer.email", &c.buyer.email)?;
@@ -106,7 +106,7 @@ fn again(state: &mut State, cx: &mut Context, known: &Entry) -> Result<Reply, Re
     };
     let recent_ms = cx.now_ms.saturating_sub(limits::LINK_AGAIN_MS);
     let same = Letter::Waitlist(known.id, told);
-    let newest = state.mails.iter().rev().map(|(_, mail)| mail).take_while(|mail| mail.at_ms > recent_ms);
+    let newest = state.messages.mails.iter().rev().map(|(_, mail)| mail).take_while(|mail| mail.at_ms > recent_ms);
     if !newest.take(limits::LETTERS_LOOKED_AT_MAX).any(|mail| mail.letter == same) {
         // Not by text message: anybody may ask for it.
         letters::write_to(state, cx, &known.buyer.email, same);
@@ -128,7 +128,7 @@ fn checked(state: &State, showtime: &Showtime, wishes: &Wishes, now_ms: u64) -> 
     if wishes.until_ms.is_some_and(|until_ms| until_ms <= now_ms) {
         return Err(Violation::UntilInThePast.into());
     }
-    let plan = state.plans.get(&details.plan).ok_or(Rejection::NotFound(Thing::Plan))?;
+    let plan = state.catalogue.plans.get(&details.plan).ok_or(Rejection::NotFound(Thing::Plan))?;
     if wishes.tiers.iter().any(|tier| details.prices.tiers.iter().all(|of| of.id != *tier)) {
         return Err(Rejection::NotFound(Thing::Tier));
     }
@@ -204,7 +204,8 @@ fn line_up(state: &mut State, cx: &mut Context, id: EntryId) {
 pub(crate) fn confirm(state: &mut State, cx: &mut Context, id: EntryId) -> Result<Reply, Rejection> {
     let entry = find(state, id, None)?;
     if entry.state == EntryState::Unconfirmed {
-        let showtime = state.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let showtime =
+            state.catalogue.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
         holds::on_sale(state, &showtime, cx.now_ms)?;
         line_up(state, cx, id);
     }
@@ -217,7 +218,8 @@ pub(crate) fn wish(state: &mut State, cx: &mut Context, c: &ChangeEntry) -> Resu
     if !matches!(entry.state, EntryState::Unconfirmed | EntryState::Waiting) {
         return Err(Conflict::EntryNotWaiting.into());
     }
-    let showtime = state.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime =
+        state.catalogue.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     let wishes = checked(state, &showtime, &c.wishes, cx.now_ms)?;
     change(state, cx, c.id, |entry| entry.wishes = wishes);
     if entry.state == EntryState::Waiting {
@@ -262,7 +264,8 @@ pub(crate) fn offer_ended(state: &mut State, cx: &mut Context, hold: HoldId, how
 
 /// Staff say how the list works.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Result<Reply, Rejection> {
-    let showtime = state.showtimes.get(&c.showtime).filter(|showtime| showtime.organization == c.organization);
+    let showtime =
+        state.catalogue.showtimes.get(&c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     let (min, max) = (limits::OFFER_MIN_MS / 60_000, limits::OFFER_MAX_MS / 60_000);
     text::between("offer_minutes", c.settings.offer_ms / 60_000, min, max)?;
@@ -278,7 +281,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Resul
 
 /// A showtime has changed: its prices, its plan, its date.
 pub(crate) fn follow(state: &mut State, cx: &mut Context, id: ShowtimeId) {
-    let Some(showtime) = state.showtimes.get(&id).cloned() else { return };
+    let Some(showtime) = state.catalogue.showtimes.get(&id).cloned() else { return };
     if state.waitlists.list(id).is_some() {
         inviting::look_again_to(state, cx, id);
         inviting::look_again_from(state, cx, id);
