@@ -143,6 +143,8 @@ rows! {
     door::uploads::upload                    SCAN      Change,
     door::attendance::read                   SCAN      Read,
     door::list::read                         SCAN      Read,
+    showtimes::briefing::read                SCANNED   Read,
+    showtimes::briefing::write               SELL      Change,
     waitlist::join                           Nothing   Change,
     waitlist::staff::read                    ORDERS    Read,
     waitlist::staff::update                  CATALOGUE Change,

@@ -26,6 +26,7 @@ use crate::venues::check_zone;
 use crate::waitlist::SummaryJson;
 use crate::{conditional, names, patch, prices, time, visibility};
 
+pub(crate) mod briefing;
 pub(crate) mod by_start;
 pub(crate) mod moving;
 pub(crate) mod refunds;

@@ -15,6 +15,7 @@ use crate::prices::{PriceTier, Prices};
 use crate::refunds::RefundRule;
 use crate::refunds::showtime::Refunding;
 
+pub mod briefings;
 pub mod completeness;
 pub(crate) mod deleting;
 pub(crate) mod events;

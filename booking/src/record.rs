@@ -183,4 +183,6 @@ records! {
     Imported(id: OrderId) => sales.imports: moving::Imported,
     /// What an organization was filled with to try it out.
     Example(id: example::ExampleId) => tenants.examples: example::Example,
+    /// What the doors of a showtime need to know.
+    Briefing(id: ShowtimeId) => catalogue.briefings: catalogue::briefings::Briefing,
 }

@@ -14,9 +14,7 @@ use crate::admission;
 use crate::alerts;
 use crate::audit::{self, Deeds};
 use crate::blocks;
-use crate::catalogue::notes;
-use crate::catalogue::views;
-use crate::catalogue::{deleting, events, series, showtimes, venues};
+use crate::catalogue::{briefings, deleting, events, notes, series, showtimes, venues, views};
 use crate::change::{Applied, Change, Reply};
 use crate::command::{AreaQuantity, Command, Proposal};
 use crate::contacts;
@@ -297,6 +295,7 @@ impl State {
             Command::ChangeContact(c) => contacts::changing::change(self, cx, c),
             Command::SetImageLook(c) => images::looks::set(self, cx, actor, c),
             Command::InviteWaiting(c) => inviting::invite(self, cx, c),
+            Command::SetBriefing(c) => briefings::set(self, cx, c),
             Command::SetVenueNotes(c) => notes::set(self, cx, c),
             Command::SetVenueViews(c) => views::set(self, cx, c),
             Command::EraseBuyer(c) => privacy::erase(self, cx, actor, c),

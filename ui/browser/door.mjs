@@ -82,6 +82,21 @@ export const door = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'staff: a briefing written at the desk appears at a door that is already open': async () => {
+    const { id, page: atDoor } = await doorOf(demo, 1, PHONE);
+    const desk = await visitor(DESK);
+    await signIn(demo, desk);
+    await desk.goto(`${demo.url}/admin/house/${id}`);
+    await desk.getByRole('button', { name: 'Brief the door staff' }).click();
+    await desk.getByLabel('Briefing').fill('No <b>latecomers</b> before the interval.');
+    assert.deepEqual(await barriers(desk), []);
+    await desk.getByRole('button', { name: 'Save briefing' }).click();
+    await desk.locator('button:focus', { hasText: 'Edit briefing' }).waitFor();
+    await atDoor.locator('[data-briefing]').getByText('No <b>latecomers</b> before the interval.').waitFor({ timeout: 30_000 });
+    assert.deepEqual(await barriers(atDoor), []);
+    assert.deepEqual([...desk.complaints, ...atDoor.complaints], []);
+  },
+
   'staff: a scanner that types is understood whatever keyboard the computer has': async () => {
     const layouts = Object.keys(LAYOUTS);
     const { tickets, codes, page, said } = await doorOf(demo, layouts.length, DESK);

@@ -198,3 +198,33 @@ async fn a_door_that_was_offline_tells_later_and_learns_of_conflicts() {
     let night = upload(&json!({"scans": (0..500).map(scan).collect::<Vec<_>>()})).await.expect(200);
     assert_eq!(night["scans"].as_array().unwrap().len(), 500);
 }
+
+#[tokio::test]
+async fn a_briefing_reaches_the_doors_and_nobody_outside() {
+    let node = Node::start().await;
+    let house = House::build(&node).await;
+    let showtime = format!("/api/v1/showtimes/{}", house.showtime);
+    let path = format!("{showtime}/briefing");
+    let door = node.staff("POST", "/api/v1/keys", &json!({"name": "Door", "scopes": ["scan"]})).await.expect(201);
+    let other = node.staff("POST", "/api/v1/organizations", &json!({"name": "Other"})).await.expect(201);
+    let (door, other) = (door["secret"].as_str().unwrap(), other["key"].as_str().unwrap());
+    let is_stored = || node.cluster.state().briefing(house.showtime.parse().unwrap()).is_some();
+    assert_eq!(node.with(door, "GET", &path, &Value::Null).await.expect(200), json!({"text": ""}));
+
+    let briefing = json!({"text": "No latecomers.\nThe lift is out of order."});
+    assert_eq!(node.staff("PUT", &path, &briefing).await.expect(200), briefing);
+    let refused = node.staff("PUT", &path, &json!({"text": "x".repeat(2_001)})).await.problem(422, "rule-violated");
+    assert_eq!(refused["reason"], "too-long");
+    assert_eq!(node.with(door, "GET", &path, &Value::Null).await.expect(200), briefing);
+    node.with(door, "PUT", &path, &briefing).await.problem(403, "role-required");
+    node.buyer("GET", &path, &Value::Null).await.problem(401, "token-missing");
+    node.with(other, "GET", &path, &Value::Null).await.problem(404, "not-found");
+    node.with(other, "PUT", &path, &briefing).await.problem(404, "not-found");
+
+    node.staff("PUT", &path, &json!({"text": " \n"})).await.expect(200);
+    assert!(!is_stored());
+    node.staff("PUT", &path, &briefing).await.expect(200);
+    assert!(is_stored());
+    assert_eq!(node.staff("DELETE", &showtime, &Value::Null).await.status, 204);
+    assert!(!is_stored(), "it goes with its showtime");
+}

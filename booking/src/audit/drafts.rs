@@ -185,6 +185,9 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::OfferSeats(c) => of(c.organization, Action::SeatsOffered, c.entry),
         Command::SetQuietHours(c) => of(c.organization, Action::QuietHoursChanged, c.organization),
         Command::InviteWaiting(c) => of(c.organization, Action::WaitlistInvited, c.from).named(state.title_of(c.from)),
+        Command::SetBriefing(c) => {
+            of(c.organization, Action::ShowtimeChanged, c.showtime).named(state.title_of(c.showtime))
+        }
         Command::SetVenueNotes(c) => of(c.organization, Action::VenueChanged, c.venue).named(state.venue_name(c.venue)),
         Command::SetVenueViews(c) => of(c.organization, Action::VenueChanged, c.venue).named(state.venue_name(c.venue)),
         Command::LeaveWaitlist(c) => of(c.organization?, Action::EntryRemoved, c.id),

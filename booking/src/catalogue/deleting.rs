@@ -57,6 +57,7 @@ pub(crate) fn take_out(state: &mut State, cx: &mut Context, showtime: &Showtime)
     for round in rounds {
         state.messages.rounds.all.remove(&mut cx.journal, round);
     }
+    state.catalogue.briefings.remove(&mut cx.journal, id);
     state.extra_dates.forget_showtime(&mut cx.journal, id);
     state.waitlists.lists.remove(&mut cx.journal, WaitlistId(id));
     state.seating.inventories.close(&mut cx.journal, id);

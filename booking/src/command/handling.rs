@@ -131,6 +131,7 @@ impl Command {
             | Self::DelayOffer(_)
             | Self::SetImageLook(_)
             | Self::InviteWaiting(_)
+            | Self::SetBriefing(_)
             | Self::SetVenueNotes(_)
             | Self::SendMessage(_)
             | Self::StopMessage(_)

@@ -29,6 +29,7 @@ mod since;
 mod vouchers;
 mod waitlist;
 
+pub use crate::catalogue::briefings::SetBriefing;
 pub use accounts::{
     AddPasskey, AskLink, BeginSession, DeleteUser, EndSessions, FollowLink, Invite, RemovePasskey, RemoveSecondFactor,
     ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole, SetSecondFactor, TransferOwnership, UpdateUser,
@@ -328,6 +329,8 @@ pub enum Command {
     MakeExample(Box<MakeExample>),
     /// Removes the example with whatever was done with it, bit by bit.
     RemoveExample(RemoveExample),
+    /// Replaces what the doors of a showtime need to know.
+    SetBriefing(SetBriefing),
 }
 
 /// See [`Command::AddImage`].

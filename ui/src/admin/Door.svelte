@@ -9,6 +9,7 @@
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import Attended from './Attended.svelte';
+  import Briefing from './Briefing.svelte';
   import Camera from './Camera.svelte';
   import { scanOf } from './codes';
   import { ago } from './days';
@@ -224,6 +225,7 @@
       <ul class="plain">{#each offline.conflicts as c}<li><span>{tell(`verdict.${c.verdict}` as StaffKey)}{#if c.since}: <Exact text={time(c.since, one.zone)} />{/if}{c.gate ? `, ${c.gate}` : ''}</span><span class={c.label ? '' : 'num number'} translate="no">{c.label ?? c.ticket}</span></li>{/each}</ul>
       <button class="button small" type="button" onclick={() => offline.seen()}>{tell('door.seen')}</button></div>
   {/if}
+  <Briefing showtime={id} />
 
   <div class="tools">
     <div>

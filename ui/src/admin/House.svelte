@@ -13,6 +13,7 @@
   import SeatMap from '../seats/SeatMap.svelte';
   import { nameOf, type Owner, ownerOf } from './owners';
   import Blocks from './Blocks.svelte';
+  import Briefing from './Briefing.svelte';
   import CalledOff from './CalledOff.svelte';
   import Confirm from './Confirm.svelte';
   import Head from './frame/Head.svelte';
@@ -150,6 +151,7 @@
     </div>
     <aside class="slip" aria-label={tell('house.now')}>
       <TierCounts showtime={id} {version} />
+      <Briefing showtime={id} editable />
       <h2 class="rule">{chosen.size ? tell('house.chosen', { n: chosen.size }) : tell('house')}</h2>
       {#if done}<div class="note good" role="status"><p>{done}</p></div>{/if}
       {#if refused}<Refusal problem={refused} />{/if}

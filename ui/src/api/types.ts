@@ -1426,12 +1426,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who bought in another ticket system and has no new tickets yet */
+        /** Count imported buyers without new tickets */
         get: operations["get_organizations_organization_imports"];
         put?: never;
         /**
-         * Take in tickets that were sold in another ticket system
-         * @description At most 20,000 at once, all or none. With `preview` all is checked and told, and nothing taken in. Tickets that were taken in before, by their codes, are left out: send a newer export again, and only what is new comes. Nobody is written to. The codes of old tickets are good at the door until a ticket is transferred.
+         * Import tickets sold in another system
+         * @description Up to 20,000 at once, all or none. Tickets whose codes were imported earlier are skipped, so you can send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred.
          */
         post: operations["post_organizations_organization_imports"];
         delete?: never;
@@ -1451,7 +1451,7 @@ export interface paths {
         put?: never;
         /**
          * Send buyers of imported orders their new tickets
-         * @description Everybody who has tickets for a show that is still to come and was not sent them; each once. Their old tickets stay good.
+         * @description Once to each buyer with tickets for a future showtime. The old tickets stay valid.
          */
         post: operations["post_organizations_organization_imports_tickets"];
         delete?: never;
@@ -1855,6 +1855,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get sales by day
+         * @description Counts valid tickets on the day they were ordered, for up to 1,100 days.
+         */
+        get: operations["get_sales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/search": {
         parameters: {
             query?: never;
@@ -2126,6 +2146,24 @@ export interface paths {
          * @description Puts its seats back on sale.
          */
         delete: operations["delete_showtimes_showtime_blocks_block"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/briefing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the briefing for door staff */
+        get: operations["get_showtimes_showtime_briefing"];
+        /** Replace the briefing for door staff */
+        put: operations["put_showtimes_showtime_briefing"];
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -3471,6 +3509,10 @@ export interface components {
             poster?: components["schemas"]["EventImage"] | null;
             texts?: components["schemas"]["Texts"];
         };
+        Briefing: {
+            /** @description Plain text; empty if there is no briefing. */
+            text: string;
+        };
         /** @description Vouchers that only differ in their codes. */
         BulkBody: {
             count: number;
@@ -4161,58 +4203,57 @@ export interface components {
             /** @description Background: the colour at the image's edge, `#rrggbb`. */
             paper: string;
         };
-        /** @description What is taken in, or would be. */
+        /** @description The result of an import or its preview. */
         Import: {
-            /** @description Whether it was. */
+            /** @description False for a preview. */
             done: boolean;
             /** @description The first 1,000. */
             findings: components["schemas"]["ImportFinding"][];
-            /** @description Tickets that were taken in before. */
+            /** @description Tickets that were imported earlier. */
             known: number;
             orders: number;
             /** @description What was paid for the tickets, by currency. */
             paid: components["schemas"]["Money"][];
             showtimes: components["schemas"]["ImportShowtime"][];
             tickets: number;
-            /** @description Lines that do not fit. */
+            /** @description Lines with errors. */
             wrong: number;
         };
-        /** @description Tickets to take in. */
+        /** @description Tickets to import. */
         ImportBody: {
-            /** @description Takes in what fits and leaves out the rest; else nothing is taken in unless all fits. */
+            /** @description Skip lines with errors. Otherwise one error stops the whole import. */
             leave_out?: boolean;
-            /** @description Says what would be taken in, and takes nothing in. */
+            /** @description Only check the tickets. */
             preview?: boolean;
-            /** @description Where it is from, such as the name of a file. */
+            /** @description Where the tickets come from, such as a file name. */
             source?: string;
             tickets: components["schemas"]["OldTicket"][];
         };
-        /** @description What was found of a line. */
+        /** @description An error or warning about a line. */
         ImportFinding: {
-            /** @description Whether it can be taken in all the same. */
+            /** @description True for a warning: the ticket can still be imported. */
             fits: boolean;
             /** Format: int32 */
             line: number;
-            /** @description What the line says there. */
+            /** @description The value in question. */
             says: string;
-            /** @description `showtime` (there is none), `place` (there is no such seat), `taken` (it is not free, or an earlier line has it), `code_twice`, `code_cut` (a spreadsheet has rounded it), `price` (it cannot be read), `no_price` (the place has none here), `cancelled` (the showtime), `buyer` (the name, number or sum breaks a rule); and `address`: there is none that e-mails reach. */
+            /** @description `showtime` or `place` (not found), `taken` (not free, or in an earlier line), `code_twice`, `code_cut` (rounded by a spreadsheet), `price` (unreadable), `no_price` (the seat has no price here), `cancelled` (the showtime), `buyer` (invalid name, number or total) or `address` (no usable e-mail address). */
             why: string;
         };
-        /** @description What goes into a showtime. */
+        /** @description The imported tickets of one showtime. */
         ImportShowtime: {
             /** @description Its seats by number in the plan's order. */
             seats: number[];
             showtime: string;
             tickets: number;
         };
-        /** @description What was sent. */
         ImportedSent: {
             /** Format: int32 */
             sent: number;
         };
         /** @description Buyers of imported orders. */
         Imports: {
-            /** @description Those who can be sent their new tickets, and were not. */
+            /** @description How many have not been sent their new tickets yet. */
             untold: number;
         };
         InitBody: {
@@ -4429,10 +4470,10 @@ export interface components {
          * @enum {string}
          */
         Numbering: "plain" | "right_to_left" | "odd_even" | "centre_out";
-        /** @description A ticket as another ticket system sold it. Only what names its place must be there. */
+        /** @description A ticket sold in another ticket system. Only its showtime and its seat or area are required. */
         OldTicket: {
             /**
-             * @description What the code on the old ticket says.
+             * @description The content of the old ticket's barcode.
              * @default
              */
             code: string;
@@ -4442,29 +4483,29 @@ export interface components {
             language: string;
             /**
              * Format: int32
-             * @description Where it stands in the file, to be told what is wrong with it.
+             * @description Its line in the file, for findings.
              * @default 0
              */
             line: number;
             /**
-             * @description Who bought.
+             * @description The buyer's name.
              * @default
              */
             name: string;
             /**
-             * @description The order's number there. Without one, tickets of one e-mail address, or else of one name, are an order.
+             * @description The old order number. Without one, tickets are grouped into orders by e-mail address, or else by name.
              * @default
              */
             order: string;
             /** @default  */
             phone: string;
             /**
-             * @description The place id of the seat, or all that says which seat it is.
+             * @description The seat's id or full label.
              * @default
              */
             place: string;
             /**
-             * @description What was paid, everything in it, as it is written there: `45.00`, `1.234,50 €`. What it costs here if it is empty.
+             * @description The price paid, including fees: `45.00`, `1.234,50 €`. If empty, the showtime's price.
              * @default
              */
             price: string;
@@ -4474,13 +4515,10 @@ export interface components {
             seat: string;
             /** @default  */
             section: string;
-            /**
-             * @description The showtime here that it is for.
-             * @default null
-             */
+            /** @default null */
             showtime: string | null;
             /**
-             * @description The price category or the kind of ticket, as its ticket type is called here; the usual one if there is none.
+             * @description Name of a ticket type; the standard one if it is empty or unknown.
              * @default
              */
             ticket_type: string;
@@ -4959,6 +4997,8 @@ export interface components {
             missing?: components["schemas"]["Gap"][];
             pointer?: string;
             question?: string;
+            /** @description Which rule refused, such as `hold-released`. */
+            reason?: string;
             repriced?: components["schemas"]["NamedPlace"][];
             request_id: string;
             scope?: string;
@@ -5164,6 +5204,18 @@ export interface components {
             from?: string | null;
             /** @description Label of the last row; by default the block's last. */
             to?: string | null;
+        };
+        Sales: {
+            days: components["schemas"]["SalesDay"][];
+            time_zone: string;
+        };
+        SalesDay: {
+            /** Format: date */
+            day: string;
+            orders: number;
+            /** @description One amount for each currency, including fees and taxes. */
+            takings: components["schemas"]["Money"][];
+            tickets: number;
         };
         ScanBody: {
             /** @description The content of the QR code, instead of `ticket`. */
@@ -6400,8 +6452,17 @@ export interface components {
                 "application/json": components["schemas"]["Plan"];
             };
         };
-        /** @description Progress of the refunds */
+        /** @description The briefing */
         "200-17": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Briefing"];
+            };
+        };
+        /** @description Progress of the refunds */
+        "200-18": {
             headers: {
                 [name: string]: unknown;
             };
@@ -6410,21 +6471,12 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-18": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Waitlist"];
-            };
-        };
-        /** @description The subscription */
         "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Subscription"];
+                "application/json": components["schemas"]["Waitlist"];
             };
         };
         /** @description The account */
@@ -6436,8 +6488,17 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description The notes */
+        /** @description The subscription */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Subscription"];
+            };
+        };
+        /** @description The notes */
+        "200-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -6446,7 +6507,7 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-21": {
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -6455,7 +6516,7 @@ export interface components {
             };
         };
         /** @description The views */
-        "200-22": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -6464,7 +6525,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-23": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -6473,7 +6534,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-24": {
+        "200-25": {
             headers: {
                 [name: string]: unknown;
             };
@@ -6691,6 +6752,8 @@ export interface components {
         event: string;
         /** @description Only for this event */
         "event-2": string;
+        /** @description Only of this event */
+        "event-3": string;
         /** @description At this time or later */
         from: components["schemas"]["Time"];
         /** @description ID of the hold */
@@ -9058,7 +9121,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description How many */
+            /** @description The number of buyers */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9088,7 +9151,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What was taken in, or would be */
+            /** @description The result */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9114,7 +9177,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description How many were written to */
+            /** @description The number of e-mails */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9859,6 +9922,48 @@ export interface operations {
             };
         };
     };
+    get_sales: {
+        parameters: {
+            query: {
+                /**
+                 * @description First day
+                 * @example 2026-12-01
+                 */
+                from: string;
+                /**
+                 * @description Last day
+                 * @example 2026-12-31
+                 */
+                until: string;
+                /** @description IANA name; UTC by default */
+                time_zone?: string;
+                /** @description Only of this event */
+                event?: components["parameters"]["event-3"];
+                /** @description Only of this showtime */
+                showtime?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Every day of the period */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sales"];
+                };
+            };
+        };
+    };
     get_search: {
         parameters: {
             query?: {
@@ -10098,7 +10203,7 @@ export interface operations {
                 /** @description Only of this organization */
                 organization?: components["parameters"]["organization-2"];
                 /** @description Only of this event */
-                event?: string;
+                event?: components["parameters"]["event-3"];
                 /** @description Only at this venue */
                 venue?: string;
                 /**
@@ -10370,6 +10475,49 @@ export interface operations {
             204: components["responses"]["204"];
         };
     };
+    get_showtimes_showtime_briefing: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-17"];
+        };
+    };
+    put_showtimes_showtime_briefing: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Briefing"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-17"];
+        };
+    };
     "get_showtimes_showtime_door-list": {
         parameters: {
             query?: {
@@ -10591,7 +10739,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-17"];
+            200: components["responses"]["200-18"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -10613,7 +10761,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-17"];
+            201: components["responses"]["200-18"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -10812,7 +10960,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -10858,7 +11006,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -10992,7 +11140,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     put_subscriptions_token: {
@@ -11014,7 +11162,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     get_tasks: {
@@ -11331,7 +11479,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     put_venues_venue_notes: {
@@ -11353,7 +11501,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     get_venues_venue_plans: {
@@ -11415,7 +11563,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
             201: components["responses"]["200-16"];
         };
     };
@@ -11441,7 +11589,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
             201: components["responses"]["200-16"];
         };
     };
@@ -11463,7 +11611,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     put_venues_venue_views: {
@@ -11485,7 +11633,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     get_vouchers: {
@@ -11953,7 +12101,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     post_oauth_logout: {
@@ -11969,7 +12117,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     post_oauth_revoke: {
@@ -12027,7 +12175,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     post_oauth_userinfo: {
@@ -12043,7 +12191,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     get_problems_code: {

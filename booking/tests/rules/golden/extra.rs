@@ -1,10 +1,11 @@
-//! Samples of what is stored of extra dates, and of notes about venues.
+//! Samples of what is stored of extra dates, of notes about venues, and of briefings.
 
 use std::sync::Arc;
 
+use booking::catalogue::briefings::Briefing;
 use booking::catalogue::notes::{VenueNotes, VenueNotesId};
 use booking::catalogue::views::{VenueViews, VenueViewsId, View};
-use booking::command::{InviteWaiting, SetVenueNotes, SetVenueViews};
+use booking::command::{InviteWaiting, SetBriefing, SetVenueNotes, SetVenueViews};
 use booking::ids::{EntryId, ImageId, ShowtimeId};
 use booking::images::EventImage;
 use booking::waitlist::extra::{ExtraDate, ExtraDateId, Invited, InvitedId};
@@ -29,6 +30,7 @@ pub(super) fn extra_commands() -> Vec<Command> {
         Command::InviteWaiting(InviteWaiting { organization: ORG, from: SHOW, to: EXTRA, until_ms: 3 }),
         Command::SetVenueNotes(Box::new(SetVenueNotes { organization: ORG, venue: VENUE, notes: notes() })),
         Command::SetVenueViews(Box::new(SetVenueViews { organization: ORG, venue: VENUE, views: views() })),
+        Command::SetBriefing(SetBriefing { organization: ORG, showtime: SHOW, text: "b".into() }),
     ]
 }
 
@@ -42,5 +44,6 @@ pub(super) fn extra_records() -> Vec<(RecordKey, Record)> {
         (RecordKey::Invited(turn), Record::Invited(Arc::new(invited))),
         (RecordKey::VenueNotes(VenueNotesId(VENUE)), Record::VenueNotes(Arc::new(notes()))),
         (RecordKey::VenueViews(VenueViewsId(VENUE)), Record::VenueViews(Arc::new(VenueViews(views())))),
+        (RecordKey::Briefing(SHOW), Record::Briefing(Arc::new(Briefing { text: "b".into() }))),
     ]
 }
