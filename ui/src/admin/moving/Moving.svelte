@@ -4,24 +4,26 @@
   import Exact from '../../parts/Exact.svelte';
   import { onMount } from 'svelte';
   import { client, given } from '../../api/client';
-  import { dayShort, money, time } from '../../i18n/format';
+  import { money } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import { download } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { organization } from '../session.svelte';
+  import { organization, works } from '../session.svelte';
   import { CODE_PAGES, type CodePage } from '../venues/text';
   import { type Column, COLUMNS } from './columns';
   import Findings from './Findings.svelte';
-  import { Moving, moving, NONE } from './moving.svelte';
-  import { word } from './words';
+  import { moving, SHOWS_MAX, TICKETS_MAX } from './moving.svelte';
+  import NewDates from './NewDates.svelte';
+  import ShowList from './ShowList.svelte';
+  import { counted, word } from './words';
 
   let { id: _ }: { id: string } = $props();
   const TYPES = '.csv,.txt,.tsv,.xlsx,.ods,.json,text/csv,application/json';
   const SHOWN = 4;
-  const EXAMPLE = 'Order number,Ticket code,Event,Date,Time,Section,Row,Seat number,Ticket type,Price,Name,Email\nAB123,7315530012345,Hamlet,2026-12-31,19:30,Stalls,A,1,Adult,45.00,Ada Lovelace,ada@example.org\nAB123,7315530012352,Hamlet,2026-12-31,19:30,Stalls,A,2,Child,20.00,Ada Lovelace,ada@example.org\n';
+  const EXAMPLE = 'Order number,Ticket code,Event,Date,Time,Venue,Section,Row,Seat number,Ticket type,Price,Name,Email\nAB123,7315530012345,Hamlet,2026-12-31,19:30,Playhouse,Stalls,A,1,Adult,45.00,Ada Lovelace,ada@example.org\nAB123,7315530012352,Hamlet,2026-12-31,19:30,Playhouse,Stalls,A,2,Child,20.00,Ada Lovelace,ada@example.org\n';
   const path = { params: { path: { organization: organization() ?? '' } } };
 
   let it = $state.raw(moving());
@@ -29,23 +31,31 @@
   let untold = $state(0);
   let asks = $state(false);
   let sent: number | undefined = $state();
-  const [work, sending] = [new Work(), new Work()];
+  let saving = $state(false);
+  const sending = new Work();
+  const { work, journal, setup } = $derived(it);
   const n = (value: number) => new Intl.NumberFormat(language()).format(value);
 
   const count = async () => (untold = (await given(client.GET('/api/v1/organizations/{organization}/imports', path))).untold);
-  onMount(() => void sending.do(count));
+  onMount(() => {
+    void sending.do(count);
+    if (!work.busy && it.sheets.length) void work.do(() => it.resume());
+    // If the session has ended, the import goes on after signing in again.
+    return () => works() && it.leave();
+  });
 
   const take = (files: FileList | null | undefined) => {
     const file = files?.[0];
     over = false;
-    if (file) void work.do(() => it.take(file));
+    if (file && !work.busy) void work.do(() => it.take(file));
   };
   const drop = (event: DragEvent) => {
     event.preventDefault();
     take(event.dataTransfer?.files);
   };
   const save = () => work.do(async () => {
-    await it.save();
+    saving = true;
+    await it.save().finally(() => (saving = false));
     await count();
   });
   const send = () => sending.do(async () => {
@@ -54,29 +64,78 @@
     await count();
   });
   const told = $derived(it.trial.answer);
-  const why = $derived(!it.hasPlace ? word('moving.no.place') : it.open.length ? word('moving.dates.open', { n: it.open.length }) : it.trial.asking ? word('moving.checking') : told && !told.tickets ? word('moving.nothing') : '');
-  const ready = $derived(!!told?.tickets && (!told.wrong || it.leaveOut));
+  const abandon = () => work.do(() => it.abandon());
+  /** An earlier import was interrupted, or could not clear up. */
+  const leftOver = $derived(journal.made.length > 0 && !it.created && !work.busy);
+  const limit = $derived(it.tooManyShows ? word('moving.limit.dates', { max: SHOWS_MAX }) : it.tickets > TICKETS_MAX ? word('moving.limit.tickets', { n: it.tickets, max: TICKETS_MAX }) : '');
+  /** Why the main button cannot be used yet. */
+  const why = $derived.by(() => {
+    if (leftOver) return word('moving.gap.left');
+    if (limit) return word('moving.gap.limit');
+    if (it.open.length) return word('moving.dates.open', { n: it.open.length });
+    const [gap] = setup.proposal.gaps;
+    if (it.wanted.length) return gap ? word(`moving.gap.${gap}`) : '';
+    if (it.trial.asking) return word('moving.checking');
+    if (told?.wrong && !it.leaveOut) return word('moving.wrong', { n: told.wrong });
+    return !it.tickets || told?.tickets === 0 ? word('moving.nothing') : '';
+  });
+  const doing = $derived(journal.progress ? word(`moving.${journal.progress.doing}`, journal.progress) : saving ? word('moving.importing') : work.busy && !it.sheets.length ? word('moving.reading') : '');
 </script>
 
 {#snippet pickFile(main: boolean)}
-  <label class="button file" class:main>{word(main ? 'moving.choose' : 'moving.other')}<input type="file" accept={TYPES} onchange={(e) => { take(e.currentTarget.files); e.currentTarget.value = ''; }} /></label>
+  <label class="button file" class:main>{word(main ? 'moving.choose' : 'moving.other')}<input type="file" accept={TYPES} disabled={work.busy} onchange={(e) => { take(e.currentTarget.files); e.currentTarget.value = ''; }} /></label>
 {/snippet}
 
-<svelte:window ondragover={(e) => e.preventDefault()} ondrop={drop} />
+<svelte:window ondragover={(e) => e.preventDefault()} ondrop={drop} onbeforeunload={(e) => { if (journal.progress || it.created) e.preventDefault(); }} />
 <Head title={word('moving')}>
   {#if it.sheets.length && !it.refused && !it.done}
     {#if why}<span class="small dim" id="why" role="status">{why}</span>{/if}
-    <button class="button main" type="button" aria-describedby={why ? 'why' : undefined} disabled={work.busy || !ready} onclick={save}>{told?.tickets ? word('moving.do', { n: told.tickets }) : word('moving.do.none')}</button>
+    <button class="button main" type="button" aria-describedby={why ? 'why' : undefined} disabled={work.busy || !!why || !(it.wanted.length || told)} onclick={it.wanted.length ? () => work.do(() => it.create()) : save}>
+      {#if setup.proposal.dates.length}{word(it.tickets ? 'moving.create.check' : 'moving.create', { n: setup.proposal.dates.length })}
+      {:else if it.wanted.length}{word('moving.continue')}
+      {:else}{told?.tickets ? word('moving.do', { n: told.tickets }) : word('moving.do.none')}{/if}
+    </button>
   {/if}
 </Head>
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 {#if it.trial.problem}<Refusal problem={it.trial.problem} retry={() => it.ask()} />{/if}
+{#if doing}
+  <div class="note" data-doing>
+    <p class="row">
+      <span id="doing" role="status">{doing}</span>
+      {#if journal.progress}<progress max={journal.progress.of} value={journal.progress.done} aria-labelledby="doing"></progress>{:else}<progress aria-labelledby="doing"></progress>{/if}
+      {#if journal.progress?.doing === 'creating'}<button class="button" type="button" onclick={() => journal.stop()}>{word('moving.abandon')}</button>{/if}
+    </p>
+  </div>
+{:else if leftOver}
+  <div class="note warn" role="alert" data-left>
+    <p>{word('moving.left', { things: counted(journal.made) })} <Exact text={[...new Set(journal.made.map(({ name }) => name))].join(' · ')} /></p>
+    <p class="row"><button class="button" type="button" onclick={abandon}>{word('moving.left.remove')}</button><button class="button" type="button" onclick={() => { journal.keep(); void work.do(() => it.resume()); }}>{word('moving.left.keep')}</button></p>
+  </div>
+{:else if it.created}
+  <div class="note" role="status" data-created>
+    {#if journal.made.length}<p><strong>{word('moving.created', { things: counted(journal.made) })}</strong> {word('moving.created.more')}</p>{/if}
+    <p class="row">
+      <button class="button" type="button" disabled={work.busy} onclick={abandon}>{word('moving.abandon')}</button>
+      {#if journal.made.length && told && (!told.tickets || told.wrong)}<button class="button" type="button" disabled={work.busy} onclick={() => it.finish(0)}>{word('moving.created.keep')}</button>{/if}
+    </p>
+  </div>
+{:else if journal.stayed}
+  <div class="note" role="status" data-removed><p>{journal.stayed.length ? word('moving.stayed', { things: counted(journal.stayed) }) : word('moving.removed')}</p></div>
+{/if}
 
 {#if it.done}
-  <div class="card empty" data-done={it.done.tickets}>
-    <h2>{word('moving.done', { n: it.done.tickets })}</h2>
-    <p>{word('moving.done.more')}</p>
-    <p class="row"><a class="button" href="/admin/orders">{word('moving.orders')}</a><button class="button" type="button" onclick={() => (it = new Moving())}>{word('moving.again')}</button></p>
+  {@const { tickets, made } = it.done}
+  <div class="card empty" data-done={tickets}>
+    <h2>{tickets ? word('moving.done', { n: tickets }) : word(made.length ? 'moving.done.dates' : 'moving.nothing')}</h2>
+    {#if tickets}<p>{word('moving.done.more')}</p>{/if}
+    {#if made.length}<p>{word('moving.created', { things: counted(made) })} {word('moving.done.drafts')}</p>{/if}
+    {#each made.filter(({ partial }) => partial) as { id, name } (id)}<p><a href="/admin/plan/{id}">{word('moving.done.plan', { name })}</a></p>{/each}
+    <p class="row">
+      {#if made.length}<a class="button" href="/admin/programme">{word('moving.dates.add')}</a>{/if}
+      {#if tickets}<a class="button" href="/admin/orders">{word('moving.orders')}</a>{/if}
+      <button class="button" type="button" onclick={() => (it = moving())}>{word('moving.again')}</button>
+    </p>
   </div>
 {:else if !it.sheets.length || it.refused}
   <p class="lead">{word('moving.lead')} {word('moving.quiet')}</p>
@@ -89,7 +148,9 @@
     <p><button class="button quiet" type="button" onclick={() => download(new Blob([EXAMPLE], { type: 'text/csv' }), 'tickets.csv')}>{word('moving.example')}</button></p>
   </div>
 {:else}
-  <div class="stack">
+  <div class="stack" inert={work.busy}>
+  {#if limit}<div class="note bad" role="alert" data-limit><p>{limit}</p></div>{/if}
+  {#if !it.created}
   <section class="card" aria-labelledby="columns">
     <header>
       <h2 id="columns">{it.file}</h2>
@@ -123,35 +184,21 @@
     </div>
     <footer class="fields">
       <label class="field"><span>{word('moving.header')}</span><select value={it.header} onchange={(e) => it.headed(Number(e.currentTarget.value))}><option value={0}>{word('moving.header.none')}</option>{#each it.lines.slice(0, 20) as of (of.line)}<option value={of.line}>{of.line}: {of.cells.filter(Boolean).join(', ').slice(0, 40)}</option>{/each}</select></label>
+      {#if it.first || it.shows.some(({ when }) => when.length > 1)}
+        <label class="field"><span>{word('moving.first')}</span><select bind:value={it.first} onchange={() => it.ask()}><option value={undefined}>{word('moving.pick')}</option><option value="day">{word('moving.first.day')}</option><option value="month">{word('moving.first.month')}</option></select></label>
+      {/if}
       {#if it.statuses.length}
         <fieldset class="field"><legend>{word('moving.statuses')}</legend>
           {#each it.statuses as status (status)}<label class="check"><input type="checkbox" checked={!it.unsold.includes(status)} onchange={(e) => it.count(status, e.currentTarget.checked)} /><span>{status}</span></label>{/each}
         </fieldset>
       {/if}
+      {#if it.skipped}<p class="small dim">{word('moving.skipped', { n: it.skipped })}</p>{/if}
     </footer>
   </section>
-  {#if !it.columns.includes('code')}<div class="note warn"><p>{word('moving.no.code')}</p></div>{/if}
+  {#if it.tickets && !it.columns.includes('code')}<div class="note warn"><p>{word('moving.no.code')}</p></div>{/if}
 
-  {#if !it.dates.length}
-    <div class="note warn" role="alert"><p>{word('moving.dates.missing')}</p><p><a class="button" href="/admin/programme">{word('moving.dates.add')}</a></p></div>
-  {:else}
-    <section class="card" aria-labelledby="dates">
-      <header><h2 id="dates">{word('moving.dates')}</h2></header>
-      <div class="table-scroll" tabindex="-1">
-        <table class="list-table">
-          <thead><tr><th scope="col">{word('moving.show')}</th><th scope="col" class="n">{word('moving.tickets')}</th><th scope="col">{word('moving.here')}</th></tr></thead>
-          <tbody>
-            {#each it.shows as show (show.text)}
-              <tr><th scope="row">{show.text || word('moving.all')}</th><td class="n">{n(show.lines)}</td>
-                <td><select class="input" data-show={show.text} aria-label={word('moving.date.of', { name: show.text || word('moving.all') })} value={it.matched[show.text] ?? ''} onchange={(e) => it.match(show.text, e.currentTarget.value)}>
-                  <option value="">{word('moving.date.choose')}</option><option value={NONE}>{word('moving.date.none')}</option>
-                  {#each it.dates as { showtime, event, zone } (showtime.id)}<option value={showtime.id}>{event.title}, {dayShort(showtime.starts_at, zone)}, {time(showtime.starts_at, zone)}</option>{/each}
-                </select></td></tr>
-            {/each}
-          </tbody>
-        </table>
-      </div>
-    </section>
+  {#if it.shows.length}<ShowList {it} />{/if}
+  {#if it.wanted.length}<NewDates {setup} />{/if}
   {/if}
 
   {#if told}
@@ -165,6 +212,7 @@
         </dl>
         {#if told.wrong}
           <p class="bad"><strong>{word('moving.wrong', { n: told.wrong })}</strong></p>
+          {#if !it.hasPlace && told.findings.some((of) => of.why === 'place')}<p>{word('moving.no.place')}</p>{/if}
           <label class="check"><input type="checkbox" bind:checked={it.leaveOut} /><span>{word('moving.leave')}</span></label>
         {:else}<p>{word('moving.fits')}</p>{/if}
         <p class="dim">{word('moving.quiet')}</p>
@@ -198,6 +246,7 @@
   .list-table select { min-inline-size: 8.5rem; max-inline-size: 100%; }
   .out { color: var(--ink-2); }
   .names td { font-weight: 650; }
-  .row { justify-content: center; }
+  progress { flex: 1; accent-color: var(--accent); }
+  .empty .row { justify-content: center; }
   .later { margin-block-start: var(--gap); }
 </style>

@@ -1,8 +1,8 @@
-//! Tables of tickets as other ticket systems write them: which column is which, when a show is, and what a line says. Pure.
+//! Tables of tickets as other ticket systems write them: which column is which, and what a line says. Pure.
 import type { Schemas } from '../../api/client';
-import { type Line, meant, squeezed } from '../venues/table';
+import { columnsOf, type Line, meant, type Remembered, squeezed } from '../venues/table';
 
-export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'place', 'section', 'row', 'seat', 'ticket_type', 'price', 'first_name', 'name', 'email', 'phone', 'language', 'status'] as const;
+export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'venue', 'place', 'section', 'row', 'seat', 'category', 'ticket_type', 'price', 'first_name', 'name', 'email', 'phone', 'language', 'blocked', 'status'] as const;
 export type Column = (typeof COLUMNS)[number];
 
 /** What they are called in English, German and Turkish, as `squeezed` leaves it; the first ones are those of pretix. */
@@ -12,77 +12,38 @@ export const MEANT = meant<Column>({
   event: 'event eventname eventslug show production veranstaltung veranstaltungsname stück vorstellung titel title etkinlik etkinlikadi oyun',
   date: 'date startdate showdate eventdate performancedate begin start starts startsat datum termin beginn startdatum vorstellungsdatum veranstaltungsdatum tarih etkinliktarihi gösterimtarihi',
   time: 'time starttime showtime uhrzeit zeit beginnzeit saat',
+  venue: 'venue venuename location hall room spielort spielstätte veranstaltungsort saal bühne mekan mekân salon sahne',
   place: 'place seatid seatguid seatname seatlabel sitzplatz sitzplatzid platzbezeichnung platzid koltukid yer',
   section: 'section zone seatzone block stand area bereich sektor sektion abschnitt platzbereich bölüm blok',
   row: 'row seatrow rownumber reihe sitzreihe reihennummer sira sirano',
   seat: 'seat seatnumber seatno platz platznummer platznr sitz sitznummer koltuk koltukno koltuknumarasi',
-  ticket_type: 'tickettype type product category pricecategory discount ticketart kartenart produkt preisart ermäßigung kategorie preiskategorie bilettürü ürün kategori',
+  category: 'category pricecategory pricegroup priceband kategorie preiskategorie preisgruppe kategori fiyatkategorisi',
+  ticket_type: 'tickettype type product discount ticketart kartenart produkt preisart ermäßigung bilettürü ürün',
   price: 'price amount ticketprice paid gross facevalue preis betrag kartenpreis ticketpreis brutto bezahlt fiyat tutar biletfiyati',
   first_name: 'firstname givenname forename vorname ad isim',
   name: 'name lastname surname familyname fullname buyer buyername customer customername attendeename invoiceaddressname nachname käufer kunde kundenname besteller teilnehmername soyad adsoyad müşteri alici',
   email: 'email emailaddress mail attendeeemail emailadresse eposta epostaadresi',
   phone: 'phone phonenumber telephone mobile telefon telefonnummer handy mobil ceptelefonu',
   language: 'language locale orderlocale sprache bestellsprache dil',
+  blocked: 'blocked gesperrt blockiert bloke',
   status: 'status state orderstatus bestellstatus zustand durum',
 });
 
 /** Words for orders that are no tickets: not paid yet, or given back. */
-const UNSOLD = /(^|[^a-z])(un|nicht|not)\W?(paid|bezahlt)|cancel|storn|refund|erstatt|expired|abgelaufen|pending|ausstehend|offen|failed|fehlgeschlagen|void|ungültig|iptal|iade|bekliyor|ödenmedi/i;
+const UNSOLD = /(^|[^a-z])(un|nicht|not)\W?(paid|bezahlt)|blocked|merchandise|add-on|cancel|storn|refund|erstatt|expired|abgelaufen|pending|ausstehend|offen|failed|fehlgeschlagen|void|ungültig|iptal|iade|bekliyor|ödenmedi/i;
 export const isSold = (status: string): boolean => !UNSOLD.test(status);
 
-const two = (text: string | number): string => String(text).padStart(2, '0');
-const day = (year: string, month: string, date: string): string[] => (Number(month) >= 1 && Number(month) <= 12 && Number(date) >= 1 && Number(date) <= 31 ? [`${year.length === 2 ? `20${year}` : year}-${two(month)}-${two(date)}`] : []);
-/** Days since 1899-12-30 are what spreadsheets keep. */
-const SERIAL_DAYS = 25_569;
-
-/** When a show is, as `2026-12-31` or `2026-12-31T19:30`: all that a text may mean, where nothing says which number is the month. */
-export function whenOf(date: string, time = ''): string[] {
-  // With its zone a time is one everywhere.
-  const exact = /T\d\d:\d\d[\d:.]*(Z|[+-]\d\d:?\d\d)$/.test(date.trim()) ? Date.parse(date.trim()) : Number.NaN;
-  if (exact) return [`${new Date(exact).toISOString().slice(0, 16)}Z`];
-  const text = `${date} ${time}`.trim();
-  if (/^\d{5}(\.\d+)?$/.test(date.trim())) {
-    const kept = new Date(Math.round((Number(date) - SERIAL_DAYS) * 1_440) * 60_000).toISOString().slice(0, 16);
-    return whenOf(kept.endsWith('T00:00') ? kept.slice(0, 10) : kept.replace('T', ' '), time);
-  }
-  const iso = /(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})/.exec(text);
-  const other = iso ? null : /(\d{1,2})([-/.])\s?(\d{1,2})[-/.]\s?(\d{4}|\d{2})(?!\d)/.exec(text);
-  const [, first = '', mark, second = '', year = ''] = other ?? [];
-  // With points the day comes first everywhere.
-  const days = iso ? day(iso[1] as string, iso[2] as string, iso[3] as string) : [...day(year, second, first), ...(mark === '.' ? [] : day(year, first, second))];
-  const rest = text.replace((iso ?? other)?.[0] ?? '', ' ');
-  const clock = /(?:^|[^\d:])(\d{1,2})(?:[:.](\d{2})|\s*(?=[ap]\.?m|uhr|h\b))(?::\d{2})?\s*([ap])?/i.exec(rest);
-  const serial = /^0?\.\d+$/.test(time.trim()) ? Math.round(Number(time) * 1_440) : undefined;
-  const hour = clock && (Number(clock[1]) % (clock[3] ? 12 : 24)) + (/p/i.test(clock[3] ?? '') ? 12 : 0);
-  const at = serial !== undefined ? `T${two(Math.floor(serial / 60))}:${two(serial % 60)}` : clock ? `T${two(hour as number)}:${clock[2] ?? '00'}` : '';
-  return [...new Set(days)].map((of) => of + at);
-}
-
-/** What lines say of a show, for somebody to say which one it is here; each once. */
-export type Show = { text: string; event: string; when: string[]; lines: number };
-export const cellOf = (columns: (Column | '')[], line: Line, column: Column): string => (columns.includes(column) ? (line.cells[columns.indexOf(column)] ?? '').trim() : '');
-export const showOf = (columns: (Column | '')[], line: Line): string => (['event', 'date', 'time'] as const).map((column) => cellOf(columns, line, column)).filter(Boolean).join(' · ');
-export function showsIn(columns: (Column | '')[], lines: Line[]): Show[] {
-  const shows = new Map<string, Show>();
-  for (const line of lines) {
-    const text = showOf(columns, line);
-    const known = shows.get(text);
-    if (known) known.lines += 1;
-    else shows.set(text, { text, event: cellOf(columns, line, 'event'), when: whenOf(cellOf(columns, line, 'date'), cellOf(columns, line, 'time')), lines: 1 });
-  }
-  return [...shows.values()];
-}
-
-/** A date here, as much of it as tells it apart: when it begins by the clock on its wall, and with its zone. */
-export type Here = { id: string; title: string; at: string; utc: string };
-/** The date here that a show means, if only one can be meant: at that time, and of the event if several are. */
-export function matchOf(show: Show, all: Here[]): string | undefined {
-  if (!show.when.length && show.event === show.text && show.event === '') return all.length === 1 ? all[0]?.id : undefined;
-  const timed = all.filter(({ at, utc }) => !show.when.length || show.when.some((when) => at.startsWith(when) || utc === when));
-  const key = squeezed(show.event);
-  const named = timed.filter(({ title }) => key && (squeezed(title).includes(key) || key.includes(squeezed(title))));
-  const found = named.length || !show.when.length ? named : timed;
-  return found.length === 1 ? found[0]?.id : undefined;
+/** Which column each field is: as it was chosen before, otherwise by its name. */
+export function columnsIn(names: string[], remembered: Remembered<Column> = {}): (Column | '')[] {
+  // A unit after the name, as in `Price (EUR)`, does not change what it is.
+  const bare = names.map((name) => (squeezed(name) in remembered ? name : name.replace(/\s*[([].*[)\]]$/, '')));
+  const keys = bare.map(squeezed);
+  const [date, start] = [/^(date|datum|termin|tarih)$/, /^(startdate|startdatum)$/].map((name) => keys.find((key) => name.test(key)));
+  const usual: Remembered<Column> = {};
+  // In pretix' spreadsheet, "Date" is the name of the show and "Start date" its date.
+  if (date && start) usual[date] = keys.some((key) => /^positions?id$/.test(key)) ? 'event' : '';
+  else if (date && !keys.some((key) => MEANT.get(key) === 'time')) for (const key of ['start', 'starts', 'begin', 'beginn']) usual[key] = 'time';
+  return columnsOf(bare, { ...usual, ...remembered }, MEANT);
 }
 
 /** A number that a spreadsheet keeps with all its figures, such as `1.234567890123E12`, written out; others stay as they are. */
@@ -90,16 +51,44 @@ function whole(text: string): string {
   const [, first = '', rest = '', zeros = '0'] = /^(\d)[.,](\d+)E\+?(\d+)$/i.exec(text) ?? [];
   return first && rest.length >= Number(zeros) - 2 && Number(zeros) < 21 && rest.length > 7 ? (first + rest).padEnd(Number(zeros) + 1, '0') : text.replace(/^(\d+)\.0$/, '$1');
 }
-/** A price without the last figures of a binary fraction. */
-const priced = (text: string): string => (/^\d+\.\d{7,}$/.test(text) ? String(Math.round(Number(text) * 10_000) / 10_000) : text);
+/** A price without an exponent or the last figures of a binary fraction. */
+const priced = (text: string): string => (/^\d+\.\d{7,}$|^\d(\.\d+)?e[+-]?\d+$/i.test(text) ? String(Math.round(Number(text) * 10_000) / 10_000) : text);
 
-/** What a line is for the server; `showtime`: the date that it is for here. */
-export function ticketOf(columns: (Column | '')[], line: Line, showtime: string | undefined): Schemas['OldTicket'] {
-  const cell = (column: Column) => cellOf(columns, line, column);
-  const said = {
-    order: whole(cell('order')), name: [cell('first_name'), cell('name')].filter(Boolean).join(' '), email: cell('email'), phone: cell('phone'), language: cell('language'), place: cell('place'),
-    section: cell('section'), row: whole(cell('row')), seat: whole(cell('seat')), ticket_type: cell('ticket_type'), price: priced(cell('price')), code: whole(cell('code')),
-  };
-  // What is left out has a default there; the generated type asks for it all the same.
-  return { line: line.line, ...(showtime ? { showtime } : {}), ...Object.fromEntries(Object.entries(said).filter(([, text]) => text)) } as Schemas['OldTicket'];
+
+/** A line of the file, by column. */
+export type Entry = Record<Column, string> & { line: number };
+/** Other lines only name a date, and perhaps a price. */
+export const isTicket = (of: Entry): boolean => !!(of.code || of.order || of.place || of.seat || of.name || of.first_name || of.email);
+
+const TOTAL = /^((grand|sub)?totals?|sum|(zwischen|gesamt)?summe|(ins)?gesamt|(ara|genel)?toplam)$/;
+/** Without full-width or invisible characters, a dash that stands for nothing, or the `="007"` or `'007` that keeps a spreadsheet from dropping zeros. */
+const tidy = (cell: string): string => cell.normalize().replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC')).replace(/[\u200b\ufeff]/g, '').replace(/\s+/g, ' ').trim()
+  .replace(/^="(.*)"$|^'(\d+)$|^[-–—`]+$/, '$1$2');
+
+/** The lines below the column names. Totals and repeated column names are skipped. */
+export function entriesOf(columns: (Column | '')[], names: string[], rows: Line[]): Entry[] {
+  const fields = COLUMNS.map((column) => [column, columns.indexOf(column)] as const);
+  return rows.flatMap(({ line, cells }) => {
+    const entry = { line } as Entry;
+    for (const [column, at] of fields) entry[column] = at >= 0 && cells[at] ? tidy(cells[at]) : '';
+    const isTotal = TOTAL.test(squeezed(cells.find(Boolean) ?? '')) && !/\d/.test(entry.date) && !entry.email.includes('@');
+    if (isTotal || (names.length && names.every((name, i) => name.trim() === (cells[i] ?? '').replace('\ufeff', '')))) return [];
+    for (const column of ['order', 'code', 'row', 'seat'] as const) entry[column] = whole(entry[column]);
+    // An empty price means the price here. A dash may mean free, so it is left for the check to report.
+    entry.price = priced(entry.price) || (cells[columns.indexOf('price')] ?? '');
+    if (/^(yes|ja|evet|true|x|1)$/i.test(entry.blocked) && isSold(entry.status)) entry.status = 'blocked';
+    return isTicket(entry) || entry.event || entry.date ? [entry] : [];
+  });
+}
+
+/** The id of the area for tickets that name no place. With it, they are also found in a plan that has seats or other areas. */
+export const UNRESERVED = 'unreserved';
+
+/** A line as the server takes it; `showtime` is its date here. */
+export function ticketOf(entry: Entry, showtime: string | undefined): Schemas['OldTicket'] {
+  const { line, order, email, phone, language, place, row, seat, price, code } = entry;
+  const section = entry.section || (place || row || seat ? '' : UNRESERVED);
+  const said = { showtime, order, name: `${entry.first_name} ${entry.name}`.trim(), email, phone, language, place, section, row, seat, ticket_type: entry.ticket_type || entry.category, price, code };
+  // The server has defaults for empty fields, although the generated type requires them.
+  return { line, ...Object.fromEntries(Object.entries(said).filter(([, text]) => text)) } as Schemas['OldTicket'];
 }

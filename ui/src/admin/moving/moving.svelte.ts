@@ -3,18 +3,23 @@
 import { client, given, type Schemas } from '../../api/client';
 import { store, stored } from '../../api/storage';
 import { language } from '../../i18n/words.svelte';
-import { type Dated, playing } from '../programme';
+import { Work } from '../../parts/work.svelte';
 import { organization } from '../session.svelte';
 import type { NotASheet, Sheet } from '../venues/sheets';
-import { columnsOf, headerOf, isNamed, type Line, type Remembered, squeezed, tableOf } from '../venues/table';
+import { headerOf, isNamed, type Remembered, squeezed, tableOf } from '../venues/table';
 import { type CodePage, textOf } from '../venues/text';
 import { Trial } from '../venues/trial.svelte';
-import { cellOf, type Column, type Here, isSold, matchOf, MEANT, type Show, showOf, showsIn, ticketOf } from './columns';
+import { type Column, columnsIn, entriesOf, isSold, isTicket, MEANT, ticketOf } from './columns';
+import { Journal } from './journal.svelte';
 import { tableOfPretix } from './pretix';
+import { Setup } from './setup.svelte';
+import { CREATE, type Here, NONE, type Show, showsIn, suggested } from './shows';
+import type { Made } from './steps';
+import type { First } from './when';
 
 export type Told = Schemas['Import'];
-/** A date that is left out. */
-export const NONE = '-';
+/** What the server takes in one import. */
+export const [TICKETS_MAX, SHOWS_MAX] = [20_000, 1_000];
 const BYTES_MAX = 40 * 1024 * 1024;
 const CHOSEN = 'usher.moving-columns';
 const DATES = 'usher.moving-dates';
@@ -22,38 +27,64 @@ const KEPT_MAX = 500;
 
 export class Moving {
   file = $state('');
-  refused: 'old' | 'other' | 'large' | undefined = $state();
+  refused: 'old' | 'other' | 'large' | 'json' | undefined = $state();
   sheets: Sheet[] = $state.raw([]);
   sheet = $state(0);
   header = $state(0);
-  columns: (Column | '')[] = $state([]);
+  columns: (Column | '')[] = $state.raw([]);
   page: CodePage | undefined = $state();
-  /** Dates of this house, and which of them each show in the file is. */
-  dates: Dated[] = $state.raw([]);
-  matched: Record<string, string> = $state({});
+  first: First | undefined = $state();
+  /** What the user chose for shows in the file. */
+  private chosen: Record<string, string> = $state.raw({});
+  /** The new dates by show, from their creation until the import is finished or abandoned. */
+  created: Record<string, string> | undefined = $state.raw();
   /** What the file calls orders that are no tickets. */
-  unsold: string[] = $state([]);
+  unsold: string[] = $state.raw([]);
   leaveOut = $state(false);
-  done: Told | undefined = $state.raw();
+  done: { tickets: number; made: Made[] } | undefined = $state.raw();
+  setup: Setup = $state.raw(new Setup(() => this.wanted));
+  readonly house = organization() ?? '';
+  readonly journal = new Journal(`usher.moving-made.${this.house}`);
+  readonly work = new Work();
   readonly trial = new Trial<Told>();
   private bytes: ArrayBuffer | undefined;
+  private hasLeft = false;
 
   readonly lines = $derived(this.sheets[this.sheet]?.lines ?? []);
   readonly names = $derived(this.lines.find(({ line }) => line === this.header)?.cells ?? []);
   readonly rows = $derived(this.lines.filter(({ line }) => line > this.header));
-  private readonly status = (line: Line): string => cellOf(this.columns, line, 'status');
-  readonly statuses = $derived([...new Set(this.rows.map(this.status))].filter(Boolean));
-  readonly sold = $derived(this.rows.filter((line) => !this.unsold.includes(this.status(line))));
-  readonly shows: Show[] = $derived(showsIn(this.columns, this.sold));
-  /** Shows of which nobody has said which date they are. */
+  private readonly entries = $derived(entriesOf(this.columns, this.names, this.rows));
+  readonly skipped = $derived(this.rows.length - this.entries.length);
+  readonly statuses = $derived([...new Set(this.entries.map(({ status }) => status))].filter(Boolean));
+  private readonly sold = $derived(this.entries.filter(({ status }) => !this.unsold.includes(status)));
+  private readonly all = $derived(showsIn(this.sold, this.first));
+  readonly tooManyShows = $derived(this.all.length > SHOWS_MAX);
+  readonly shows: Show[] = $derived(this.tooManyShows ? [] : this.all);
+  readonly dates = $derived(this.setup.dates.filter(({ state }) => state !== 'cancelled'));
+  /** For each show what was chosen for an earlier file, otherwise the best guess. */
+  private readonly suggestions: Record<string, string> = $derived.by(() => {
+    const here = this.setup.dates.map((of): Here => ({
+      id: of.id, title: of.title, venue: of.venue_name, at: of.local_starts_at.slice(0, 16), utc: `${new Date(of.starts_at).toISOString().slice(0, 16)}Z`, cancelled: of.state === 'cancelled',
+    }));
+    const guesses = suggested(this.shows, here, this.setup.catalogue.venues.map(({ name }) => name), new Date().toISOString().slice(0, 10));
+    const [before, ids] = [stored<Record<string, string>>(DATES, {}), new Set([NONE, ...this.dates.map(({ id }) => id)])];
+    return Object.fromEntries(this.shows.map(({ text }, i) => [text, (ids.has(before[text] ?? '') ? before[text] : guesses[i]) ?? '']));
+  });
+  /** For each show the id of its date, `NONE` or `CREATE`; empty until it is chosen. */
+  readonly matched: Record<string, string> = $derived({ ...this.suggestions, ...this.chosen, ...this.created });
   readonly open = $derived(this.shows.filter(({ text }) => !this.matched[text]));
+  readonly wanted: Show[] = $derived(this.shows.filter(({ text }) => this.matched[text] === CREATE));
+  private readonly included = $derived(this.shows.filter(({ text }) => this.matched[text] !== NONE));
+  readonly tickets = $derived(this.included.reduce((sum, show) => sum + show.tickets, 0));
   readonly hasPlace = $derived((['place', 'seat', 'section'] as Column[]).some((column) => this.columns.includes(column)));
 
   async take(file: File): Promise<void> {
-    Object.assign(this, { file: file.name, refused: undefined, sheets: [], page: undefined, done: undefined, matched: {}, leaveOut: false });
+    if (this.created) await this.abandon();
+    else this.journal.stayed = undefined;
+    Object.assign(this, { file: file.name, refused: undefined, sheets: [], page: undefined, done: undefined, chosen: {}, first: undefined, leaveOut: false, setup: new Setup(() => this.wanted) });
     this.trial.ask();
     if (file.size > BYTES_MAX) return void (this.refused = 'large');
-    [this.bytes, this.dates] = await Promise.all([file.arrayBuffer(), playing()]);
+    [this.bytes] = await Promise.all([file.arrayBuffer(), this.setup.load()]);
     const [first, second] = new Uint8Array(this.bytes);
     // `PK`, or what Excel wrote before 2007.
     if ((first === 0x50 && second === 0x4b) || (first === 0xd0 && second === 0xcf)) {
@@ -65,7 +96,10 @@ export class Moving {
         return;
       }
       // Of several sheets the one whose lines are tickets: it knows the most columns.
-      const known = ({ lines }: Sheet) => columnsOf(lines.find(({ line }) => line === headerOf(lines, MEANT))?.cells ?? [], this.remembered(), MEANT).filter(Boolean).length;
+      const known = ({ lines }: Sheet) => {
+        const header = headerOf(lines, MEANT);
+        return columnsIn(lines.find(({ line }) => line === header)?.cells ?? [], this.remembered()).filter(Boolean).length;
+      };
       this.choose(this.sheets.reduce((best, one, i) => (known(one) > known(this.sheets[best] as Sheet) ? i : best), 0));
     } else this.read();
   }
@@ -75,9 +109,9 @@ export class Moving {
     if (!this.bytes) return;
     const { text, page } = textOf(this.bytes, language(), chosen);
     this.page = page;
-    const isJson = /^\s*[{[]/.test(text);
+    const isJson = /^\s*[{[]\s*["{[]|\{\s*"event"\s*:/.test(text.slice(0, 500));
     const lines = isJson ? tableOfPretix(text) : tableOf(text, MEANT);
-    if (!lines || (lines.length < 2 && !isNamed(lines, MEANT))) return void (this.refused = 'other');
+    if (!lines || (lines.length < 2 && !isNamed(lines, MEANT))) return void (this.refused = isJson ? 'json' : 'other');
     this.sheets = [{ name: '', lines }];
     this.choose(0);
   }
@@ -90,7 +124,7 @@ export class Moving {
   headed(line: number): void {
     this.header = line;
     const width = Math.max(0, ...this.lines.slice(0, 50).map(({ cells }) => cells.length));
-    const found = columnsOf(this.names, this.remembered(), MEANT);
+    const found = columnsIn(this.names, this.remembered());
     this.columns = Array.from({ length: width }, (_, i) => found[i] ?? '');
     this.look();
   }
@@ -106,50 +140,89 @@ export class Moving {
   /** Which orders are tickets, and which dates they are for, as far as that can be told; then the server is asked. */
   private look(): void {
     this.unsold = this.statuses.filter((status) => !isSold(status));
-    this.suggest();
     this.ask();
   }
-  private suggest(): void {
-    const here = this.dates.map(({ showtime, event }): Here => ({ id: showtime.id, title: event.title, at: showtime.local_starts_at.slice(0, 16), utc: `${new Date(showtime.starts_at).toISOString().slice(0, 16)}Z` }));
-    const before = stored<Record<string, string>>(DATES, {});
-    const ids = new Set([NONE, ...here.map(({ id }) => id)]);
-    const today = new Date().toISOString().slice(0, 10);
-    for (const show of this.shows.filter(({ text }) => !this.matched[text])) {
-      const kept = before[show.text] ?? '';
-      const isOver = show.when.length > 0 && show.when.every((when) => when.slice(0, 10) < today);
-      this.matched[show.text] = (ids.has(kept) ? kept : matchOf(show, here)) ?? (isOver ? NONE : '');
-    }
-  }
   /** Orders that the file calls so are tickets, or are not. */
-  count(status: string, isTicket: boolean): void {
-    this.unsold = isTicket ? this.unsold.filter((one) => one !== status) : [...this.unsold, status];
-    this.suggest();
+  count(status: string, counts: boolean): void {
+    this.unsold = counts ? this.unsold.filter((one) => one !== status) : [...this.unsold, status];
     this.ask();
   }
   /** A show in the file is this date here. */
   match(show: string, showtime: string): void {
-    this.matched[show] = showtime;
-    store(DATES, Object.fromEntries(Object.entries({ ...stored<Record<string, string>>(DATES, {}), [show]: showtime }).slice(-KEPT_MAX)));
+    this.chosen = { ...this.chosen, [show]: showtime };
+    this.remember({ [show]: showtime });
     this.ask();
+  }
+  /** A file that names no show says nothing about the next such file. */
+  private remember(dates: Record<string, string>): void {
+    store(DATES, Object.fromEntries(Object.entries({ ...stored<Record<string, string>>(DATES, {}), ...dates }).filter(([show]) => show).slice(-SHOWS_MAX)));
   }
 
   private send(preview: boolean): Promise<Told> {
-    const tickets = this.sold.flatMap((line) => {
-      const showtime = this.matched[showOf(this.columns, line)];
-      return showtime === NONE ? [] : [ticketOf(this.columns, line, showtime)];
-    });
+    const tickets = this.included.flatMap(({ text, entries }) => entries.filter(isTicket).map((entry) => ticketOf(entry, this.matched[text]))).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
     const body = { preview, leave_out: this.leaveOut, source: this.file.slice(0, 200), tickets };
-    return given(client.POST('/api/v1/organizations/{organization}/imports', { params: { path: { organization: organization() ?? '' } }, body }));
+    return given(client.POST('/api/v1/organizations/{organization}/imports', { params: { path: { organization: this.house } }, body }));
   }
-  /** Has the server look at it. */
+  /** Has the server check the tickets, once each has a date. */
   ask(): void {
-    this.trial.ask(this.open.length || !this.hasPlace || !this.shows.length ? undefined : () => this.send(true));
+    this.trial.ask(this.open.length || this.wanted.length || !this.tickets || this.tickets > TICKETS_MAX ? undefined : () => this.send(true));
+  }
+
+  /** Creates the missing dates, then has the tickets checked. */
+  async create(): Promise<void> {
+    this.hasLeft = false;
+    // Somebody may have added some of them since the file was read.
+    await this.setup.load();
+    await this.setup.loadPlans();
+    const { proposal, steps } = this.setup;
+    if (proposal.gaps.length || this.open.length || this.hasLeft) return;
+    if (!(await this.orAbandon(this.journal.create(steps)))) return this.abandon();
+    this.created = { ...proposal.found, ...Object.fromEntries(this.journal.made.flatMap(({ id, shows = [] }) => shows.map((show) => [show, id]))) };
+    if (this.tickets) this.ask();
+    else this.finish(0);
   }
   async save(): Promise<void> {
-    this.done = await this.send(false);
+    const sent = this.send(false);
+    this.finish((await (this.created ? this.orAbandon(sent) : sent)).tickets);
+  }
+  /** From here on, what was created stays. */
+  finish(tickets: number): void {
+    this.done = { tickets, made: this.journal.made };
+    this.remember(this.created ?? {});
+    this.journal.keep();
+    [this.created, this.journal.stayed] = [undefined, undefined];
+  }
+
+  /** Removes what was created, and goes back to the list of what would be. */
+  async abandon(): Promise<void> {
+    this.trial.ask();
+    await this.journal.remove().finally(() => (this.created = undefined));
+    await this.setup.load();
+    this.ask();
+  }
+  private async orAbandon<T>(step: Promise<T>): Promise<T> {
+    try {
+      return await step;
+    } catch (error) {
+      // The first error is the one to show. The page lists whatever could not be removed.
+      await this.abandon().catch(() => undefined);
+      throw error;
+    }
+  }
+  /** The user goes to another page. An import of tickets that has already been sent carries on. */
+  leave(): void {
+    this.hasLeft = true;
+    this.journal.stop();
+    if (this.created && !this.work.busy) void this.work.do(() => this.abandon());
+  }
+  /** The user is back, perhaps after adding a plan or a date. */
+  async resume(): Promise<void> {
+    if (!this.sheets.length || this.created) return;
+    await this.setup.load();
+    this.ask();
   }
 }
 
 let last: Moving | undefined;
 /** What is under way. */
-export const moving = (): Moving => (last = last && !last.done ? last : new Moving());
+export const moving = (): Moving => (last = last && !last.done && last.house === organization() ? last : new Moving());
