@@ -2,6 +2,7 @@
 //! are let in.
 import assert from 'node:assert/strict';
 import { api, showtimeLike, signIn } from './demo.mjs';
+import { newHouse } from './season.mjs';
 import { barriers, DESK, tooWide, visitor } from './visitor.mjs';
 
 export const moving = (demo) => ({
@@ -36,5 +37,43 @@ export const moving = (demo) => ({
     await take(1);
     await page.getByText('Already imported').waitFor();
     assert.equal(await page.locator('[data-told]').getAttribute('data-told'), '0');
+  },
+
+  'moving in: venue, event and dates come from the file, once, and are removed if the import is not finished': async () => {
+    const { house, owner } = await newHouse(demo, `Barn ${Date.now()}`);
+    const { items: [{ id }] } = await api(house, 'GET', '/api/v1/organizations');
+    const all = async (what) => (await api(house, 'GET', `/api/v1/${what}?organization=${id}&consistency=linearizable`)).items;
+    const counts = () => Promise.all(['venues', 'events', 'showtimes'].map(async (what) => (await all(what)).length));
+    // A seat, a standing ticket, and a date without tickets.
+    const lines = ['Event,Venue,Date,Code,Row,Seat,Price', 'Lear,Barn,2099-01-05 19:30,L1,A,1,£40', 'Lear,Barn,2099-01-05 19:30,L2,,,£15', 'Lear,Barn,2099-01-06 19:30,,,,'];
+    const page = await visitor(DESK);
+    await signIn(demo, page, owner);
+    await page.goto(`${demo.url}/admin/moving`);
+    const take = () => page.locator('input[type=file]').setInputFiles({ name: 'season.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
+    const press = (name) => page.getByRole('button', { name }).click();
+
+    await take();
+    await page.getByLabel('Time zone').selectOption('America/New_York');
+    await page.getByLabel('Capacity').fill('50');
+    await page.getByText('1 venue, 1 seating plan, 1 event').waitFor();
+    assert.deepEqual([await counts(), await barriers(page), await tooWide(page)], [[0, 0, 0], [], '']);
+
+    await press('Create 2 dates');
+    await page.locator('[data-told="2"]').waitFor();
+    await press('Cancel import');
+    await page.locator('[data-removed]').waitFor();
+    assert.deepEqual(await counts(), [0, 0, 0]);
+
+    await press('Create 2 dates');
+    await press('Import 2 tickets');
+    await page.locator('[data-done="2"]').waitFor();
+    const dates = (await all('showtimes')).map((date) => [date.local_starts_at.slice(0, 16), date.zone, date.state, date.places.sold, date.price_tiers.map((tier) => tier.ticket_types[0].price)]);
+    const prices = [4_000, 1_500].map((amount) => ({ amount, currency: 'GBP' }));
+    assert.deepEqual(dates, [['2099-01-05T19:30', 'America/New_York', 'draft', 2, prices], ['2099-01-06T19:30', 'America/New_York', 'draft', 0, prices]]);
+
+    await press('Import another file');
+    await take();
+    await page.locator('[data-told="0"][data-wrong="0"]').waitFor();
+    assert.deepEqual([await counts(), page.complaints], [[1, 1, 2], []]);
   },
 });
