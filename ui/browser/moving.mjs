@@ -60,7 +60,10 @@ export const moving = (demo) => ({
 
     await press('Create 2 dates');
     await page.locator('[data-told="2"]').waitFor();
-    await press('Cancel import');
+    // Leaving the page abandons the import, but the file is still there afterwards.
+    await page.locator('a[href="/admin/orders"]').first().click();
+    await page.locator('[data-told]').waitFor({ state: 'detached' });
+    await page.goBack();
     await page.locator('[data-removed]').waitFor();
     assert.deepEqual(await counts(), [0, 0, 0]);
 

@@ -225,4 +225,8 @@ export class Moving {
 
 let last: Moving | undefined;
 /** What is under way. */
-export const moving = (): Moving => (last = last && !last.done && last.house === organization() ? last : new Moving());
+export function moving(): Moving {
+  // Derived values stop updating when the component that created them is destroyed, so they get a root of their own.
+  if (!last || last.done || last.house !== organization()) $effect.root(() => void (last = new Moving()));
+  return last as Moving;
+}
