@@ -18,6 +18,7 @@
   import { moving, SHOWS_MAX, TICKETS_MAX } from './moving.svelte';
   import NewDates from './NewDates.svelte';
   import ShowList from './ShowList.svelte';
+  import { readable } from './when';
   import { counted, word } from './words';
 
   let { id: _ }: { id: string } = $props();
@@ -58,6 +59,11 @@
     await it.save().finally(() => (saving = false));
     await count();
   });
+  function next(): void {
+    // The button stays in view while scrolling, but progress and errors appear at the top.
+    scrollTo(0, 0);
+    void (it.wanted.length ? work.do(() => it.create()) : save());
+  }
   const send = () => sending.do(async () => {
     sent = (await given(client.POST('/api/v1/organizations/{organization}/imports/tickets', path))).sent;
     asks = false;
@@ -90,7 +96,7 @@
 <Head title={word('moving')}>
   {#if it.sheets.length && !it.refused && !it.done}
     {#if why}<span class="small dim" id="why" role="status">{why}</span>{/if}
-    <button class="button main" type="button" aria-describedby={why ? 'why' : undefined} disabled={work.busy || !!why || !(it.wanted.length || told)} onclick={it.wanted.length ? () => work.do(() => it.create()) : save}>
+    <button class="button main" type="button" aria-describedby={why ? 'why' : undefined} disabled={work.busy || !!why || !(it.wanted.length || told)} onclick={next}>
       {#if setup.proposal.dates.length}{word(it.tickets ? 'moving.create.check' : 'moving.create', { n: setup.proposal.dates.length })}
       {:else if it.wanted.length}{word('moving.continue')}
       {:else}{told?.tickets ? word('moving.do', { n: told.tickets }) : word('moving.do.none')}{/if}
@@ -177,7 +183,7 @@
         <tbody>
           {#if it.header}<tr class="names"><th scope="row" class="n">{it.header}</th>{#each it.columns as _column, i (i)}<td>{it.names[i] ?? ''}</td>{/each}</tr>{/if}
           {#each it.rows.slice(0, SHOWN) as row (row.line)}
-            <tr><th scope="row" class="n">{row.line}</th>{#each it.columns as column, i (i)}<td class:out={!column}>{row.cells[i] ?? ''}</td>{/each}</tr>
+            <tr><th scope="row" class="n">{row.line}</th>{#each it.columns as column, i (i)}<td class:out={!column}>{column === 'date' || column === 'time' ? readable(row.cells[i] ?? '') : (row.cells[i] ?? '')}</td>{/each}</tr>
           {/each}
         </tbody>
       </table>
@@ -189,7 +195,7 @@
       {/if}
       {#if it.statuses.length}
         <fieldset class="field"><legend>{word('moving.statuses')}</legend>
-          {#each it.statuses as status (status)}<label class="check"><input type="checkbox" checked={!it.unsold.includes(status)} onchange={(e) => it.count(status, e.currentTarget.checked)} /><span>{status}</span></label>{/each}
+          <div class="row">{#each it.statuses as status (status)}<label class="check"><input type="checkbox" checked={!it.unsold.includes(status)} onchange={(e) => it.count(status, e.currentTarget.checked)} /><span>{status}</span></label>{/each}</div>
         </fieldset>
       {/if}
       {#if it.skipped}<p class="small dim">{word('moving.skipped', { n: it.skipped })}</p>{/if}

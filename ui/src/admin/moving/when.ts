@@ -19,7 +19,8 @@ const FORMS = [
   /^(?<year>20\d\d)(?<month>\d\d)(?<day>\d\d)(?!\d)/,
 ];
 
-export const isSerial = (date: string): boolean => /^\d{5}([.,]\d+)?$/.test(date);
+const isFraction = (time: string): boolean => /^0?[.,]\d+$/.test(time);
+const isSerial = (date: string): boolean => /^\d{5}([.,]\d+)?$/.test(date);
 const numberOf = (text: string): number => Number(text.replace(',', '.'));
 const two = (text: string | number): string => String(text).padStart(2, '0');
 
@@ -32,7 +33,7 @@ function dayOf(year: string, month: string, day: string): string[] {
 
 /** The time in a text as `T19:30`; empty if there is none. */
 function clockOf(text: string): string {
-  if (/^0?[.,]\d+$/.test(text)) return new Date(Math.round(numberOf(text) * 1_440) * 60_000).toISOString().slice(10, 16);
+  if (isFraction(text)) return new Date(Math.round(numberOf(text) * 1_440) * 60_000).toISOString().slice(10, 16);
   const [, hours, minutes = '00', half] = /(?:^|[^\d:])(\d{1,2})(?:[:.h](\d{2})|\s*(?=[ap]\.?m|uhr|h\b))(?::\d{2})?\s*(?:([ap])(?:\.?m)?\b)?/i.exec(text) ?? [];
   if (!hours || Number(hours) > 23 || Number(minutes) > 59) return '';
   return `T${two(half ? (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0) : hours)}:${minutes}`;
@@ -60,6 +61,9 @@ export function whenOf(date: string, time = '', first?: First): string[] {
   }
   return [];
 }
+
+/** A cell with a spreadsheet's number for a day or time written as that day or time. */
+export const readable = (cell: string): string => (isSerial(cell) ? whenOf(cell).join().replace('T', ' ') : isFraction(cell) ? clockOf(cell).slice(1) : cell);
 
 /** Which number comes first in a file, if dates such as `31/12/2026` show it and none disagrees. */
 export function firstIn(dates: Iterable<string>): First | undefined {
