@@ -73,9 +73,10 @@ export class Moving {
   /** For each show the id of its date, `NONE` or `CREATE`; empty until it is chosen. */
   readonly matched: Record<string, string> = $derived({ ...this.suggestions, ...this.chosen, ...this.created });
   readonly open = $derived(this.shows.filter(({ text }) => !this.matched[text]));
-  readonly wanted: Show[] = $derived(this.shows.filter(({ text }) => this.matched[text] === CREATE));
   private readonly included = $derived(this.shows.filter(({ text }) => this.matched[text] !== NONE));
   readonly tickets = $derived(this.included.reduce((sum, show) => sum + show.tickets, 0));
+  /** The shows to create. None above the limit, so that no time is spent on their plans and prices. */
+  readonly wanted: Show[] = $derived(this.tickets > TICKETS_MAX ? [] : this.shows.filter(({ text }) => this.matched[text] === CREATE));
   readonly hasPlace = $derived((['place', 'seat', 'section'] as Column[]).some((column) => this.columns.includes(column)));
 
   async take(file: File): Promise<void> {

@@ -1,10 +1,11 @@
 //! The form for new dates: what the organization has, what the user has entered, and what would be created.
 import { client, given } from '../../api/client';
+import { problemOf } from '../../api/problem';
 import { events, venues } from '../dates/reading';
 import { amountOf } from '../prices/amounts';
 import { currencyOf } from '../prices/sheet';
 import { type Listed, toCome } from '../programme';
-import { plansOf } from '../venues/trial.svelte';
+import { type Kept, plansOf } from '../venues/trial.svelte';
 import { currencyIn } from './pricing';
 import { type Catalogue, type Choice, type Entered, hallOf, proposalOf, sourcesOf } from './proposal';
 import { type Categories, categoriesOf, seatingOf } from './seating';
@@ -39,7 +40,8 @@ export class Setup {
   async load(): Promise<void> {
     const [dates, titles, places] = await Promise.all([toCome(Infinity), events(), venues()]);
     const withPlans = await Promise.all(places.map(async (venue) => {
-      const plans = await plansOf(venue.id);
+      // A colleague may have just deleted the venue.
+      const plans = await plansOf(venue.id).catch((error): Promise<Kept[]> | Kept[] => (problemOf(error).status === 404 ? [] : Promise.reject(error)));
       // Only the newest version of each.
       return { ...venue, plans: plans.filter((plan) => plan === plans.find(({ name }) => name === plan.name)) };
     }));
