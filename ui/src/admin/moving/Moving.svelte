@@ -10,6 +10,7 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
+  import { playing } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { organization, works } from '../session.svelte';
   import { CODE_PAGES, type CodePage } from '../venues/text';
@@ -30,6 +31,8 @@
   let it = $state.raw(moving());
   let over = $state(false);
   let untold = $state(0);
+  /** Dates with tickets that buyers cannot see yet. */
+  let drafts = $state(0);
   let asks = $state(false);
   let sent: number | undefined = $state();
   let saving = $state(false);
@@ -64,6 +67,10 @@
     scrollTo(0, 0);
     void (it.wanted.length ? work.do(() => it.create()) : save());
   }
+  const ask = () => sending.do(async () => {
+    drafts = (await playing()).filter(({ showtime }) => showtime.places.sold && [showtime.state, showtime.event_state].includes('draft')).length;
+    asks = true;
+  });
   const send = () => sending.do(async () => {
     sent = (await given(client.POST('/api/v1/organizations/{organization}/imports/tickets', path))).sent;
     asks = false;
@@ -233,11 +240,11 @@
 {#if sending.problem}<Refusal problem={sending.problem} />{/if}
 {#if untold && (it.done || !it.sheets.length)}
   <section class="card later" data-untold={untold}>
-    <div class="in stack"><p>{word('moving.send.more', { n: untold })}</p><button class="button" type="button" onclick={() => (asks = true)}>{word('moving.send')}</button></div>
+    <div class="in stack"><p>{word('moving.send.more', { n: untold })}</p><button class="button" type="button" disabled={sending.busy} onclick={ask}>{word('moving.send')}</button></div>
   </section>
 {/if}
 {#if asks}
-  <Confirm title={word('moving.send.sure', { n: untold })} does={word('moving.send')} busy={sending.busy} onyes={send} onno={() => (asks = false)}><p>{word('moving.send.sure.more')}</p></Confirm>
+  <Confirm title={word('moving.send.sure', { n: untold })} does={word('moving.send')} busy={sending.busy} ready={!drafts} onyes={send} onno={() => (asks = false)}><p>{drafts ? word('moving.send.drafts', { n: drafts }) : word('moving.send.sure.more')}</p></Confirm>
 {/if}
 
 <style>
