@@ -19,13 +19,14 @@ mod seats;
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State as Shared;
+use booking::catalogue::{EventState, ShowtimeState};
 use booking::command::{ImportOrders, SendImported};
 use booking::ids::{OrderId, OrganizationId, ShowtimeId};
 use booking::keys::Scope;
 use booking::limits::IMPORTED_TICKETS_MAX;
 use booking::moving::Finding;
 use booking::orders::TicketPlace;
-use booking::{Command, Rejection, Reply as Done};
+use booking::{Command, Rejection, Reply as Done, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -296,6 +297,11 @@ pub(crate) async fn send(
 ) -> Result<Reply, Problem> {
     action.caller.staff(Scope::Sell)?.must_work_for(organization)?;
     action.no_body()?;
+    app.cluster.linearizable().await?;
+    if let Some(draft) = draft_with_orders(&app.cluster.state(), organization, app.now_ms()) {
+        let detail = "publish the events and showtimes first: buyers cannot open an order for a draft";
+        return Err(Kind::Conflict.detail(detail).with("showtime", draft.to_string()));
+    }
     let send = |goes_on| Command::SendImported(SendImported { organization, goes_on });
     let mut answer = app.propose(&action, organization.0, send(false)).await?;
     let mut all = 0;
@@ -310,4 +316,16 @@ pub(crate) async fn send(
     }
     answer.accepted()?;
     Err(Kind::Internal.problem())
+}
+
+/// A future showtime that has orders but is still a draft, or belongs to one.
+fn draft_with_orders(state: &State, organization: OrganizationId, now_ms: u64) -> Option<ShowtimeId> {
+    let coming = state.showtimes_by_start(Some(organization), (now_ms, ShowtimeId(0)), u64::MAX);
+    let drafts = coming.filter(|showtime| {
+        showtime.details.state == ShowtimeState::Draft
+            || state.event(showtime.event).is_some_and(|event| event.details.state == EventState::Draft)
+    });
+    drafts
+        .map(|showtime| showtime.id)
+        .find(|id| state.orders_of_showtime(*id).any(|order| order.sold().next().is_some()))
 }

@@ -155,3 +155,15 @@ async fn buyers_get_new_tickets_when_staff_say_so() {
     assert_ne!(holds[0], holds[1]);
     moving.node.buyer("POST", &moving.path, &json!({"tickets": []})).await.problem(401, "token-missing");
 }
+
+#[tokio::test]
+async fn new_tickets_are_not_sent_while_their_showtime_is_a_draft() {
+    let moving = Moving::open().await;
+    let (showtime, send) = (format!("/api/v1/showtimes/{}", moving.house.showtime), format!("{}/tickets", moving.path));
+    moving.node.staff("PATCH", &showtime, &json!({"state": "draft"})).await.expect(200);
+    moving.ask(&json!({}), &[moving.ticket(2, "A1", "1-1", "OLD 1")]).await.expect(200);
+    let refused = moving.node.staff("POST", &send, &Value::Null).await.problem(409, "conflict");
+    assert_eq!(refused["showtime"], moving.house.showtime);
+    moving.node.staff("PATCH", &showtime, &json!({"state": "on_sale"})).await.expect(200);
+    assert_eq!(moving.node.staff("POST", &send, &Value::Null).await.expect(200)["sent"], 1);
+}
