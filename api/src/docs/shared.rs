@@ -101,6 +101,6 @@ mod tests {
     #[test]
     fn generators_get_a_document_of_a_bearable_size() {
         let bytes = crate::docs::openapi().len();
-        assert!(bytes < 320_000, "{bytes} bytes");
+        assert!(bytes < 300 * 1024, "{bytes} bytes");
     }
 }
