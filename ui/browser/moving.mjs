@@ -1,6 +1,7 @@
 //! A house moves in from another ticket system: its list of sold tickets, as a spreadsheet saves it, becomes orders, and the old tickets
 //! are let in.
 import assert from 'node:assert/strict';
+import { fileURLToPath } from 'node:url';
 import { api, showtimeLike, signIn } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { barriers, DESK, tooWide, visitor } from './visitor.mjs';
@@ -37,6 +38,17 @@ export const moving = (demo) => ({
     await take(1);
     await page.getByText('Already imported').waitFor();
     assert.equal(await page.locator('[data-told]').getAttribute('data-told'), '0');
+  },
+
+  'moving in: a workbook that counts days from 1904 has the right dates, and an error in a price is reported': async () => {
+    const { id } = await showtimeLike(demo, 'Theater am Ufer');
+    const page = await visitor(DESK);
+    await signIn(demo, page);
+    await page.goto(`${demo.url}/admin/moving`);
+    await page.locator('input[type=file]').setInputFiles(fileURLToPath(new URL('samples/tickets-1904.xlsx', import.meta.url)));
+    await page.getByText('2099-01-05 19:30').first().waitFor();
+    await page.locator('[data-show]').selectOption(id);
+    await page.locator('[data-told="1"] [data-finding=price]').getByText('#N/A').waitFor();
   },
 
   'moving in: venue, event and dates come from the file, once, and are removed if the import is not finished': async () => {

@@ -1,5 +1,6 @@
 //! Spreadsheets as tables: `.xlsx` (Excel) and `.ods` (LibreOffice) are XML files in a zip archive, which the browser unpacks itself.
-//! Loaded when somebody brings one. Of formats only the colours of cells are read: halls are painted in those of their prices.
+//! Loaded when somebody brings one. Of formats only two things are read: which cells are dates, and their colours, in which halls show
+//! their prices.
 import type { Line } from './table';
 
 export type Sheet = { name: string; lines: Line[] };
@@ -88,14 +89,29 @@ function fillsOf(styles: Document): string[] {
   return all(styles, 'cellXfs').flatMap((of) => own(of, 'xf')).map((xf) => fills[Number(xf.getAttribute('fillId'))] ?? '');
 }
 
+/** Workbooks with the 1904 date system count their days from so many days later. */
+const DAYS_TO_1904 = 1_462;
+/** Built-in number formats that show a day (ECMA-376, `numFmt`). */
+const DATE_FORMATS = ['14', '15', '16', '17', '22'];
+
+/** Whether each style shows its number as a date. */
+function datesOf(styles: Document): boolean[] {
+  const custom = all(styles, 'numFmt').filter((format) => /[dy]/i.test(named(format, 'formatCode').replace(/"[^"]*"|\[[^\]]*\]|\\./g, '')));
+  const formats = new Set([...DATE_FORMATS, ...custom.map((format) => named(format, 'numFmtId'))]);
+  return all(styles, 'cellXfs').flatMap((of) => own(of, 'xf')).map((xf) => formats.has(named(xf, 'numFmtId')));
+}
+
 async function excel(zip: Zip): Promise<Sheet[]> {
   const [book, links, shared, styles] = await Promise.all(['xl/workbook.xml', 'xl/_rels/workbook.xml.rels', 'xl/sharedStrings.xml', 'xl/styles.xml'].map((name) => zip.xml(name))) as [Document, Document, Document, Document];
   const colours = fillsOf(styles);
   const targets = new Map(all(links, 'Relationship').map((link) => [link.getAttribute('Id'), link.getAttribute('Target') ?? '']));
   const texts = all(shared, 'si').map(textOf);
+  const from1904 = all(book, 'workbookPr').some((of) => ['1', 'true'].includes(named(of, 'date1904'))) ? datesOf(styles) : [];
   const valueOf = (cell: Element): string => {
     const [type, value] = [cell.getAttribute('t'), own(cell, 'v')[0]?.textContent ?? ''];
-    return (type === 's' ? (texts[Number(value)] ?? '') : type === 'inlineStr' ? textOf(cell) : type === 'e' ? '' : value).trim();
+    if (value && (type ?? 'n') === 'n' && from1904[Number(cell.getAttribute('s'))]) return String(Number(value) + DAYS_TO_1904);
+    // An error such as #N/A stays text, as in CSV: an empty price would mean the list price.
+    return (type === 's' ? (texts[Number(value)] ?? '') : type === 'inlineStr' ? textOf(cell) : value).trim();
   };
   const sheets: Sheet[] = [];
   for (const sheet of all(book, 'sheet').filter((one) => !one.getAttribute('state')?.includes('idden'))) {
