@@ -141,6 +141,13 @@
     made = { of: key, plan: plan ?? '' };
     return made.plan;
   }
+  /** A draft can drop a price group only while all its seats are free: it may have blocks or imported tickets. */
+  async function tiersFor(one: Showtime, next: Showtime['price_tiers']): Promise<Showtime['price_tiers']> {
+    const [all, fewer] = [fitted(one.price_tiers, next, false), fitted(one.price_tiers, next, one.state === 'draft')];
+    if (fewer.length === all.length) return all;
+    const { places: now } = await given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: one.id } } }));
+    return now.sold + now.held + now.blocked ? all : fewer;
+  }
   async function save(sells: boolean): Promise<void> {
     if (!sheet || !of) return;
     [busy, problem] = [true, undefined];
@@ -148,7 +155,9 @@
       const next = painted.size ? settled($state.snapshot(sheet), painted, categories, (name) => places.get(name) ?? 0) : { sheet, painted };
       const { price_tiers, fees, taxes } = pricesOf(next.sheet);
       const plan = painted.size ? { plan: await planOf(next.painted) } : {};
-      await run(targets.map((one) => ({ of: one, patch: { ...plan, price_tiers: fitted(one.price_tiers, price_tiers, one.state === 'draft'), fees, taxes, ...(sells && one.state === 'draft' ? { state: 'on_sale' as const } : {}) } })));
+      const changes = [];
+      for (const one of targets) changes.push({ of: one, patch: { ...plan, price_tiers: await tiersFor(one, price_tiers), fees, taxes, ...(sells && one.state === 'draft' ? { state: 'on_sale' as const } : {}) } });
+      await run(changes);
     } catch (error) {
       [busy, problem] = [false, problemOf(error)];
     }
