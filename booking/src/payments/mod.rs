@@ -125,7 +125,7 @@ pub(crate) fn next(state: OnlineState, input: Input, free: bool) -> Option<Step>
 
 impl Step {
     /// The state of an order after the step: one that was given up stays so, whatever is found out about its payment.
-    pub(crate) fn order_after(&self, before: OrderState) -> OrderState {
+    pub(crate) fn order_after(self, before: OrderState) -> OrderState {
         if before == OrderState::Cancelled && self.order == OrderState::Failed { before } else { self.order }
     }
 }

@@ -215,7 +215,7 @@ fn take_as(
         if let Some(tickets) = issued {
             order.tickets = tickets;
         }
-        for said in steps(input, &step, why) {
+        for said in steps(input, step, why) {
             tell(order, now_ms, actor, said);
         }
     });
@@ -259,7 +259,7 @@ fn move_places(state: &mut State, cx: &mut Context, order: &Arc<Order>, places: 
 }
 
 /// What an order's history tells of a transition.
-fn steps(input: Input, step: &Step, why: Option<&str>) -> Vec<OrderStep> {
+fn steps(input: Input, step: Step, why: Option<&str>) -> Vec<OrderStep> {
     let failed = |otherwise: &str| OrderStep::Failed(cut(why.unwrap_or(otherwise)));
     let again = matches!(step.places, Places::TakeAgain | Places::TakeAndSell).then_some(OrderStep::PlacesTakenAgain);
     let gone = (step.to == OnlineState::Voiding || step.refund).then_some(OrderStep::PlacesGone);
