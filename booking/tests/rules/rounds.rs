@@ -251,7 +251,7 @@ fn messages_that_nobody_could_read_or_get_are_refused() {
         Err(Rejection::Conflicting(_))
     ));
     let mut old = House::new_under(2);
-    assert!(matches!(old.apply(sending(1, showtime, Audience::Everybody), None).reply, Err(Rejection::Conflicting(_))));
+    assert!(matches!(old.apply(sending(1, showtime, Audience::Everybody), None).reply, Err(Rejection::Conflict(_))));
 }
 
 /// The state as the next leader has it: made of its records.
