@@ -1,7 +1,7 @@
 //! How many requests three nodes in one process carry out, over loopback and on real files. For looking at consensus
 //! alone: no HTTP, no other processes.
 //!
-//! `load FOLDER CLIENTS SECONDS [leader|all|reads]` prints requests/s, latencies, CPU per 1,000 requests and requests an entry.
+//! `throughput FOLDER CLIENTS SECONDS [leader|all|reads]` prints requests/s, latencies, CPU per 1,000 requests and requests an entry.
 
 use std::net::SocketAddr;
 use std::path::Path;
