@@ -276,7 +276,7 @@ impl Bytes {
 
     fn lose_power(&mut self, survives: &mut impl FnMut() -> bool) {
         if self.now.len() != self.durable.len() && survives() {
-            self.durable.resize(self.now.len(), 0);
+            resize(&mut self.durable, self.now.len());
         }
         for sector in std::mem::take(&mut self.dirty) {
             if survives() {
@@ -291,7 +291,7 @@ impl Bytes {
     }
 
     fn sync(&mut self) {
-        self.durable.resize(self.now.len(), 0);
+        resize(&mut self.durable, self.now.len());
         for sector in std::mem::take(&mut self.dirty) {
             let start = sector * SECTOR;
             let end = (start + SECTOR).min(self.now.len());
@@ -424,7 +424,7 @@ impl DiskFile for MemFile {
             |file| (end as u64).saturating_sub(file.now.len() as u64),
             |file| {
                 if file.now.len() < end {
-                    file.now.resize(end, 0);
+                    resize(&mut file.now, end);
                 }
                 if let Some(to) = file.now.get_mut(offset as usize..end) {
                     to.copy_from_slice(bytes);
@@ -452,7 +452,7 @@ impl DiskFile for MemFile {
             |file| bytes.saturating_sub(file.now.len() as u64),
             |file| {
                 let old = file.now.len();
-                file.now.resize(bytes as usize, 0);
+                resize(&mut file.now, bytes as usize);
                 if old > file.now.len() {
                     // Cut bytes must not come back when the file grows again.
                     file.durable.truncate(file.now.len());
@@ -460,4 +460,11 @@ impl DiskFile for MemFile {
             },
         )
     }
+}
+
+/// `Vec::resize` with zeros. Without full optimization that writes them one at a time, which for a new log file took more
+/// than half of the processor time of the HTTP tests.
+fn resize(bytes: &mut Vec<u8>, len: usize) {
+    bytes.truncate(len);
+    bytes.append(&mut vec![0; len - bytes.len()]);
 }
