@@ -35,5 +35,6 @@ export default defineConfig({
   // For `npm run dev`: everything else comes from a demo.
   server: { proxy: Object.fromEntries(['/api', '/images', '/events/', '/docs', '/readyz'].map((path) => [path, { target: demo, ws: true, changeOrigin: true, headers: { origin: demo } }])) },
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
-  test: { environment: 'happy-dom', include: ['src/**/*.test.ts'] },
+  // Vitest would leave one core idle, which is half of a small machine.
+  test: { pool: 'threads', maxWorkers: '100%', environment: 'happy-dom', include: ['src/**/*.test.ts'] },
 });
