@@ -50,8 +50,8 @@ export const programme = (demo) => ({
     await page.locator('#main').focus();
     for (const key of ['ArrowDown', 'x']) await page.keyboard.press(key);
     await page.getByRole('button', { name: 'Call off…' }).press('Enter');
-    await dialog.locator('[data-concerned="1"]').waitFor();
-    assert.deepEqual([await dialog.locator('[data-tickets]').textContent(), await dialog.locator('[data-people]').textContent()], ['3', '1']);
+    await dialog.locator('[data-people="1"]').waitFor();
+    assert.equal(await dialog.locator('[data-tickets]').textContent(), '3');
     assert.deepEqual(await barriers(page), []);
     await dialog.getByRole('button', { name: 'Call off and refund €30.00' }).press('Enter');
     await page.locator('[data-run=done]').waitFor();

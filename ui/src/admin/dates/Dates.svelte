@@ -14,13 +14,14 @@
   import Refusal from '../Refusal.svelte';
   import Add from './Add.svelte';
   import Delete from './Delete.svelte';
-  import { changeAndRefund, each, isDone, type Outcome, type Refunding, type Showtime } from './changing';
+  import { change, changeAndRefund, each, isDone, type Outcome, type Showtime } from './changing';
   import { clash, type Slot } from './clashes';
   import Outcomes from './Outcomes.svelte';
   import { type Change, type Patch, patchOf } from './patches';
   import { eventOf, type Listed, listed, venues as readVenues } from './reading';
   import Steps from './Steps.svelte';
   import Stop from './Stop.svelte';
+  import { canStop, type Stopping, stopPatch } from './stopping';
   import Together from './Together.svelte';
   import { word } from './words';
 
@@ -36,7 +37,7 @@
   let problem: Problem | undefined = $state.raw();
   let chosen: ReadonlySet<string> = $state.raw(new Set());
   let changing: Change | undefined = $state();
-  let stopping: 'postponed' | 'cancelled' | undefined = $state();
+  let stopping: Stopping['kind'] | undefined = $state();
   let deleting = $state(false);
   let busy = $state(false);
   let done = $state(0);
@@ -98,7 +99,8 @@
     chosen = new Set(went.filter((of) => !isDone(of)).map((of) => of.of.id));
     [busy, changing, stopping, outcomes] = [false, undefined, undefined, went];
   }
-  const together = (patch: (of: Showtime) => Patch, refund?: Refunding) => run(() => each(picked, (of) => changeAndRefund(of, patch(of), refund), (n) => (done = n)));
+  const together = (patch: (of: Showtime) => Patch) => run(() => each(picked, (of) => change(of, patch(of)), (n) => (done = n)));
+  const stop = (all: Listed[], how: Stopping) => run(() => each(all, (of) => changeAndRefund(of, stopPatch(of, how) ?? {}, how.refund), (n) => (done = n)));
   const anyway = (all: Outcome[]) => run(() => each(all, (of) => changeAndRefund(of.of, of.patch, of.refund, true), (n) => (done = n)));
   /** New dates without prices cannot be sold: those come next. */
   async function made(n: number, priced: boolean): Promise<void> {
@@ -137,8 +139,8 @@
           <button class="button" type="button" disabled={busy} onclick={() => (changing = 'opens')}>{word('dates.do.opens')}</button>
           <button class="button" type="button" disabled={busy} onclick={() => (changing = 'order')}>{word('dates.do.limits')}</button>
           <button class="button" type="button" disabled={busy} onclick={() => (changing = 'state')}>{word('dates.do.state')}</button>
-          <button class="button" type="button" disabled={busy || picked.every((of) => of.state === 'cancelled')} onclick={() => (stopping = 'postponed')}>{word('dates.do.postponed')}</button>
-          <button class="button stop" type="button" disabled={busy || picked.every((of) => of.state === 'cancelled')} onclick={() => (stopping = 'cancelled')}>{word('dates.do.cancelled')}</button>
+          <button class="button" type="button" disabled={busy || !picked.some(canStop)} onclick={() => (stopping = 'postponed')}>{word('dates.do.postponed')}</button>
+          <button class="button stop" type="button" disabled={busy || !picked.some(canStop)} onclick={() => (stopping = 'cancelled')}>{word('dates.do.cancelled')}</button>
           <button class="button stop" type="button" disabled={busy || (sold > 0 && !isExample(id))} onclick={() => (deleting = true)}>{word('dates.do.delete')}</button>
           <button class="button quiet" type="button" onclick={() => (chosen = new Set())}>{word('dates.do.none')}</button>
         </div>
@@ -174,7 +176,7 @@
     </section>{/if}
   </div>
   {#if changing}<Together dates={picked} begin={changing} {sold} {busy} {done} onyes={(what, value) => together((of) => patchOf(what, value, of))} onno={() => (changing = undefined)} />{/if}
-  {#if stopping}<Stop what={stopping} dates={picked.filter((of) => of.state !== 'cancelled')} {busy} {done} onyes={together} onno={() => (stopping = undefined)} />{/if}
+  {#if stopping}<Stop what={stopping} dates={picked.filter(canStop)} {busy} {done} onyes={stop} onno={() => (stopping = undefined)} />{/if}
   {#if deleting}<Delete dates={picked} ondone={load} onno={() => (deleting = false)} />{/if}
 {:else if !problem}
   <div class="skeleton" aria-hidden="true"><div></div><div></div></div>

@@ -2,26 +2,26 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { money, sum } from '../../i18n/format';
+  import { dayShort, money, sum, time as clock } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { each, type Refunding, type Showtime } from './changing';
-  import { movedTo, type Patch } from './patches';
+  import { each } from './changing';
+  import { startAfter } from './patches';
   import type { Listed } from './reading';
+  import type { Stopping } from './stopping';
   import { daysBetween, wallOf } from '../wall';
   import { word } from './words';
 
-  type Props = { what: 'postponed' | 'cancelled'; dates: Listed[]; busy: boolean; done: number; onyes: (patch: (of: Showtime) => Patch, refund?: Refunding) => void; onno: () => void };
-  let { what, dates, busy, done, onyes, onno }: Props = $props();
+  /** Bind `reason` and `refund` to keep them across a reload. */
+  type Props = { what: Stopping['kind']; dates: Listed[]; reason?: string; refund?: 'all' | 'fees' | 'later'; busy?: boolean; done?: number; onyes: (dates: Listed[], stopping: Stopping) => void; onno: () => void };
+  let { what, dates, reason = $bindable(''), refund = $bindable('all'), busy = false, done = 0, onyes, onno }: Props = $props();
 
   // The question is asked anew each time.
   // svelte-ignore state_referenced_locally
   const first = dates[0];
   const [day0 = '', time0 = ''] = wallOf(first?.starts_at ?? '', first?.zone ?? 'UTC').split('T');
-  let reason = $state('');
-  let refund: 'all' | 'fees' | 'later' = $state('all');
   // Those that are postponed already wait for a new date.
   // svelte-ignore state_referenced_locally
   let known = $state(dates.every((of) => of.state === 'postponed'));
@@ -69,20 +69,25 @@
   });
 
   const yes = () => {
-    const why = reason.trim() ? { reason: reason.trim() } : {};
-    if (moves) return onyes((of) => ({ ...movedTo(of, daysBetween(day0, day), dates.length === 1 ? time : undefined), ...why }));
-    onyes(() => ({ state: what, ...why }), what === 'cancelled' && refund !== 'later' && tickets ? { keep_fees: refund === 'fees', reason: reason.trim() } : undefined);
+    const stopping: Stopping = { kind: what, reason: reason.trim() };
+    if (moves) stopping.starts = Object.fromEntries(dates.map((of) => [of.id, startAfter(of, daysBetween(day0, day), dates.length === 1 ? time : undefined)]));
+    if (what === 'cancelled' && refund !== 'later' && tickets) stopping.refund = { keep_fees: refund === 'fees', reason: stopping.reason };
+    onyes(dates, stopping);
   };
 </script>
 
-<Confirm title={word(moves ? 'dates.stop.moved' : `dates.stop.${what}`, { n: dates.length })} {does} {busy} ready={(people !== undefined || !sold.length) && (!moves || (!!day && !!time && (day !== day0 || time !== time0)))} onyes={yes} {onno}>
+<Confirm title={word(moves ? 'dates.stop.moved' : `dates.stop.${what}`, { n: dates.length })} {does} {busy} grave={what === 'cancelled'} ready={(people !== undefined || !sold.length) && (!moves || (!!day && !!time && (day !== day0 || time !== time0)))} onyes={yes} {onno}>
   <dl class="figures" data-people={people}>
-    <div><dt>{word('dates.tickets')}</dt><dd>{number(tickets)}</dd></div>
+    <div><dt>{word('dates.tickets')}</dt><dd data-tickets>{number(tickets)}</dd></div>
     {#if tickets}
       <div><dt>{word('dates.paid')}</dt><dd data-paid><Exact text={paid || '–'} /></dd></div>
       <div><dt>{word('dates.people')}</dt><dd>{people === undefined ? '…' : number(people)}</dd></div>
     {/if}
   </dl>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex: a long list must scroll by keyboard -->
+  <ul class="plain small" role="list" tabindex="0" aria-label={word('dates')}>
+    {#each dates as of (of.id)}<li><strong>{dayShort(of.starts_at, of.zone ?? 'UTC')}, <Exact text={clock(of.starts_at, of.zone ?? 'UTC')} /></strong> {of.title}</li>{/each}
+  </ul>
   {#if problem}<Refusal {problem} retry={people === undefined ? count : undefined} />{/if}
   {#if what === 'postponed'}
     <fieldset><legend>{word('dates.new')}</legend>
@@ -111,6 +116,7 @@
   legend { padding: 0; margin-block-end: var(--s1); font-size: var(--t-xs); font-weight: 600; }
   .figures { margin: 0; }
   .figures dd { font-size: var(--t-l); overflow-wrap: anywhere; }
+  ul { max-block-size: 8rem; overflow-y: auto; }
   pre { margin: 0; padding: var(--s3); max-block-size: 14rem; overflow: auto; background: var(--soft); border-radius: var(--r-control); font-size: var(--t-xs); white-space: pre-wrap; overflow-wrap: anywhere; }
   summary { min-block-size: var(--item); align-content: center; cursor: pointer; color: var(--accent); }
 </style>

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
 import { clash, type Slot } from './clashes';
-import { movedTo, patchOf } from './patches';
+import { moved, patchOf, startAfter } from './patches';
 
 const date = (starts_at: string, more: object = {}) => ({ starts_at, zone: 'Europe/Vienna', ...more }) as Schemas['Showtime'];
 
@@ -15,12 +15,15 @@ test('the end and the end of sales move along', () => {
   expect(patchOf('time', '18:00', date('2027-01-13T18:30:00Z', { ends_at: '2027-01-13T20:30:00Z', on_sale_until: '2027-01-13T17:30:00Z' }))).toEqual({ starts_at: '2027-01-13T17:00:00.000Z', ends_at: '2027-01-13T19:00:00.000Z', on_sale_until: '2027-01-13T16:00:00.000Z' });
 });
 
-test('a date moves by days at its own time on the clock, and is on sale again if it was postponed', () => {
+test('a date that moves by days keeps its local time', () => {
   // From winter to summer time.
   const of = date('2027-03-27T18:30:00Z');
-  expect(movedTo(of, 1)).toMatchObject({ starts_at: '2027-03-28T17:30:00.000Z' });
-  expect(movedTo(of, 1, '20:00').starts_at).toBe('2027-03-28T18:00:00.000Z');
-  expect([movedTo(of, 7).state, movedTo({ ...of, state: 'postponed' }, 7).state]).toEqual([undefined, 'on_sale']);
+  expect([startAfter(of, 1), startAfter(of, 1, '20:00')]).toEqual(['2027-03-28T17:30:00.000Z', '2027-03-28T18:00:00.000Z']);
+});
+
+test('an early end of sales follows a new day, but not a new time of day', () => {
+  const of = date('2027-01-13T18:30:00Z', { on_sale_until: '2027-01-06T11:00:00Z' });
+  expect([moved(of, startAfter(of, 7)).on_sale_until, moved(of, startAfter(of, 0, '20:00')).on_sale_until]).toEqual(['2027-01-13T11:00:00.000Z', undefined]);
 });
 
 test('an empty field is what is usual', () => {

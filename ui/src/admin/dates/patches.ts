@@ -1,23 +1,27 @@
 //! What changing several dates together means for each of them.
 import type { Schemas } from '../../api/client';
-import { addDays, later, minutesBetween, momentOf, wallOf } from '../wall';
+import { atClock, later, minutesBetween, momentOf, wallOf } from '../wall';
 
 type Showtime = Schemas['Showtime'];
 export type Patch = Partial<Schemas['ShowtimePatch']>;
 export const CHANGES = ['time', 'state', 'opens', 'ends', 'order', 'buyer', 'basket', 'singles'] as const;
 export type Change = (typeof CHANGES)[number];
 
-/** Moves a date, and with it when it ends and when its sales do. */
-function moved(of: Showtime, starts_at: string): Patch {
+const DAY_MINUTES = 24 * 60;
+
+/** Moves a date together with its end. The end of sales moves too, unless it is more than a day away and only the time of day changes. */
+export function moved(of: Showtime, starts_at: string): Patch {
+  const { ends_at: ends, on_sale_until: closes } = of;
   const by = minutesBetween(of.starts_at, starts_at);
-  return { starts_at, ...(of.ends_at ? { ends_at: later(of.ends_at, by) } : {}), ...(of.on_sale_until ? { on_sale_until: later(of.on_sale_until, by) } : {}) };
+  const dayOf = (at: string) => wallOf(at, of.zone ?? 'UTC').slice(0, 10);
+  const follows = closes && (dayOf(starts_at) !== dayOf(of.starts_at) || Math.abs(minutesBetween(closes, of.starts_at)) <= DAY_MINUTES);
+  return { starts_at, ...(ends ? { ends_at: later(ends, by) } : {}), ...(follows ? { on_sale_until: later(closes, by) } : {}) };
 }
 
-/** Moves a date by some days, at its own time on the clock unless another is told. One that was postponed is on sale again. */
-export function movedTo(of: Showtime, days: number, time?: string): Patch {
+/** When a date starts if it is moved by some days. It keeps its local time unless another is given. */
+export function startAfter(of: Showtime, days: number, time?: string): string {
   const zone = of.zone ?? 'UTC';
-  const [day = '', own = ''] = wallOf(of.starts_at, zone).split('T');
-  return { ...moved(of, momentOf(`${addDays(day, days)}T${time ?? own}`, zone)), ...(of.state === 'postponed' ? { state: 'on_sale' } : {}) };
+  return atClock(of.starts_at, zone, time ?? wallOf(of.starts_at, zone).slice(11), days);
 }
 
 /** `value` is as fields have it; nothing is what is usual. */
@@ -25,7 +29,7 @@ export function patchOf(change: Change, value: string, of: Showtime): Patch {
   const zone = of.zone ?? 'UTC';
   switch (change) {
     case 'time':
-      return moved(of, momentOf(`${wallOf(of.starts_at, zone).slice(0, 10)}T${value}`, zone));
+      return moved(of, startAfter(of, 0, value));
     case 'state':
       return { state: value as Schemas['ShowtimeState'] };
     case 'opens':

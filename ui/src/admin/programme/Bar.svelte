@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { go } from '../../router.svelte';
+  import { canStop } from '../dates/stopping';
   import type { Listed } from '../programme';
   import type { Kind } from './changes';
   import { addressOf, type Wanted } from './months';
@@ -40,7 +41,7 @@
   <div class="bulk" role="toolbar" aria-label={word('programme.actions')}>
     <strong role="status">{word('programme.chosen', { n: picked.length })}</strong>
     {#each KINDS as kind (kind)}
-      <button class="button" class:stop={kind === 'cancelled'} type="button" onclick={() => onask(kind)}>{word(`programme.do.${kind}`)}</button>
+      <button class="button" class:stop={kind === 'cancelled'} type="button" disabled={!picked.some(canStop)} onclick={() => onask(kind)}>{word(`programme.do.${kind}`)}</button>
       {#if kind === 'time' && event}<a class="button" href="/admin/prices/{event}">{word('programme.prices')}</a>{/if}
     {/each}
     <button class="button quiet push" type="button" onclick={onnone}>{word('programme.none')} <kbd aria-hidden="true">Esc</kbd></button>

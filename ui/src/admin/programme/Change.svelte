@@ -21,8 +21,7 @@
   const tickets = $derived(concerned.reduce((n, date) => n + date.places.sold, 0));
   const takings = $derived([...new Set(concerned.flatMap((date) => date.takings?.currency ?? []))].map((currency) => sum(concerned.flatMap((date) => (date.takings?.currency === currency ? date.takings : [])), currency)));
   const paid = $derived(takings.filter(({ amount }) => amount).map((of) => money(of)).join(' + '));
-  const back = $derived(wish.kind === 'cancelled' && wish.refund === 'all' && paid);
-  const mail = $derived(wish.kind === 'postponed' || wish.kind === 'cancelled' ? wish.kind : 'time');
+  const does = $derived(word(`programme.yes.${wish.kind === 'on_sale' || wish.kind === 'closed' ? wish.kind : 'change'}`, { n: concerned.length }));
   const n = (value: number) => new Intl.NumberFormat(language()).format(value);
 
   /** People with an e-mail address, by date. */
@@ -51,7 +50,7 @@
   });
 </script>
 
-<Confirm title={word(`programme.ask.${wish.kind}`)} does={back ? word('programme.yes.refund', { price: back }) : word(`programme.yes.${wish.kind}`, { n: concerned.length })} ready={concerned.length > 0 && counted} grave={wish.kind === 'cancelled'} onyes={() => onyes(concerned, { ...wish })} {onno}>
+<Confirm title={word(`programme.ask.${wish.kind}`)} {does} ready={concerned.length > 0 && counted} onyes={() => onyes(concerned, { ...wish })} {onno}>
   {#if wish.kind === 'time'}
     <label class="field"><span>{word('programme.clock')}</span><input type="time" required bind:value={wish.clock} /><span class="hint">{word('programme.clock.hint')}</span></label>
   {:else if wish.kind === 'opening'}
@@ -60,11 +59,6 @@
     {:else if wish.opens === 'before'}
       <div class="fields"><label class="field"><span>{word('programme.opens.days')}</span><input type="number" min="0" max="999" step="1" required bind:value={wish.days} /></label>
         <label class="field"><span>{word('programme.opens.clock')}</span><input type="time" required bind:value={wish.clock} /></label></div>
-    {/if}
-  {:else if wish.kind === 'postponed' || wish.kind === 'cancelled'}
-    <label class="field"><span>{word('programme.reason')}</span><input maxlength="400" bind:value={wish.reason} /><span class="hint">{word('programme.reason.hint')}</span></label>
-    {#if wish.kind === 'cancelled' && tickets}
-      <label class="field"><span>{word('programme.refunding')}</span><select bind:value={wish.refund}>{#each ['all', 'fees', 'later'] as const as one (one)}<option value={one}>{word(`programme.refunding.${one}`)}</option>{/each}</select><span class="hint">{word('programme.refunding.hint')}</span></label>
     {/if}
   {/if}
   {#if problem}<Refusal {problem} retry={count} />{/if}
@@ -75,8 +69,7 @@
       {#if paid}<div><dt>{word('programme.takings')}</dt><dd data-takings><Exact text={paid} /></dd></div>{/if}
       {#if told.length}<div><dt>{word('programme.people')}</dt><dd data-people>{counted ? n(mailed) : word('programme.counting')}</dd></div>{/if}
     </dl>
-    {#if mailed}<p>{word(`programme.mail.${mail}`)}</p>{/if}
-    {#if wish.kind === 'cancelled'}<p>{word('programme.final')}</p>{/if}
+    {#if mailed}<p>{word('programme.mail.time')}</p>{/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ul class="plain small" role="list" tabindex="0" aria-label={word('programme.dates')}>
       {#each concerned as date (date.id)}

@@ -8,6 +8,8 @@
   import { store, stored, visit } from '../../api/storage';
   import { date as shown, dayKey, dayShort, time } from '../../i18n/format';
   import { go, here } from '../../router.svelte';
+  import Stop from '../dates/Stop.svelte';
+  import { canStop, stopPatch } from '../dates/stopping';
   import Head from '../frame/Head.svelte';
   import { isLetter } from '../frame/shortcuts.svelte';
   import { isEmpty, type Listed, pages } from '../programme';
@@ -17,14 +19,14 @@
   import Bar from './Bar.svelte';
   import Calendar from './Calendar.svelte';
   import Change from './Change.svelte';
-  import { BLANK, type Kind, type Wish } from './changes';
+  import { BLANK, type Kind, patchOf, type Wish } from './changes';
   import Events from './Events.svelte';
   import First from './First.svelte';
   import List from './List.svelte';
   import { addressOf, dayOf, fits, NOTHING, span, step, type Wanted, wantedBy } from './months';
   import More from './More.svelte';
   import Progress from './Progress.svelte';
-  import { run } from './run.svelte';
+  import { type Job, run } from './run.svelte';
   import { ways } from './ways';
   import { word } from './words';
 
@@ -128,6 +130,11 @@
     if (only) choose([only.id]);
     wish = { ...BLANK, kind, clock: kind === 'time' && picked[0] ? time24(picked[0]) : kind === 'opening' ? '10:00' : '' };
   };
+  function start(concerned: Listed[], job: Job): void {
+    wish = undefined;
+    choose([]);
+    void run.start(concerned, job);
+  }
   const time24 = (date: Listed) => shown(date.starts_at, date.zone ?? 'UTC', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).slice(0, 5);
 
   /** The date that the keys are about: where the focus is, or the first. */
@@ -192,7 +199,14 @@
   {/if}
 </section>
 <More bind:this={more} {at} {plans} />
-{#if wish && picked.length}<Change bind:wish dates={picked} onno={() => (wish = undefined)} onyes={(concerned, how) => { wish = undefined; choose([]); void run.start(concerned, how); }} />{/if}
+{#if wish && picked.some(canStop)}
+  {#if wish.kind === 'postponed' || wish.kind === 'cancelled'}
+    <Stop what={wish.kind} dates={picked.filter(canStop).sort((a, b) => a.starts_at.localeCompare(b.starts_at))} bind:reason={wish.reason} bind:refund={wish.refund} onno={() => (wish = undefined)}
+      onyes={(concerned, how) => start(concerned, { kind: how.kind, patch: (date) => stopPatch(date, how), refund: how.refund })} />
+  {:else}
+    <Change bind:wish dates={picked} onno={() => (wish = undefined)} onyes={(concerned, how) => start(concerned, { kind: how.kind, patch: (date) => patchOf(date, how) })} />
+  {/if}
+{/if}
 
 <style>
   .above { align-items: center; }

@@ -19,7 +19,7 @@
 
 <section class="card" data-run={run.busy ? 'going' : run.refused.length ? 'refused' : 'done'}>
   <header>
-    <h2>{run.wish && word(`programme.ask.${run.wish.kind}`)}</h2>
+    <h2>{run.job && word(`programme.ask.${run.job.kind}`)}</h2>
     <span role="status">{text}</span>
     {#if run.busy}<progress class="push" max={run.rows.length} value={run.over} aria-label={text}></progress>
     {:else}

@@ -16,7 +16,7 @@ test('another time of the clock takes the end along, and the end of sales if it 
 
 test('only what is on sale stops selling, and what was called off stays so', () => {
   expect([patchOf(date(), wish({ kind: 'closed' })), patchOf(date({ state: 'draft' }), wish({ kind: 'closed' }))]).toEqual([{ state: 'closed' }, undefined]);
-  for (const kind of ['on_sale', 'time', 'opening', 'postponed', 'cancelled'] as const) expect(patchOf(date({ state: 'cancelled' }), wish({ kind, clock: '20:00' }))).toBeUndefined();
+  for (const kind of ['on_sale', 'time', 'opening'] as const) expect(patchOf(date({ state: 'cancelled' }), wish({ kind, clock: '20:00' }))).toBeUndefined();
 });
 
 test('sales open at once, on a day, or so many days before each date', () => {
@@ -29,7 +29,7 @@ test('sales open at once, on a day, or so many days before each date', () => {
 
 test('people with tickets are told what becomes of their evening, and nothing else', () => {
   const told = (of: Schemas['Showtime'], change: Partial<Wish>) => tells(of, wish(change), NOW);
-  expect([told(date(), { kind: 'cancelled' }), told(date(), { clock: '20:00' }), told(date({ state: 'postponed' }), { kind: 'on_sale' })]).toEqual([true, true, true]);
+  expect([told(date(), { clock: '20:00' }), told(date({ state: 'postponed' }), { kind: 'on_sale' })]).toEqual([true, true]);
   expect([told(date(), { kind: 'closed' }), told(date({ state: 'draft' }), { kind: 'on_sale' }), told(date(), { clock: '19:30' }), told(date({ state: 'postponed' }), { clock: '20:00' })]).toEqual([false, false, false, false]);
   expect(tells(date(), wish({ clock: '20:00' }), Date.parse('2026-11-01T00:00:00Z'))).toBe(false);
 });

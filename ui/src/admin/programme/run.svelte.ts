@@ -2,22 +2,26 @@
 //! for again. It goes on while other pages are shown.
 import { client, given, type Schemas } from '../../api/client';
 import { type Problem, problemOf } from '../../api/problem';
+import type { Refunding } from '../dates/changing';
+import type { Patch } from '../dates/patches';
 import type { Listed } from '../programme';
-import { patchOf, type Wish } from './changes';
+import type { Kind } from './changes';
 
+/** What to do with each date. `patch` is given the date as it is by then, and returns nothing if it needs no change. */
+export type Job = { kind: Kind; patch: (date: Schemas['Showtime']) => Patch | undefined; refund?: Refunding | undefined };
 /** How it went for a date. `met` is what somebody else made of it meanwhile: nothing was changed then. */
 export type Row = { date: Listed; state: 'waits' | 'done' | 'refused'; problem?: Problem; met?: Schemas['Showtime'] };
 
 class Run {
   rows: Row[] = $state.raw([]);
-  wish: Wish | undefined = $state.raw();
+  job: Job | undefined = $state.raw();
   busy = $state(false);
 
   readonly over = $derived(this.rows.filter((row) => row.state !== 'waits').length);
   readonly refused = $derived(this.rows.filter((row) => row.state === 'refused'));
 
-  start(dates: Listed[], wish: Wish): Promise<void> {
-    this.wish = wish;
+  start(dates: Listed[], job: Job): Promise<void> {
+    this.job = job;
     this.rows = dates.map((date) => ({ date, state: 'waits' }));
     return this.goOn();
   }
@@ -33,8 +37,8 @@ class Run {
   private async goOn(): Promise<void> {
     this.busy = true;
     for (const [at, row] of this.rows.entries()) {
-      if (row.state !== 'waits' || !this.wish) continue;
-      const now = await one(row.date, this.wish).catch((error: unknown): Partial<Row> => ({ state: 'refused', problem: problemOf(error) }));
+      if (row.state !== 'waits' || !this.job) continue;
+      const now = await one(row.date, this.job).catch((error: unknown): Partial<Row> => ({ state: 'refused', problem: problemOf(error) }));
       this.rows = this.rows.with(at, { ...row, ...now });
     }
     this.busy = false;
@@ -45,22 +49,20 @@ export const run = new Run();
 /** Whoever changes a date at the same time may do so twice; then it is refused. */
 const TRIES = 3;
 
-async function one(date: Listed, wish: Wish, tries = TRIES): Promise<Partial<Row>> {
+async function one(date: Listed, job: Job, tries = TRIES): Promise<Partial<Row>> {
   const path = { showtime: date.id };
   const asked = client.GET('/api/v1/showtimes/{showtime}', { params: { path } });
   const [now, version] = [await given(asked), (await asked).response.headers.get('etag') ?? ''];
-  const body = patchOf(now, wish);
+  const body = job.patch(now);
   if (body) {
     if (now.starts_at !== date.starts_at || now.state !== date.state) return { state: 'refused', met: now };
     try {
       await given(client.PATCH('/api/v1/showtimes/{showtime}', { params: { path }, headers: { 'if-match': version }, body }));
     } catch (error) {
-      if (problemOf(error).status === 412 && tries > 1) return one(date, wish, tries - 1);
+      if (problemOf(error).status === 412 && tries > 1) return one(date, job, tries - 1);
       throw error;
     }
   }
-  if (wish.kind === 'cancelled' && wish.refund !== 'later' && date.places.sold) {
-    await given(client.POST('/api/v1/showtimes/{showtime}/refunds', { params: { path }, body: { keep_fees: wish.refund === 'fees', reason: wish.reason.trim() } }));
-  }
+  if (job.refund) await given(client.POST('/api/v1/showtimes/{showtime}/refunds', { params: { path }, body: job.refund }));
   return { state: 'done' };
 }
