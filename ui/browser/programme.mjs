@@ -6,8 +6,8 @@ import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
 const HALF_HOUR_MS = 1_800_000;
 const read = (demo, id) => api(demo, 'GET', `/api/v1/showtimes/${id}`);
 
-/** An event of one's own in a small house: this evening, and about a change of clocks. */
-async function season(demo, title, starts) {
+/** A published event with 50 tickets at €10 for each of `starts`. Returns its id, then those of its dates. */
+export async function eventWithDates(demo, title, starts) {
   const venue = await api(demo, 'POST', '/api/v1/venues', { name: 'Studio', address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' });
   const event = await api(demo, 'POST', '/api/v1/events', { title });
   const price_tiers = [{ id: 'all', name: 'All', price: { amount: 1_000, currency: 'EUR' }, categories: ['Standing'] }];
@@ -17,7 +17,7 @@ async function season(demo, title, starts) {
   await api(demo, 'PATCH', `/api/v1/events/${event.id}`, { state: 'published' });
   return [event.id, ...made];
 }
-async function sell(demo, showtime, quantity) {
+export async function sell(demo, showtime, quantity) {
   const hold = await api(demo, 'POST', `/api/v1/showtimes/${showtime}/holds`, { areas: [{ area: 'Standing', quantity }] });
   await api(demo, 'POST', '/api/v1/orders', { holds: [hold.id], payment: { method: 'box_office', kind: 'cash' }, buyer: { name: 'Ada Lovelace', email: 'ada@example.org' } });
 }
@@ -25,7 +25,7 @@ async function sell(demo, showtime, quantity) {
 export const programme = (demo) => ({
   'programme: dates are found, changed together and led on from, and the day says what is left to do': async () => {
     const title = `Hamlet ${Date.now()}`;
-    const [event, tonight, first, second] = await season(demo, title, [new Date(Date.now() + HALF_HOUR_MS).toISOString(), '2027-10-30T18:30:00Z', '2027-10-31T19:30:00Z']);
+    const [event, tonight, first, second] = await eventWithDates(demo, title, [new Date(Date.now() + HALF_HOUR_MS).toISOString(), '2027-10-30T18:30:00Z', '2027-10-31T19:30:00Z']);
     await Promise.all([sell(demo, tonight, 2), sell(demo, first, 3)]);
     const page = await visitor(DESK);
     await signIn(demo, page);

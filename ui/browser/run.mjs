@@ -24,6 +24,7 @@ import { programme } from './programme.mjs';
 import { plans } from './plan.mjs';
 import { people } from './people.mjs';
 import { reached } from './reached.mjs';
+import { sales } from './sales.mjs';
 import { season } from './season.mjs';
 import { staff } from './staff.mjs';
 import { venues } from './venues.mjs';
@@ -68,7 +69,7 @@ async function each(scenarios, beside) {
 
 try {
   await open();
-  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...waitlist(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
+  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...waitlist(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
   const chosen = scenarios.filter(([name]) => wanted.some((words) => name.includes(words.trim())));
   await each(chosen.filter(([, run]) => !run.alone), BESIDE);
   await each(chosen.filter(([, run]) => run.alone), 1);

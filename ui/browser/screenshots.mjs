@@ -125,7 +125,7 @@ for (const [name, options] of Object.entries({
   await see('staff-sign-in', '/admin');
   await signIn(demo, page);
   await see('account-signed-in', '/account', () => page.getByText(demo.clerk.email).first().waitFor());
-  for (const [what, path, ready] of [['today', '', '.ticket'], ['house', `/house/${small.id}`, 'td[data-count]'], ['sale', `/sale/${small.id}`, 'input[type=number]'], ['orders', '/orders', 'tr[data-order]'], ['door', `/door/${small.id}`, '.verdict'], ['cluster', '/cluster', '[data-health=good]'], ['looks', '/looks', 'input[type=color], input[type=checkbox]'], ['messages', '/messages', 'iframe:not(.coming)'], ['keys', '/keys', 'form'], ['log', '/audit', '[data-deed]']]) {
+  for (const [what, path, ready] of [['today', '', '.ticket'], ['house', `/house/${small.id}`, 'td[data-count]'], ['sale', `/sale/${small.id}`, 'input[type=number]'], ['sales', '/sales', '[data-figure]'], ['orders', '/orders', 'tr[data-order]'], ['door', `/door/${small.id}`, '.verdict'], ['cluster', '/cluster', '[data-health=good]'], ['looks', '/looks', 'input[type=color], input[type=checkbox]'], ['messages', '/messages', 'iframe:not(.coming)'], ['keys', '/keys', 'form'], ['log', '/audit', '[data-deed]']]) {
     await see(`staff-${what}`, `/admin${path}`, () => page.locator(ready).first().waitFor());
   }
   await page.goto(`${demo.url}/admin/sale/${small.id}`);

@@ -11,6 +11,7 @@ type Who = Schemas['Role'] | 'operator';
 export const pages: Record<string, () => Promise<{ default: Page }>> = {
   '': () => import('../Today.svelte'),
   programme: () => import('../programme/Programme.svelte'),
+  sales: () => import('../sales/Sales.svelte'),
   house: () => import('../House.svelte'),
   waitlist: () => import('../Waitlist.svelte'),
   event: () => import('../event/Event.svelte'),
@@ -57,6 +58,7 @@ export const menu: { group: FrameKey; places: Place[] }[] = [
     places: [
       { word: 'programme', name: 'nav.season', for: 'staff', key: 'p' },
       { word: 'orders', name: 'nav.orders', for: 'staff', key: 'b' },
+      { word: 'sales', name: 'nav.sales', for: 'staff', key: 'r' },
       { word: 'vouchers', name: 'nav.vouchers', for: 'staff', key: 'v' },
     ],
   },

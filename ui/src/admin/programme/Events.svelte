@@ -67,6 +67,7 @@
             <td><span class="acts">
               <a href="/admin/dates/{event.id}" aria-label="{word(next ? 'programme.dates' : 'programme.dates.add')}: {event.title}">{word(next ? 'programme.dates' : 'programme.dates.add')}</a>
               <a href="/admin/prices/{event.id}" aria-label="{word('programme.prices')}: {event.title}">{word('programme.prices')}</a>
+              <a href="/admin/sales?event={event.id}" aria-label="{word('programme.sales')}: {event.title}">{word('programme.sales')}</a>
             </span></td>
           </tr>
         {/each}

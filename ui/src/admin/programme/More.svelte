@@ -49,6 +49,7 @@
       <li><a href="/admin/event/{date.event}">{word('programme.event')}</a></li>
       <li><a href="/admin/dates/{date.event}">{word('programme.dates')}</a></li>
       <li><a href="/admin/prices/{date.event}">{word('programme.prices')}</a></li>
+      <li><a href="/admin/sales?event={date.event}&showtime={date.id}">{word('programme.sales')}</a></li>
       <li><a href="/e/{date.event}{date.event_state === 'published' ? '' : `?preview=${organization()}`}" target="_blank">{word('programme.public')}</a></li>
     </ul>
   {/if}

@@ -1,0 +1,42 @@
+//! The sales page, in an organization of its own so that no other scenario changes its figures. It checks sums over the period and
+//! never a particular day, because midnight may pass while it runs.
+import assert from 'node:assert/strict';
+import { signIn, until } from './demo.mjs';
+import { eventWithDates, sell } from './programme.mjs';
+import { newHouse } from './season.mjs';
+import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
+
+export const sales = (demo) => ({
+  'sales: figures, charts and tables follow the period and the chosen date': async () => {
+    const { house, owner } = await newHouse(demo, `Riverside ${Date.now()}`);
+    const [, first, second, unsold] = await eventWithDates(house, 'Twelfth Night', ['2099-05-01T18:00:00Z', '2099-05-02T18:00:00Z', '2099-05-03T18:00:00Z']);
+    await sell(house, first, 5);
+    await sell(house, second, 2);
+    const page = await visitor(DESK);
+    await signIn(demo, page, owner);
+    const figures = (...expected) => until(`the figures are ${expected}`, async () => (await page.locator('[aria-busy=false] [data-figure]').allTextContents()).join() === expected.join(), 30_000);
+
+    await page.goto(`${demo.url}/admin/programme?view=events`);
+    await page.getByRole('link', { name: 'Sales: Twelfth Night' }).click();
+    await figures('7', '€70.00', '2');
+    await page.locator(`[data-date=${first}]`).getByText('10%').waitFor();
+
+    await page.getByRole('link', { name: '7 days' }).click();
+    const takings = page.getByRole('region', { name: 'Takings per day' });
+    await takings.getByRole('button', { name: 'Table' }).click();
+    await until('the table has a week', async () => (await takings.locator('tbody tr').count()) === 7, 30_000);
+    await takings.getByRole('row', { name: 'Total €70.00' }).waitFor();
+    const bars = page.getByRole('slider', { name: 'Tickets sold per day' });
+    await bars.press('Home');
+    await bars.and(page.locator('[aria-valuetext$=": 0"]')).waitFor();
+    assert.deepEqual(await barriers(page), []);
+
+    await page.locator(`[data-date=${second}] a`).click();
+    await figures('2', '€20.00', '1');
+    await page.setViewportSize(PHONE.viewport);
+    await until('the page fits a phone', async () => !(await tooWide(page)));
+    await page.getByRole('combobox', { name: 'Date', exact: true }).selectOption(unsold);
+    await page.getByRole('heading', { name: 'No tickets sold in the last 7 days' }).waitFor();
+    assert.deepEqual([await barriers(page), page.complaints], [[], []]);
+  },
+});

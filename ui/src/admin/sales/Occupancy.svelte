@@ -1,0 +1,47 @@
+<!-- How full each date is: a table with a bar in every row. -->
+<script lang="ts">
+  import { dayShort, time } from '../../i18n/format';
+  import { language } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import type { Listed } from '../programme';
+  import { filled, seatsOf } from '../programme/ways';
+  import { word } from './words';
+
+  let { title, dates, link }: { title: string; dates: Listed[]; link: (date: Listed) => string } = $props();
+  const AT_FIRST = 10;
+  let all = $state(false);
+  const percent = $derived(new Intl.NumberFormat(language(), { style: 'percent' }));
+</script>
+
+<section class="card" aria-labelledby="occupancy">
+  <header><h2 id="occupancy">{title}</h2></header>
+  {#if dates.length}
+    <div class="table-scroll">
+      <table class="list-table cards">
+        <thead><tr><th scope="col">{word('sales.date')}</th><th scope="col">{word('sales.event')}</th><th scope="col" class="n">{word('sales.sold')}</th><th scope="col">{word('sales.occupancy')}</th></tr></thead>
+        <tbody>
+          {#each all ? dates : dates.slice(0, AT_FIRST) as date (date.id)}
+            {@const [zone, share] = [date.zone ?? 'UTC', filled(date.places)]}
+            <tr data-date={date.id}>
+              <th scope="row" class="whole"><a href={link(date)}>{dayShort(date.starts_at, zone)}, <Exact text={time(date.starts_at, zone)} /></a></th>
+              <td>{date.title}</td>
+              <td class="n">{word('sales.of', { sold: date.places.sold, all: seatsOf(date.places) })}</td>
+              <td class="whole share"><div><svg aria-hidden="true"><rect width="{share}%" height="100%" /></svg><span class="n">{percent.format(share / 100)}</span></div></td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </div>
+    {#if dates.length > AT_FIRST}<footer><button class="button quiet" type="button" aria-expanded={all} onclick={() => (all = !all)}>{word(all ? 'sales.fewer' : 'sales.more', { n: dates.length })}</button></footer>{/if}
+  {:else}
+    <div class="empty"><p>{word('sales.upcoming.none')}</p><a class="button" href="/admin/programme">{word('sales.programme')}</a></div>
+  {/if}
+</section>
+
+<style>
+  table { inline-size: 100%; }
+  th { white-space: nowrap; }
+  .share { inline-size: 35%; }
+  .share div { display: grid; grid-template-columns: minmax(3rem, 1fr) 5ch; align-items: center; gap: var(--s2); }
+  svg { inline-size: 100%; block-size: 0.625rem; border-radius: 1px; background: var(--hair); fill: var(--accent); }
+</style>

@@ -1,0 +1,140 @@
+<!-- How sales are going: key figures against the previous period, tickets and takings per day, and how full the next dates are.
+     The period and the filters are in the URL. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
+  import { type Problem, problemOf } from '../../api/problem';
+  import { date, dayKey, money } from '../../i18n/format';
+  import { language } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { go, here } from '../../router.svelte';
+  import { events as readEvents } from '../dates/reading';
+  import Head from '../frame/Head.svelte';
+  import { every, type Listed, pages } from '../programme';
+  import Refusal from '../Refusal.svelte';
+  import { repeat } from '../repeat.svelte';
+  import Chart from './Chart.svelte';
+  import Occupancy from './Occupancy.svelte';
+  import { currenciesOf, type Day, type Filter, filterOf, growth, PERIODS, rangeOf, takingsIn, total, urlOf } from './report';
+  import { word } from './words';
+
+  let { id: _ }: { id: string } = $props();
+  const REFRESH_MS = 60_000;
+  const PLAYING = ['on_sale', 'closed'];
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+  /** It stays on the page, with the filter it was made for, until the next one has arrived. */
+  let report: { filter: Filter; current: Day[]; previous: Day[]; dates: Listed[] } | undefined = $state.raw();
+  let events: Schemas['Event'][] | undefined = $state.raw();
+  let problem: Problem | undefined = $state.raw();
+
+  const filter = $derived(filterOf(here.query));
+  const loading = $derived(report?.filter !== filter && !problem);
+  const to = (change: Partial<Filter>) => urlOf({ ...filter, ...change });
+  const number = (value: number) => new Intl.NumberFormat(language()).format(value);
+  const signed = (share: number) => new Intl.NumberFormat(language(), { style: 'percent', signDisplay: 'exceptZero' }).format(share);
+  const amountIn = (currency: string) => (amount: number, short = false) => money({ amount, currency }, short);
+  const tickets = (day: Day) => day.tickets;
+  const named = (day: Day | undefined) => date(day?.day ?? '', 'UTC', { day: 'numeric', month: 'long', year: 'numeric' });
+  const isUpcoming = (one: Listed) => PLAYING.includes(one.state ?? '') && Date.parse(one.starts_at) > untrack(now);
+
+  /** All dates of an event, to choose from; without an event, the first page of upcoming dates. */
+  async function readDates(event: string, from: string): Promise<Listed[]> {
+    if (event) return every({ event });
+    for await (const page of pages({ from, state: PLAYING.join() })) return page;
+    return [];
+  }
+  async function load(): Promise<void> {
+    const asked = filter;
+    const { days, event, showtime } = asked;
+    const at = new Date(now()).toISOString();
+    const query = { ...rangeOf(dayKey(at, zone), days), time_zone: zone, ...(showtime ? { showtime } : event ? { event } : {}) };
+    try {
+      const [sales, dates, all] = await Promise.all([given(client.GET('/api/v1/sales', { params: { query } })), readDates(event, at), events ?? readEvents()]);
+      if (asked !== filter) return;
+      report = { filter: asked, current: sales.days.slice(-days), previous: sales.days.slice(0, -days), dates };
+      [events, problem] = [all.toSorted((a, b) => a.title.localeCompare(b.title)), undefined];
+    } catch (error) {
+      if (asked !== filter) return;
+      problem = problemOf(error);
+      if (report?.filter !== asked) report = undefined;
+    }
+  }
+  $effect(() => {
+    if (filter) untrack(() => void load());
+  });
+  repeat(REFRESH_MS, async () => {
+    if (!loading) await load();
+  });
+</script>
+
+<Head title={word('sales')} sub={report && `${named(report.current[0])} – ${named(report.current.at(-1))}`}>
+  <span class="either" role="group" aria-label={word('sales.period')}>{#each PERIODS as days (days)}<a href={to({ days })} aria-current={days === filter.days ? 'true' : undefined}>{word('sales.days', { n: days })}</a>{/each}</span>
+</Head>
+{#if events?.length}
+  <div class="above">
+    <select class="input" aria-label={word('sales.event')} value={filter.event} onchange={(e) => go(to({ event: e.currentTarget.value, showtime: '' }), true)}>
+      <option value="">{word('sales.events.all')}</option>
+      {#each events as event (event.id)}<option value={event.id}>{event.title}</option>{/each}
+    </select>
+    {#if filter.event}
+      <select class="input" aria-label={word('sales.date')} value={filter.showtime} onchange={(e) => go(to({ showtime: e.currentTarget.value }), true)}>
+        <option value="">{word('sales.dates.all')}</option>
+        {#each report?.dates.filter((one) => one.event === filter.event) ?? [] as one (one.id)}<option value={one.id}>{date(one.starts_at, one.zone ?? 'UTC', { dateStyle: 'medium', timeStyle: 'short' })}</option>{/each}
+      </select>
+    {/if}
+    {#if filter.showtime}<a class="button quiet" href="/admin/orders?showtime={filter.showtime}">{word('sales.orders.see')}</a>{/if}
+  </div>
+{/if}
+{#if problem}<Refusal {problem} retry={load} />{/if}
+<p class="vh" role="status">{report ? word('sales.status', { n: total(report.current, tickets), days: report.filter.days }) : ''}</p>
+{#if report}
+  {@const { current, previous, dates, filter: { days, showtime } } = report}
+  {@const currencies = currenciesOf([...previous, ...current])}
+  {@const suffix = (currency: string) => (currencies.length > 1 ? ` (${currency})` : '')}
+  {#snippet figure(name: string, value: (day: Day) => number, format: (value: number) => string)}
+    {@const [sum, before] = [total(current, value), total(previous, value)]}
+    {@const change = growth(sum, before)}
+    <div>
+      <dt>{name}</dt>
+      <dd data-figure><Exact text={format(sum)} /></dd>
+      <dd>{#if change === undefined}{word('sales.before.none', { n: days })}{:else}<Filled text={word('sales.before', { n: days })} change={signed(change)} before={format(before)} />{/if}</dd>
+    </div>
+  {/snippet}
+  <div class="stack" aria-busy={loading}>
+    <dl class="figures">
+      {@render figure(word('sales.tickets'), tickets, number)}
+      {#each currencies as currency (currency)}{@render figure(word('sales.takings') + suffix(currency), takingsIn(currency), amountIn(currency))}{/each}
+      {@render figure(word('sales.orders'), (day) => day.orders, number)}
+    </dl>
+    {#if total(current, tickets)}
+      <div class="charts">
+        <Chart title={word('sales.tickets.daily')} column={word('sales.tickets')} days={current} value={tickets} format={number} />
+        {#each currenciesOf(current) as currency (currency)}
+          <Chart title={word('sales.takings.daily') + suffix(currency)} column={word('sales.takings')} days={current} value={takingsIn(currency)} format={amountIn(currency)} />
+        {/each}
+      </div>
+      <p class="small dim">{word('sales.counted', { zone })}</p>
+    {:else}
+      {@const longest = Math.max(...PERIODS)}
+      <div class="card empty">
+        <h2>{word('sales.none', { n: days })}</h2>
+        <p>{word('sales.none.more')}</p>
+        {#if days < longest}<a class="button" href={to({ days: longest })}>{word('sales.none.longer')}</a>{/if}
+      </div>
+    {/if}
+    <Occupancy title={word(showtime ? 'sales.occupancy' : 'sales.upcoming')} dates={dates.filter((one) => (showtime ? one.id === showtime : isUpcoming(one)))} link={(one) => (showtime ? `/admin/house/${one.id}` : to({ event: one.event, showtime: one.id }))} />
+  </div>
+{:else if !problem}
+  <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
+{/if}
+
+<style>
+  select { max-inline-size: min(100%, 22rem); }
+  p { max-inline-size: none; }
+  .figures { margin: 0; grid-template-columns: repeat(auto-fit, minmax(min(100%, 13rem), 1fr)); }
+  .charts { display: grid; gap: var(--gap); grid-template-columns: repeat(auto-fit, minmax(min(100%, 32rem), 1fr)); align-items: start; }
+  [aria-busy='true'] { cursor: progress; }
+</style>

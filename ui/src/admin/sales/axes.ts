@@ -1,0 +1,17 @@
+//! Where a bar chart has its grid lines and labels.
+const MAX_STEPS = 4;
+
+/** Round, whole values from 0 up to at least `max`. */
+export function gridLines(max: number): number[] {
+  const least = Math.max(1, max / MAX_STEPS);
+  const power = 10 ** Math.floor(Math.log10(least));
+  const step = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+  return Array.from({ length: Math.max(1, Math.ceil(max / step)) + 1 }, (_, i) => i * step);
+}
+
+/** Which days get a label if `room` labels fit: evenly spaced back from the last one, in whole weeks unless they are close together. */
+export function labelled(days: number, room: number): number[] {
+  const least = Math.ceil(days / Math.max(1, room));
+  const step = least > 3 ? Math.ceil(least / 7) * 7 : least;
+  return Array.from({ length: days }, (_, i) => i).filter((i) => (days - 1 - i) % step === 0);
+}
