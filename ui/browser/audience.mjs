@@ -40,7 +40,7 @@ async function write(demo, options) {
   await sure.getByText('Hello ada,').waitFor();
   await look('preview');
   // Nothing has gone out, and nothing does if one thinks better of it.
-  await sure.getByRole('button', { name: 'Leave it' }).click();
+  await sure.getByRole('button', { name: 'Go back' }).click();
   assert.equal((await api(demo, 'GET', `/api/v1/showtimes/${showtime}/messages`)).items.length, 0);
   assert.equal(await page.getByLabel('Subject').inputValue(), 'The doors open late');
   await page.getByRole('button', { name: 'Preview' }).click();

@@ -63,7 +63,7 @@ export const events = (demo) => {
       await page.getByRole('link', { name: 'Description of a picture' }).waitFor();
       assert.equal(await page.getByRole('link', { name: 'Next: add dates' }).getAttribute('href'), `/admin/dates/${event.id}`);
       await page.getByRole('button', { name: 'Publish event' }).click();
-      await page.getByText('It’s published.').waitFor();
+      await page.getByText('Your event is published.').waitFor();
       // From here on buyers see a change when that is wanted; until then this browser keeps it, and shows how it will be.
       await title(page).fill(`${name}?`);
       await page.getByText('1 change not published').waitFor();

@@ -17,11 +17,11 @@ export const first = (demo) => ({
     await page.goto(`${demo.url}/admin`);
     await page.locator('[data-first="0"]').waitFor();
     assert.equal(await page.locator('[data-step]').count(), 3);
-    await button('Go on without').click();
+    await button('Skip for now').click();
     await page.locator('[data-step=payment] .ok').waitFor();
     await good();
 
-    await button('Fill with an example').click();
+    await button('Add example data').click();
     await page.locator('section[data-example=there]').waitFor();
     await page.locator('[data-date]').first().waitFor();
     // What is not the house's own leaves its first step where it was.
@@ -47,7 +47,7 @@ export const first = (demo) => ({
     await good();
     await sheet.getByRole('button', { name: 'Remove the example' }).click();
     await page.locator('section[data-example]').waitFor({ state: 'detached' });
-    await button('Fill with an example').waitFor();
+    await button('Add example data').waitFor();
     assert.deepEqual([await example(), (await api(house, 'GET', '/api/v1/orders')).items, (await api(house, 'GET', `/api/v1/venues?organization=${organization}`)).items], [null, [], []]);
     await good();
   },

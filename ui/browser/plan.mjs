@@ -66,9 +66,9 @@ export const plans = (demo) => ({
     await page.keyboard.press('Delete');
     await page.getByText('2 of the seats you removed are sold (1 date)').waitFor();
     await button('Save…').click();
-    await asked.getByText('1 date keeps the version before:').waitFor();
+    await asked.getByText('1 date keeps the previous version:').waitFor();
     await look(page, 'lost');
-    await asked.getByRole('button', { name: 'Leave it' }).click();
+    await asked.getByRole('button', { name: 'Go back' }).click();
 
     // Undone, and a category called otherwise: the date goes over with its price.
     await page.keyboard.press('Control+z');

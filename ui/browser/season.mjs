@@ -78,7 +78,7 @@ async function setUp(page, hand, title) {
   await hand.write(field('Town'), 'Vienna');
   await hand.choose(field('Country'), 'Austria');
   await next(button('Add venue'));
-  await next(link('Make a plan from numbers'));
+  await next(link('Generate a plan'));
   for (let n = 0; n < 2; n++) await hand.press(button('Add a price category'));
   for (const [nth, name] of ['Front', 'Middle', 'Back'].entries()) await hand.write(field('Price category').nth(nth), name);
   await next(button('Save plan for 240 people'));
@@ -110,7 +110,7 @@ async function setUp(page, hand, title) {
   await next(button('Save and put 20 dates on sale'));
   await next(link('Publish the event'));
   await next(button('Publish event'));
-  await page.getByText('It’s published.').waitFor();
+  await page.getByText('Your event is published.').waitFor();
   if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/season-${++shots}.png`, fullPage: true });
 }
 

@@ -371,11 +371,11 @@ export const staff = (demo) => ({
     await task.getByRole('button', { name: 'Try again' }).click();
     await task.waitFor({ state: 'detached' });
     await task.waitFor({ timeout: 30_000 });
-    await task.getByRole('button', { name: 'It was done' }).click();
+    await task.getByRole('button', { name: 'It went through' }).click();
     const sure = page.getByRole('dialog');
     await sure.getByLabel(/^Note/).fill('sent by bank transfer');
     assert.deepEqual(await barriers(page), []);
-    await sure.getByRole('button', { name: 'It was done' }).click();
+    await sure.getByRole('button', { name: 'It went through' }).click();
     await task.waitFor({ state: 'detached' });
     assert.equal((await api(demo, 'GET', `/api/v1/orders/${order}`)).state, 'refunded');
     good(page);
@@ -392,7 +392,7 @@ export const staff = (demo) => ({
     await until('two move', async () => (await page.locator('[data-steps] li').count()) === 2);
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Move 2 tickets' }).click();
-    await page.getByRole('dialog').getByText('No money moves').waitFor();
+    await page.getByRole('dialog').getByText('The price stays the same').waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('dialog').getByRole('button', { name: 'Move 2 tickets' }).click();
     await page.getByText('Moved.').waitFor();

@@ -19,7 +19,7 @@ export const venues = (demo) => ({
     await page.getByRole('textbox', { name: 'Town' }).fill('Graz');
     await page.getByLabel('Place on the map').fill('47,0707 15,4395');
     await button('Add venue').click();
-    await page.getByRole('link', { name: `Make a plan from numbers: ${name}` }).click();
+    await page.getByRole('link', { name: `Generate a plan: ${name}` }).click();
 
     // The drawing is there before the server has said anything; what it refuses stands beside its field.
     await page.getByLabel('Rows', { exact: true }).fill('6');

@@ -151,7 +151,7 @@ export const waitlist = (demo) => ({
     await page.goto(`${demo.url}/admin/house/${showtime.id}`);
     await page.getByRole('link', { name: 'Waitlist (2)' }).click();
     await page.locator('[data-figure=tickets]').filter({ hasText: '4' }).waitFor();
-    await page.getByRole('checkbox', { name: 'Offer seats that come back' }).click();
+    await page.getByRole('checkbox', { name: 'Offer returned seats' }).click();
     await until('offers are paused', async () => (await api(demo, 'GET', `/api/v1/showtimes/${showtime.id}/waitlist`)).paused);
     await release(demo, last);
     const row = (entry) => page.locator(`[data-entry=${entry.id}]`);
