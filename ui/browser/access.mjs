@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
+import { house } from './odd-browsers.mjs';
 import { barriers, DESK, fillIn, inEach, live, openLarge, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
 
 export const access = (demo) => ({
@@ -76,9 +77,8 @@ export const access = (demo) => ({
 
   'the month view and its days are without barriers': async () => {
     const page = await visitor(DESK);
-    const found = await api(demo, 'GET', '/api/v1/search?limit=100');
-    const many = found.items.find((e) => e.showtimes_total > 3);
-    await page.goto(`${demo.url}/e/${many.id}`);
+    const { event } = await house(demo, { starts: [1, 2, 3, 4].map((day) => `2099-01-0${day}T19:00:00Z`) });
+    await page.goto(`${demo.url}/e/${event}`);
     await page.getByRole('button', { name: 'Month', exact: true }).click();
     await page.locator('.calendar a').first().waitFor();
     assert.deepEqual(await barriers(page), []);

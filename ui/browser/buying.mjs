@@ -247,7 +247,7 @@ export const buying = (demo) => ({
   'places of an area are bought by number': async () => {
     const page = await visitor(PHONE);
     const found = await api(demo, 'GET', '/api/v1/search?limit=100');
-    const of = found.items.flatMap((e) => e.showtimes).find((s) => s.venue_name === 'Kesselhaus' && s.state === 'on_sale');
+    const of = found.items.flatMap((e) => e.showtimes).find((s) => s.venue_name === 'Kesselhaus' && s.state === 'on_sale' && Date.parse(s.starts_at) > Date.now() + 86_400_000);
     await page.goto(`${demo.url}/s/${of.id}`);
     const more = page.locator('.area').first().getByRole('button', { name: 'More' });
     await more.tap();

@@ -33,6 +33,7 @@ export const first = (demo) => ({
 
     // One of its dates goes with its orders; then all the rest.
     const dates = page.locator('tr[data-date]');
+    await dates.first().waitFor();
     const before = await dates.count();
     await dates.last().getByRole('checkbox').check();
     await button('Delete…').click();

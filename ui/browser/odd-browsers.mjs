@@ -220,7 +220,7 @@ export const oddBrowsers = (demo) => ({
 
   ...both('two dates at the same time of a day whose clocks go back can be told apart', async (options) => {
     const page = await visitor(options);
-    const { event } = await house(demo, { starts: ['2027-10-31T00:30:00Z', '2027-10-31T01:30:00Z'] });
+    const { event } = await house(demo, { starts: ['2099-10-25T00:30:00Z', '2099-10-25T01:30:00Z'] });
     await page.goto(`${demo.url}/e/${event}`);
     await page.locator('.when').nth(1).waitFor();
     assert.deepEqual(await page.locator('.when').allTextContents(), ['Sunday, 2:30 GMT+2', 'Sunday, 2:30 GMT+1']);

@@ -1,6 +1,7 @@
 //! The programme of the house: its dates are found, changed together and led on from; and the day that begins with it.
 import assert from 'node:assert/strict';
 import { api, signIn, until } from './demo.mjs';
+import { newHouse } from './season.mjs';
 import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
 
 const HALF_HOUR_MS = 1_800_000;
@@ -25,15 +26,17 @@ export async function sell(demo, showtime, quantity) {
 export const programme = (demo) => ({
   'programme: dates are found, changed together and led on from, and the day says what is left to do': async () => {
     const title = `Hamlet ${Date.now()}`;
-    const [event, tonight, first, second] = await eventWithDates(demo, title, [new Date(Date.now() + HALF_HOUR_MS).toISOString(), '2027-10-30T18:30:00Z', '2027-10-31T19:30:00Z']);
-    await Promise.all([sell(demo, tonight, 2), sell(demo, first, 3)]);
+    // In an organization of its own, the first date is listed under today or, just before midnight, as the next one.
+    const { house, owner } = await newHouse(demo, `Globe ${Date.now()}`);
+    const [event, tonight, first, second] = await eventWithDates(house, title, [new Date(Date.now() + HALF_HOUR_MS).toISOString(), '2099-10-24T18:30:00Z', '2099-10-25T19:30:00Z']);
+    await Promise.all([sell(house, tonight, 2), sell(house, first, 3)]);
     const page = await visitor(DESK);
-    await signIn(demo, page);
+    await signIn(demo, page, owner);
     const row = (id) => page.locator(`tr[data-date=${id}]`);
     const dialog = page.getByRole('dialog');
 
     // Both are chosen, and play at another time of the clock, which is set back between them. What was typed outlasts a reload.
-    await page.goto(`${demo.url}/admin/programme?month=2027-10&q=${encodeURIComponent(title)}`);
+    await page.goto(`${demo.url}/admin/programme?month=2099-10&q=${encodeURIComponent(title)}`);
     await row(first).getByText('€30').waitFor();
     assert.equal(await page.locator('tr[data-date]').count(), 2);
     assert.deepEqual(await barriers(page), []);
@@ -44,7 +47,7 @@ export const programme = (demo) => ({
     assert.equal(await dialog.getByLabel('New time').inputValue(), '19:00');
     await dialog.getByRole('button', { name: 'Change 2 dates' }).click();
     await page.locator('[data-run=done]').waitFor();
-    assert.deepEqual(await Promise.all([first, second].map(async (id) => (await read(demo, id)).local_starts_at.slice(11, 16))), ['19:00', '19:00']);
+    assert.deepEqual(await Promise.all([first, second].map(async (id) => (await read(house, id)).local_starts_at.slice(11, 16))), ['19:00', '19:00']);
 
     // By keys alone: the first is chosen and called off, with its numbers said before.
     await page.locator('#main').focus();
@@ -55,21 +58,21 @@ export const programme = (demo) => ({
     assert.deepEqual(await barriers(page), []);
     await dialog.getByRole('button', { name: 'Call off and refund €30.00' }).press('Enter');
     await page.locator('[data-run=done]').waitFor();
-    assert.equal((await read(demo, first)).state, 'cancelled');
-    await until('its tickets are refunded', async () => (await api(demo, 'GET', `/api/v1/showtimes/${first}/refunds`)).state === 'done');
+    assert.equal((await read(house, first)).state, 'cancelled');
+    await until('its tickets are refunded', async () => (await api(house, 'GET', `/api/v1/showtimes/${first}/refunds`)).state === 'done');
 
     // From a date in the calendar to all that belongs to it.
     await page.getByRole('link', { name: 'Calendar' }).click();
-    await page.locator(`[data-day="2027-10-31"] [data-date=${second}]`).click();
+    await page.locator(`[data-day="2099-10-25"] [data-date=${second}]`).click();
     await page.locator(`#ways a[href="/admin/prices/${event}"]`).waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.keyboard.press('h');
     await page.waitForURL(`${demo.url}/admin/house/${second}`);
 
     // The day has this evening's figures, also at the thumb.
-    await api(demo, 'PATCH', `/api/v1/showtimes/${tonight}`, { state: 'postponed' });
+    await api(house, 'PATCH', `/api/v1/showtimes/${tonight}`, { state: 'postponed' });
     const phone = await visitor(PHONE);
-    await signIn(demo, phone);
+    await signIn(demo, phone, owner);
     await phone.goto(`${demo.url}/admin`);
     assert.equal(await phone.locator(`[data-date=${tonight}] [data-count=sold]`).textContent(), '2');
     await phone.locator('[data-need=date]').filter({ hasText: title }).getByRole('link', { name: 'Set date' }).waitFor();
