@@ -73,7 +73,7 @@
       {#each sheet.groups as group, nth (group.id)}
         <tr aria-current={brush === group.id ? 'true' : undefined} onfocusin={() => onlit(group.categories)} onfocusout={() => onlit([])} onpointerenter={() => onlit(group.categories)} onpointerleave={() => onlit([])} data-group={group.id}>
           <td class="picks">{#if seated}<button class="pick" type="button" aria-pressed={brush === group.id} aria-label={word('prices.paint', { name: group.name })} title={word('prices.paint', { name: group.name })} onclick={() => (brush = brush === group.id ? '' : group.id)}><i class="swatch" data-tier={group.tint}></i></button>{#if nth < 9}<kbd aria-hidden="true">{nth + 1}</kbd>{/if}{:else}<i class="swatch" data-tier={group.tint}></i>{/if}</td>
-          <th scope="row"><input class="input called" maxlength="200" id="{group.id}/name" aria-label={word('prices.group.name')} aria-invalid={bad(`${group.id}/name`)} bind:value={group.name} />{#if group.categories.join() !== group.name && known.includes(group.categories[0] ?? '')}<span class="small dim">{group.categories.join(', ')}</span>{/if}</th>
+          <th scope="row"><span class="called" data-text={group.name}><textarea class="input" rows="1" cols="1" maxlength="200" id="{group.id}/name" aria-label={word('prices.group.name')} aria-invalid={bad(`${group.id}/name`)} bind:value={() => group.name, (name) => (group.name = name.replaceAll('\n', ' '))} onkeydown={(e) => { if (e.key === 'Enter') e.preventDefault(); }}></textarea></span>{#if group.categories.join() !== group.name && known.includes(group.categories[0] ?? '')}<span class="small dim">{group.categories.join(', ')}</span>{/if}</th>
           {#each sheet.columns as column (column.id)}
             {@const at = `${group.id}/${column.id}/${phase}`}
             {@const total = totals(sheet, group, column.id, phase) ?? totals(sheet, group, column.id)}
@@ -104,8 +104,12 @@
   .pick:hover { background: var(--hover); border-color: var(--line); }
   .pick[aria-pressed='true'] { border-color: var(--ink); background: var(--card); }
   .swatch { display: block; inline-size: 1rem; block-size: 1rem; border-radius: 3px; }
-  .called { display: block; inline-size: 100%; min-inline-size: 7rem; margin-inline-start: calc(-0.625rem - 1px); font-weight: 550; }
-  .called:not(:hover, :focus, [aria-invalid='true']) { border-color: transparent; background: none; }
+  /* A long name wraps: an invisible copy of it gives the field its size. */
+  .called { display: grid; min-inline-size: 7rem; margin-inline-start: calc(-0.625rem - 1px); font-weight: 550; }
+  .called::after { content: attr(data-text) ' '; visibility: hidden; white-space: pre-wrap; border: 1px solid; }
+  .called::after, textarea { grid-area: 1 / 1; padding: 0.25rem 0.625rem; font: inherit; }
+  textarea { align-content: center; overflow: hidden; resize: none; }
+  textarea:not(:hover, :focus, [aria-invalid='true']) { border-color: transparent; background: none; }
   th > .dim { font-weight: 400; }
   .amount { inline-size: 5.25rem; text-align: end; }
   .input[aria-invalid='true'] { border-color: var(--bad); box-shadow: 0 0 0 1px var(--bad); }
