@@ -49,6 +49,16 @@ export const programme = (demo) => ({
     await page.locator('[data-run=done]').waitFor();
     assert.deepEqual(await Promise.all([first, second].map(async (id) => (await read(house, id)).local_starts_at.slice(11, 16))), ['19:00', '19:00']);
 
+    // Both are copied to next year as drafts; doing it twice adds nothing.
+    for (let round = 0; round < 2; round++) {
+      await page.getByRole('checkbox', { name: 'Select all dates' }).check();
+      await page.getByRole('button', { name: 'Copy…' }).click();
+      await dialog.getByRole('button', { name: 'Copy 2 dates' }).click();
+      await page.locator('[data-run=done]').getByRole('button', { name: 'Close' }).click();
+    }
+    const { items } = await api(house, 'GET', `/api/v1/events/${event}/showtimes`);
+    assert.deepEqual(items.filter((date) => date.state === 'draft').map((date) => date.local_starts_at.slice(0, 16)).sort(), ['2100-10-23T19:00', '2100-10-24T19:00']);
+
     // By keys alone: the first is chosen and called off, with its numbers said before.
     await page.locator('#main').focus();
     for (const key of ['ArrowDown', 'x']) await page.keyboard.press(key);

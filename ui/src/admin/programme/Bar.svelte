@@ -11,7 +11,7 @@
   type Props = { wanted: Wanted; all: Listed[]; picked: Listed[]; onask: (kind: Kind) => void; onnone: () => void };
   let { wanted, all, picked, onask, onnone }: Props = $props();
   const STATES = ['draft', 'on_sale', 'closed', 'postponed', 'cancelled'] as const;
-  const KINDS = ['time', 'opening', 'on_sale', 'closed', 'postponed', 'cancelled'] as const;
+  const KINDS = ['time', 'opening', 'on_sale', 'closed', 'copy', 'postponed', 'cancelled'] as const;
   /** The address changes once somebody stops typing for so long. */
   const PAUSE_MS = 250;
 

@@ -20,6 +20,7 @@
   import Calendar from './Calendar.svelte';
   import Change from './Change.svelte';
   import { BLANK, type Kind, patchOf, type Wish } from './changes';
+  import Copy from './Copy.svelte';
   import Events from './Events.svelte';
   import First from './First.svelte';
   import List from './List.svelte';
@@ -63,6 +64,8 @@
   const ahead = $derived(month === today.slice(0, 7) && !wanted.earlier ? dates.filter((date) => dayOf(date) >= today) : dates);
   const listed = $derived(ahead.length ? ahead : dates);
   const picked = $derived(Object.values(months).flat().filter((date) => chosen.has(date.id)));
+  /** The selected dates that are not called off, the earliest first. */
+  const standing = $derived(picked.filter(canStop).sort((a, b) => a.starts_at.localeCompare(b.starts_at)));
   const named = $derived(shown(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', year: 'numeric' }));
   const searches = $derived(!!(wanted.venue || wanted.state || wanted.event || wanted.q));
   const to = (change: Partial<Wanted>) => addressOf({ ...wanted, ...change });
@@ -199,10 +202,12 @@
   {/if}
 </section>
 <More bind:this={more} {at} {plans} />
-{#if wish && picked.some(canStop)}
+{#if wish && standing.length}
   {#if wish.kind === 'postponed' || wish.kind === 'cancelled'}
-    <Stop what={wish.kind} dates={picked.filter(canStop).sort((a, b) => a.starts_at.localeCompare(b.starts_at))} bind:reason={wish.reason} bind:refund={wish.refund} onno={() => (wish = undefined)}
+    <Stop what={wish.kind} dates={standing} bind:reason={wish.reason} bind:refund={wish.refund} onno={() => (wish = undefined)}
       onyes={(concerned, how) => start(concerned, { kind: how.kind, patch: (date) => stopPatch(date, how), refund: how.refund })} />
+  {:else if wish.kind === 'copy'}
+    <Copy bind:weeks={wish.weeks} dates={standing} onno={() => (wish = undefined)} onyes={(concerned, days) => start(concerned, { kind: 'copy', days })} />
   {:else}
     <Change bind:wish dates={picked} onno={() => (wish = undefined)} onyes={(concerned, how) => start(concerned, { kind: how.kind, patch: (date) => patchOf(date, how) })} />
   {/if}

@@ -5,10 +5,10 @@ import { moved, type Patch } from '../dates/patches';
 import { atClock, momentOf } from '../wall';
 
 type Showtime = Schemas['Showtime'];
-export type Kind = 'time' | 'on_sale' | 'closed' | 'opening' | 'postponed' | 'cancelled';
+export type Kind = 'time' | 'on_sale' | 'closed' | 'opening' | 'copy' | 'postponed' | 'cancelled';
 /** What is wanted, as its form has it. `opens`: at once, on a day, or so many days before each date. `refund`: whether tickets of dates that
- *  are called off are refunded at once, with their fees or without. */
-export const BLANK = { kind: 'time' as Kind, clock: '', opens: 'at' as 'now' | 'at' | 'before', at: '', days: 28, reason: '', refund: 'all' as 'all' | 'fees' | 'later' };
+ *  are called off are refunded at once, with their fees or without. `weeks`: how much later copies are. */
+export const BLANK = { kind: 'time' as Kind, clock: '', opens: 'at' as 'now' | 'at' | 'before', at: '', days: 28, weeks: 52, reason: '', refund: 'all' as 'all' | 'fees' | 'later' };
 export type Wish = typeof BLANK;
 
 /** What is to be changed of a date; nothing if it is so already, or cannot be so any more. */

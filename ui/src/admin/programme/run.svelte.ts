@@ -3,12 +3,16 @@
 import { client, given, type Schemas } from '../../api/client';
 import { type Problem, problemOf } from '../../api/problem';
 import type { Refunding } from '../dates/changing';
-import type { Patch } from '../dates/patches';
-import type { Listed } from '../programme';
+import { type Patch, startAfter } from '../dates/patches';
+import { copied } from '../dates/series';
+import { every, type Listed } from '../programme';
+import { later } from '../wall';
 import type { Kind } from './changes';
 
-/** What to do with each date. `patch` is given the date as it is by then, and returns nothing if it needs no change. */
-export type Job = { kind: Kind; patch: (date: Schemas['Showtime']) => Patch | undefined; refund?: Refunding | undefined };
+/** What to do with each date: change it, or copy it to `days` later. */
+export type Job = Edit | { kind: 'copy'; days: number };
+/** `patch` is given the date as it is by then, and returns nothing if it needs no change. */
+type Edit = { kind: Kind; patch: (date: Schemas['Showtime']) => Patch | undefined; refund?: Refunding | undefined };
 /** How it went for a date. `met` is what somebody else made of it meanwhile: nothing was changed then. */
 export type Row = { date: Listed; state: 'waits' | 'done' | 'refused'; problem?: Problem; met?: Schemas['Showtime'] };
 
@@ -38,7 +42,7 @@ class Run {
     this.busy = true;
     for (const [at, row] of this.rows.entries()) {
       if (row.state !== 'waits' || !this.job) continue;
-      const now = await one(row.date, this.job).catch((error: unknown): Partial<Row> => ({ state: 'refused', problem: problemOf(error) }));
+      const now = await ('patch' in this.job ? one(row.date, this.job) : copy(row.date, this.job.days)).catch((error: unknown): Partial<Row> => ({ state: 'refused', problem: problemOf(error) }));
       this.rows = this.rows.with(at, { ...row, ...now });
     }
     this.busy = false;
@@ -46,10 +50,21 @@ class Run {
 }
 export const run = new Run();
 
+/** Adds the copy as a draft, unless the event already plays there at that time: trying again makes no duplicates. */
+async function copy(date: Listed, days: number): Promise<Partial<Row>> {
+  const from = startAfter(date, days);
+  const existing = await every({ event: date.event, from, until: later(from, 1) });
+  if (!existing.some((other) => other.venue === date.venue && other.state !== 'cancelled')) {
+    const [series] = copied([date], days);
+    await given(client.POST('/api/v1/events/{event}/showtimes/series', { params: { path: { event: date.event } }, body: series as Schemas['SeriesBody'] }));
+  }
+  return { state: 'done' };
+}
+
 /** Whoever changes a date at the same time may do so twice; then it is refused. */
 const TRIES = 3;
 
-async function one(date: Listed, job: Job, tries = TRIES): Promise<Partial<Row>> {
+async function one(date: Listed, job: Edit, tries = TRIES): Promise<Partial<Row>> {
   const path = { showtime: date.id };
   const asked = client.GET('/api/v1/showtimes/{showtime}', { params: { path } });
   const [now, version] = [await given(asked), (await asked).response.headers.get('etag') ?? ''];
