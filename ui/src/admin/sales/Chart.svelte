@@ -60,7 +60,7 @@
       <p aria-hidden="true"><span class="keys"><span><kbd>←</kbd><kbd>→</kbd> {word('sales.day')}</span></span><span class="push"><Exact text={reading} /></span></p>
       <div class="plot" translate="no" style:margin-inline-start="{format(top, true).length + 1}ch" bind:clientWidth={width}>
         <svg aria-hidden="true" onpointerdown={point} onpointermove={point} onpointerleave={(e) => { if (e.pointerType === 'mouse') picked = undefined; }}>
-          {#if picked !== undefined}<rect class="band" x={x(at)} width={x(1)} height="100%" />{/if}
+          {#if picked !== undefined}<rect class="cursor" x={x(at)} width={x(1)} height="100%" />{/if}
           {#each lines as line (line)}
             <line class:base={!line} x2="100%" y1={y(top - line)} y2={y(top - line)} />
             <text x="-6" y={y(top - line)} dy="0.35em" text-anchor="end">{format(line, true)}</text>
@@ -88,10 +88,10 @@
   line { stroke: var(--hair); }
   rect { fill: var(--accent); }
   .base { stroke: var(--ink); }
-  .band { fill: var(--accent-soft); }
+  .cursor { fill: var(--accent-soft); }
   .picked, .today { fill: var(--ink); }
   .today { font-weight: 650; }
   table { inline-size: 100%; }
   @media screen { .table-scroll { max-block-size: 22rem; } }
-  @media (forced-colors: active) { text, rect, .today { fill: CanvasText; } .picked { fill: Highlight; } .band { fill: none; } }
+  @media (forced-colors: active) { text, rect, .today { fill: CanvasText; } .picked { fill: Highlight; } .cursor { fill: none; } }
 </style>
