@@ -3,6 +3,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import jsQR from 'jsqr';
 import { api, letters, showtimeLike, until } from './demo.mjs';
+import { eventWithDates } from './programme.mjs';
+import { newHouse } from './season.mjs';
 import { house } from './odd-browsers.mjs';
 import { alone, barriers, buy, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
 
@@ -47,6 +49,7 @@ export const buying = (demo) => ({
       await until('fewer events', async () => (await page.locator('.event').count()) < all);
     };
     await fewer(() => page.getByRole('button', { name: /^Theatre/ }).click());
+    await page.getByRole('button', { name: 'Filters', exact: true }).click();
     await fewer(() => page.getByLabel('City').selectOption({ index: 1 }));
     const [address, titles] = [page.url(), await page.locator('.event .title').allTextContents()];
     assert.match(address, /category=theatre&city=/);
@@ -61,6 +64,30 @@ export const buying = (demo) => ({
     await until('one filter less', async () => !page.url().includes('city='));
     assert.deepEqual(page.complaints, []);
   }),
+
+  'an event is found by its date, and leads on to similar ones': async () => {
+    const { house } = await newHouse(demo, `Playhouse ${Date.now()}`);
+    let organization;
+    for (const [title, start] of [['Macbeth', '2099-05-01T21:30:00Z'], ['Othello', '2099-05-01T22:30:00Z']]) {
+      const [event] = await eventWithDates(house, title, [start]);
+      ({ organization } = await api(house, 'PATCH', `/api/v1/events/${event}`, { category: 'theatre' }));
+    }
+    await until('both can be found', async () => (await api(house, 'GET', `/api/v1/search?organization=${organization}&category=theatre`)).total === 2, 30_000);
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/?organization=${organization}`);
+    await page.getByRole('button', { name: 'This weekend' }).tap();
+    await page.getByText('No events found').waitFor();
+    await page.getByRole('button', { name: 'Pick dates' }).tap();
+    // In Vienna, Othello starts after midnight.
+    for (const end of ['From', 'To']) await page.getByLabel(end, { exact: true }).fill('2099-05-01');
+    await page.getByRole('button', { name: 'Show events' }).tap();
+    await page.getByText('1 event', { exact: true }).waitFor();
+    assert.deepEqual(await barriers(page), []);
+    await page.getByRole('link', { name: 'Macbeth' }).tap();
+    await page.locator('[data-similar]').getByRole('link', { name: 'Othello' }).tap();
+    await page.getByRole('heading', { name: 'Othello', level: 1 }).waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
 
   'words are suggested, chosen by keys, and marked where they were found': async () => {
     const page = await visitor(DESK);

@@ -41,6 +41,9 @@ export const waitlist = (demo) => ({
     assert.equal((await fetch(`${demo.url}/w/wle_01`, { headers: { accept: 'text/html' } })).status, 200);
     await page.goto(`${demo.url}/s/${showtime.id}`);
     await page.locator('[data-sold-out]').getByRole('link', { name: 'Join waitlist' }).waitFor();
+    // Of the two other dates, only one has tickets.
+    await page.locator('[data-other-dates]').waitFor();
+    assert.match(await page.locator('[data-other-dates] a').textContent(), / 1 Jan/);
     await page.goto(`${demo.url}/e/${event}`);
     await page.getByRole('link', { name: /^Join waitlist.* 8 January/ }).tap();
     await page.getByRole('heading', { name: 'Join the waitlist' }).waitFor();

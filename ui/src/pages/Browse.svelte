@@ -1,8 +1,9 @@
 <!-- What is on: words, filters and order in the address, so that it can be shared and reloaded; events by their posters. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
+  import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { date, day, dayShort, languageName, money, time } from '../i18n/format';
+  import { day, dayShort, money, time } from '../i18n/format';
   import { say, sayIf } from '../i18n/words.svelte';
   import { brand, home } from '../parts/brand.svelte';
   import Combobox from '../parts/Combobox.svelte';
@@ -14,6 +15,7 @@
   import Title from '../parts/Title.svelte';
   import { go, here } from '../router.svelte';
   import { letters } from '../show/letters';
+  import { shortcuts, type Span } from './browse/when';
 
   type Result = Schemas['SearchResult'];
   /** As many as the server puts into the page (`api/src/ui/shell.rs`). */
@@ -23,8 +25,7 @@
   let problem: Problem | undefined = $state();
   let busy = $state(false);
   let asked = '';
-  /** There is room for all filters; on a phone they are asked for. */
-  const wide = matchMedia('(min-width: 700px)').matches;
+  let panel: 'dates' | 'filters' | undefined = $state();
   const query = $derived(new URLSearchParams(here.query));
   const get = (name: string) => query.get(name) ?? '';
   const filtered = $derived([...query.keys()].some((name) => name !== 'sort' && name !== 'organization'));
@@ -71,6 +72,8 @@
     go(text ? `/?${text}` : '/');
   }
   const toggle = (name: string, value: string) => set({ [name]: get(name) === value ? '' : value });
+  const soon = $derived(shortcuts(now()));
+  const isChosen = ({ from, until }: Span) => get('from') === from && get('until') === until;
 
   function pick(of: Schemas['Suggestion']): void {
     if (of.event) go(`/e/${of.event}`);
@@ -78,26 +81,6 @@
     else set({ q: of.text });
   }
 
-  /** A month, `2026-12`, as the two ends that the interface takes. */
-  const ends = (month: string) => {
-    const [year = 0, of = 1] = month.split('-').map(Number);
-    return { from: new Date(Date.UTC(year, of - 1, 1)).toISOString(), until: new Date(Date.UTC(year, of, 1)).toISOString() };
-  };
-  const thisMonth = (month: string) => get('until') === ends(month).until;
-  function pickMonth(month: string): void {
-    const { from, until } = ends(month);
-    // A month that has begun is searched from now on.
-    set(thisMonth(month) ? { from: '', until: '' } : { from: Date.parse(from) > Date.now() ? from : '', until });
-  }
-  /** What most tickets here are paid in, and four steps that fit what they cost. */
-  const prices = $derived((result?.items ?? []).flatMap((event) => event.price_from ?? []));
-  const currency = $derived(get('currency') || prices[0]?.currency || 'EUR');
-  const steps = $derived.by(() => {
-    const usual = prices.map((price) => price.amount).sort((a, b) => a - b)[prices.length >> 1] || 2_000;
-    const unit = 10 ** Math.floor(Math.log10(usual));
-    return [...new Set([...[2, 4, 6, 10].map((n) => n * unit), Number(get('price_max'))])].filter(Boolean).sort((a, b) => a - b);
-  });
-  const monthName = (month: string) => date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', year: 'numeric' });
   /** Some are printed on paper of their own, twice as wide: so many apart that no row of four, or of two, has a hole. */
   const onPaper = (event: Schemas['FoundEvent'], nth: number) => (nth % 5 === 4 && !filtered ? event.image?.colors : undefined);
   const categoryName = (name: string) => sayIf(`category.${name}`) ?? name.charAt(0).toUpperCase() + name.slice(1);
@@ -132,44 +115,14 @@
           <button type="button" class="chip" aria-pressed={get('category') === of.value} onclick={() => toggle('category', of.value)}>{categoryName(of.value)} <span class="dim num">{of.events}</span></button>
         {/each}
       </div>
-      <details class="more-filters" open={wide || [...query.keys()].some((name) => !['q', 'category'].includes(name))}>
-      <summary>{say('filters')}</summary>
-      <div class="filters">
-        <label class="field"><span>{say('filter.city')}</span>
-          <select value={get('city')} onchange={(e) => set({ city: e.currentTarget.value })}>
-            <option value="">{say('filter.any')}</option>
-            {#each result.facets.city as of (of.value)}<option value={of.value}>{of.value} ({of.events})</option>{/each}
-            {#if get('city') && !result.facets.city.some((c) => c.value === get('city'))}<option value={get('city')}>{get('city')}</option>{/if}
-          </select>
-        </label>
-        <label class="field"><span>{say('filter.month')}</span>
-          <select onchange={(e) => (e.currentTarget.value ? pickMonth(e.currentTarget.value) : set({ from: '', until: '' }))}>
-            <option value="" selected={!get('until')}>{say('filter.any')}</option>
-            {#each result.facets.month as of (of.value)}<option value={of.value} selected={thisMonth(of.value)}>{monthName(of.value)} ({of.events})</option>{/each}
-          </select>
-        </label>
-        <label class="field"><span>{say('filter.language')}</span>
-          <select value={get('language')} onchange={(e) => set({ language: e.currentTarget.value })}>
-            <option value="">{say('filter.any')}</option>
-            {#each result.facets.language as of (of.value)}<option value={of.value}>{languageName(of.value)}</option>{/each}
-          </select>
-        </label>
-        <label class="field"><span>{say('filter.price')}</span>
-          <select value={get('price_max')} onchange={(e) => set({ price_max: e.currentTarget.value, currency: e.currentTarget.value ? currency : '' })}>
-            <option value="">{say('filter.any')}</option>
-            {#each steps as amount (amount)}<option value={String(amount)}>{say('filter.upto', { price: money({ amount, currency }, true) })}</option>{/each}
-          </select>
-        </label>
-        <label class="field"><span>{say('sort')}</span>
-          <select value={get('sort')} onchange={(e) => set({ sort: e.currentTarget.value, ...(e.currentTarget.value === 'price' ? { currency } : {}) })}>
-            <option value="">{get('q') ? say('sort.relevance') : say('sort.date')}</option>
-            {#if get('q')}<option value="date">{say('sort.date')}</option>{/if}
-            <option value="price">{say('sort.price')}</option>
-          </select>
-        </label>
+      <div class="chips" role="group" aria-label={say('filters')}>
+        {#each soon as [name, days] (name)}
+          <button type="button" class="chip" aria-pressed={isChosen(days)} onclick={() => set(isChosen(days) ? { from: '', until: '' } : days)}>{say(`filter.${name}`)}</button>
+        {/each}
+        {@render opener('dates', say('filter.dates'), !!(get('from') || get('until')) && !soon.some(([, days]) => isChosen(days)))}
+        {@render opener('filters', say('filters'), ['city', 'language', 'price_max', 'accessible', 'sort'].some(get))}
       </div>
-      <label class="check"><input type="checkbox" checked={get('accessible') === 'true'} onchange={() => toggle('accessible', 'true')} /> {say('filter.accessible')}</label>
-      </details>
+      {#if panel}{#await import('./browse/Panel.svelte') then { default: Panel }}<Panel {panel} {result} {get} {set} />{/await}{/if}
     {/if}
   </search>
 
@@ -212,6 +165,7 @@
   <div class="skeleton first" aria-hidden="true"><div></div></div>
 {/if}
 
+{#snippet opener(of: typeof panel, name: string, inUse: boolean)}<button type="button" class="chip" aria-expanded={panel === of} aria-current={inUse} onclick={() => (panel = panel === of ? undefined : of)}>{name} <span aria-hidden="true">{panel === of ? '−' : '+'}</span></button>{/snippet}
 {#snippet pieces(of: Schemas['TextPiece'][])}{#each of as piece, k (k)}{#if piece.found}<mark>{piece.text}</mark>{:else}{piece.text}{/if}{/each}{/snippet}
 {#snippet where(event: Schemas['FoundEvent'])}{event.showtimes[0] ? `${event.showtimes[0].venue_name}, ${event.showtimes[0].city}` : ''}{#if event.price_from}&nbsp;· <Filled text={say(event.price_from.amount ? 'price.from' : 'price.free')} price={money(event.price_from, true)} />{/if}{/snippet}
 

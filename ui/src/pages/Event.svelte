@@ -7,7 +7,7 @@
   import { type Problem, problemOf } from '../api/problem';
   import { waitingFor } from '../api/waitlist';
   import { date, day, dayKey, languageName, money, time, yourTime } from '../i18n/format';
-  import { say } from '../i18n/words.svelte';
+  import { language, say } from '../i18n/words.svelte';
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
@@ -18,11 +18,15 @@
   import Prose from '../parts/Prose.svelte';
   import Title from '../parts/Title.svelte';
   import WaitlistLink from '../parts/WaitlistLink.svelte';
+  import { copy } from '../parts/copy';
   import { download } from '../parts/download';
   import { listed } from '../seats/tiers';
   import { here } from '../router.svelte';
+  import { directions } from '../show/directions';
   import { letters } from '../show/letters';
   import { reminder } from './calendar';
+  import { runningTime } from './event/length';
+  import Similar from './event/Similar.svelte';
 
   type Showtime = Schemas['Showtime'];
   let { id }: { id: string } = $props();
@@ -41,6 +45,7 @@
   let counts: Record<string, { free: number; all: number }> = $state({});
   let problem: Problem | undefined = $state();
   let asMonth = $state(false);
+  let copied = $state(false);
   /** Staff look how it will be. */
   let preview: typeof import('../show/preview') | undefined = $state.raw();
   const zone = (s: Showtime) => s.zone ?? 'UTC';
@@ -82,6 +87,15 @@
     download(new Blob([text], { type: 'text/calendar' }), 'sale.ics');
   }
 
+  /** Uses the device's share sheet, else the clipboard, else shows the link to copy by hand. */
+  async function share(): Promise<void> {
+    const url = `${location.origin}/e/${id}`;
+    // Closing the sheet rejects, and needs no message.
+    if (navigator.share) return navigator.share({ title: event?.title ?? '', url }).catch(() => undefined);
+    copied = await copy(url);
+    if (!copied) prompt(say('share'), url);
+  }
+
   /** What may be done about a showtime, in a word. */
   function stateOf(s: Showtime): { word: string; kind: string; left?: string } {
     const count = counts[s.id];
@@ -98,7 +112,8 @@
   const image = $derived(event?.images?.[0]);
   printOn('whole', () => image);
   const houses = $derived(Object.values(venues));
-  const facts = $derived([...(event?.languages ?? []).map(languageName), ...(event?.age_limit ? [say('age', { n: event.age_limit })] : [])]);
+  const length = $derived(runningTime(coming, language()));
+  const facts = $derived([...(length ? [say('running.time', { time: length })] : []), ...(event?.languages ?? []).map(languageName), ...(event?.age_limit ? [say('age', { n: event.age_limit })] : [])]);
   const thisYear = new Date(now()).toISOString().slice(0, 4);
   const monthOf = (s: Showtime) => dayKey(s.starts_at, zone(s)).slice(0, 7);
   const months = $derived([...new Set(coming.map(monthOf))].map((month) => [month, coming.filter((s) => monthOf(s) === month)] as const));
@@ -121,7 +136,7 @@
         <h1 class="show-title" style:--letters={letters(event.title)}>{event.title}</h1>
         {#if event.summary}<p class="say">{event.summary}</p>{/if}
         <p class="facts">{#if houses.length}<strong>{houses.map((venue) => `${venue.name}, ${venue.city}`).join(' · ')}</strong><br />{/if}{facts.join(' · ')}</p>
-        {#if event.tags?.length}<p class="row small">{#each event.tags as tag (tag)}<a href="/?tag={encodeURIComponent(tag)}">{tag}</a>{/each}</p>{/if}
+        <p class="row small"><button class="button small" type="button" aria-live="polite" onclick={share}>{say(copied ? 'share.copied' : 'share')}</button>{#each event.tags ?? [] as tag (tag)}<a href="/?tag={encodeURIComponent(tag)}">{tag}</a>{/each}</p>
       </div>
     </div>
   </section>
@@ -153,13 +168,14 @@
       {#if event.accessibility}<section><h2>{say('access')}</h2><p>{event.accessibility}</p></section>{/if}
       {#each houses as venue (venue.id)}
         <section><h2>{venue.name}</h2>
-          <p>{[venue.address, venue.city].filter(Boolean).join(', ')}{#if venue.geo}<br /><a href="https://www.openstreetmap.org/?mlat={venue.geo.latitude}&mlon={venue.geo.longitude}#map=17/{venue.geo.latitude}/{venue.geo.longitude}" rel="noreferrer">{say('map.link')}</a>{/if}</p></section>
+          <p>{[venue.address, venue.city].filter(Boolean).join(', ')}<br /><a href={directions(venue)} rel="noreferrer">{say('map.link')}</a></p></section>
       {/each}
       {#if houses.some((venue) => venue.notes)}
         {#await import('../parts/GettingThere.svelte') then { default: GettingThere }}<GettingThere venues={houses} />{/await}
       {/if}
     </div>
   </div>
+  <Similar {event} />
 {:else}
   <div class="skeleton wrap" aria-hidden="true"><div></div><div></div></div>
 {/if}

@@ -21,6 +21,7 @@
   import Receipt from '../parts/Receipt.svelte';
   import Title from '../parts/Title.svelte';
   import { here } from '../router.svelte';
+  import { directions } from '../show/directions';
   import { inWords } from '../show/rows';
   import { dropTicket, keepOffline } from './keep-offline';
 
@@ -225,6 +226,9 @@
 {/snippet}
 
 {#snippet visit()}
+  {#each valid.length ? Object.values(venues) : [] as venue (venue.id)}
+    <p><strong>{venue.name}</strong><br />{[venue.address, venue.city].filter(Boolean).join(', ')}<br /><a class="no-print" href={directions(venue)} rel="noreferrer">{say('map.link')}</a></p>
+  {/each}
   {#if valid.length && Object.values(venues).some((venue) => venue.notes)}
     {#await import('../parts/GettingThere.svelte') then { default: GettingThere }}<GettingThere venues={Object.values(venues)} />{/await}
   {/if}
