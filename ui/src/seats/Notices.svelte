@@ -27,7 +27,7 @@
 
 {#if !sells()}<div class="note bad" role="status" data-sells="no"><h2>{say('problem.no-majority')}</h2><p>{say('look.not.buy')}</p></div>
 {:else if !selling}<div class="note warn"><h2>{#if showtime.state === 'on_sale' && showtime.on_sale_from && Date.parse(showtime.on_sale_from) > now()}<Filled text={say('state.soon')} when="{day(showtime.on_sale_from, zone)}, {time(showtime.on_sale_from, zone)}" />{:else}{say('notselling')}{/if}</h2><p>{say('look.only')}</p></div>
-{:else if soldOut}<div class="note warn" data-sold-out><h2>{say('state.soldout')}</h2>{#await import('../show/OtherDates.svelte') then { default: OtherDates }}<OtherDates {showtime} />{/await}<WaitlistLink {showtime} /></div>{/if}
+{:else if soldOut}<div class="note warn" data-sold-out><h2>{say('state.soldout')}</h2><WaitlistLink {showtime} others /></div>{/if}
 {#if held}
   <div class="note held"><span><Filled text={say('held.title', { n: held.places.length + (held.areas ?? []).reduce((n, a) => n + a.quantity, 0) })} time={minutes(heldFor)} /></span><button class="button quiet small" type="button" onclick={onrelease}>{say('held.back')}</button></div>
 {/if}
