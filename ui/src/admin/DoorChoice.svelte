@@ -26,13 +26,14 @@
 <Head title={tell('door')} />
 <p class="lead">{tell('door.which')}</p>
 {#if problem}<Refusal {problem} />{/if}
-<ul class="plain">
+<ul class="plain" class:card={all?.length}>
   {#each all ?? [] as { id, title, starts_at: at, zone } (id)}
     <li><a href="/admin/door/{id}"><strong>{title}</strong><span class="dim num">{dayShort(at, zone ?? 'UTC')}, <Exact text={time(at, zone ?? 'UTC')} /></span></a></li>
   {/each}
 </ul>
 
 <style>
-  ul { margin-block-start: var(--s5); }
-  a { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 var(--s4); align-items: center; min-block-size: 52px; border-block-end: 1px solid var(--hair); }
+  li + li { border-block-start: 1px solid var(--hair); }
+  a:hover { background: var(--hover); }
+  a { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 var(--s4); align-items: center; min-block-size: 52px; padding-inline: var(--s4); text-decoration: none; }
 </style>

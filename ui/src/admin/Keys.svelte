@@ -64,7 +64,7 @@
   {#if next}<p><button class="button" type="button" disabled={work.busy} onclick={() => work.do(() => load(next))}>{say('more')}</button></p>{/if}
 {/if}
 <h2 class="rule">{tell('keys.new')}</h2>
-<form class="stack new" onsubmit={create}>
+<form class="slip stack new" onsubmit={create}>
   <label class="field"><span>{tell('keys.name')}</span><input required maxlength="200" bind:value={name} /></label>
   <fieldset><legend>{tell('keys.may')}</legend>{#each SCOPES as scope (scope)}<label class="check"><input type="checkbox" value={scope} bind:group={scopes} /> {tell(`scope.${scope}` as 'scope.read')}</label>{/each}</fieldset>
   <label class="field"><span>{tell('keys.ends')}</span><input type="date" bind:value={expires} /><span class="hint">{tell('keys.ends.hint')}</span></label>

@@ -80,7 +80,7 @@
 {#if work.problem}<Refusal problem={work.problem} retry={brand ? undefined : load} />{/if}
 {#if saved}<div class="note good" role="status"><p>{tell('looks.saved')}</p></div>{/if}
 {#if brand}
-  <form class="stack" onsubmit={(e) => { e.preventDefault(); void save(); }}>
+  <form class="slip stack" onsubmit={(e) => { e.preventDefault(); void save(); }}>
     <label class="field"><span>{tell('looks.name')}</span><input bind:value={brand.name} required maxlength="200" /></label>
     <label class="field"><span>{tell('looks.email')}</span><input type="email" bind:value={brand.email} maxlength="200" /></label>
     <fieldset class="stack">

@@ -16,6 +16,7 @@
   import { nameOf } from './owners';
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
+  import { type Shown, shown } from './programme';
   import Refusal from './Refusal.svelte';
   import Reseat from './Reseat.svelte';
   import { type StaffKey, tell } from './words';
@@ -34,6 +35,7 @@
   let busy = $state(false);
   let done = $state('');
   let moving = $state(false);
+  let shows: Shown[] = $state.raw([]);
 
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
   const picked = $derived(valid.filter((ticket) => chosen.includes(ticket.id)));
@@ -51,7 +53,10 @@
       problem = problemOf(error);
     }
   }
-  onMount(() => void load());
+  onMount(async () => {
+    await load();
+    shows = await Promise.all([...new Set(order?.tickets.map((ticket) => ticket.showtime))].map(shown)).catch(() => []);
+  });
   const list = { href: '/admin/orders', name: tell('orders') };
 
   async function change(): Promise<void> {
@@ -89,7 +94,9 @@
   <Head title={tell('order')} back={list} />
   <Refusal {problem} retry={load} />
 {:else if order}
-  <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {id}" state={order.state} back={list} />
+  <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {id}" state={order.state} back={list}>
+    {#snippet sub()}{#each shows as { showtime, event, zone: local }, i (showtime.id)}{i ? ' · ' : ''}<a href="/admin/house/{showtime.id}">{event.title}</a>, <Exact text={date(showtime.starts_at, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
+  </Head>
   <p class="row"><span class="tag" class:ok={order.state === 'paid'} class:warn={order.state === 'pending'}>{tell(`order.${order.state}` as StaffKey)}</span>{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}<span class="dim num">{order.id}</span></p>
   {#if order.note}<div class="note"><p class="said">{order.note}</p></div>{/if}
   {#if done}<div class="note good" role="status"><p>{done}</p></div>{/if}

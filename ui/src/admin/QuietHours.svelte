@@ -23,7 +23,7 @@
   };
 </script>
 
-<form class="stack" onsubmit={save}>
+<form class="slip stack" onsubmit={save}>
   <div class="rule"><h2>{tell('quiet')}</h2></div>
   <p class="small dim">{tell('quiet.hint')}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}

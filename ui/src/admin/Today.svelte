@@ -114,7 +114,7 @@
           {#if sales.paid}<div><dt>{word('programme.today.takings')}</dt><dd><Exact text={sales.paid} /></dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}</div>{/if}
         {/if}
         <div><dt>{word('programme.today.week')}</dt><dd>{n(sold(week))}</dd><dd>{word('programme.of', { n: seats(week) })}</dd></div>
-        <div><dt>{word('programme.today.filled')}</dt><dd>{Math.floor((sold(week) / Math.max(1, seats(week))) * 100)} %</dd></div>
+        <div><dt>{word('programme.today.filled')}</dt><dd>{Math.floor((sold(week) / Math.max(1, seats(week))) * 100)} %</dd><dd>{word('programme.today.filled.more')}</dd></div>
       </dl>
     {/if}
     <section class="card">

@@ -207,9 +207,9 @@
     {/each}
   </nav>
   <div class="stack">
-    <div class="chips" role="group" aria-label={tell('messages.language')}>
+    <div class="either" role="group" aria-label={tell('messages.language')}>
       {#each Object.entries(LANGUAGES) as [Language, string][] as [one, its] (one)}
-        <button class="chip" type="button" lang={one} aria-pressed={one === language} onclick={() => speak(one)}>{its}</button>
+        <button type="button" lang={one} aria-pressed={one === language} onclick={() => speak(one)}>{its}</button>
       {/each}
     </div>
     {#if work.problem}<Refusal problem={work.problem} retry={template ? undefined : load} />{/if}
@@ -227,7 +227,7 @@
       <fieldset class="field"><legend>{tell('insert')}</legend>
         <div class="chips">
           {#each [...(writing === 'subject' ? [] : (known?.parts ?? [])), ...(known?.variables ?? [])] as variable (variable)}
-            <button class="chip" type="button" title={`{{ ${variable} }}`} data-variable={variable} onclick={() => insert(variable)}>{tell(`var.${variable}` as MessageKey)}</button>
+            <button class="button" type="button" title={`{{ ${variable} }}`} data-variable={variable} onclick={() => insert(variable)}>{tell(`var.${variable}` as MessageKey)}</button>
           {/each}
         </div></fieldset>
       <details><summary>{tell('sometimes')}</summary>

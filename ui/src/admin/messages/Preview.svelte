@@ -14,9 +14,9 @@
   const frames = $derived([...new Set([seen, shown])].filter(Boolean));
 </script>
 
-<div class="row head">
-  <div class="chips" role="group" aria-label={tell('messages.see')}>
-    {#each WAYS as one (one)}<button class="chip" type="button" aria-pressed={way === one} onclick={() => (way = one)}>{tell(`see.${one}`)}</button>{/each}
+<div class="row views">
+  <div class="either" role="group" aria-label={tell('messages.see')}>
+    {#each WAYS as one (one)}<button type="button" aria-pressed={way === one} onclick={() => (way = one)}>{tell(`see.${one}`)}</button>{/each}
   </div>
   {#if orders.length}
     <label class="row as"><span class="small dim">{tell('see.as')}</span>
@@ -45,7 +45,7 @@
 </article>
 
 <style>
-  .head { justify-content: space-between; margin-block-end: var(--s4); }
+  .views { justify-content: space-between; margin-block-end: var(--s4); }
   .as { min-inline-size: 0; }
   .as select { min-block-size: 2.75rem; inline-size: auto; max-inline-size: min(16rem, 100%); font-size: var(--t-s); padding-block: 0.3rem; }
   article { background: var(--card); border-radius: var(--r-control); overflow: hidden; box-shadow: 0 1px 2px rgb(0 0 0 / 0.14); margin-inline: auto; }

@@ -53,7 +53,7 @@
 
 {#if ready}
   <Head title={tell('privacy')} sub={tell('privacy.lead')} />
-  <section class="stack">
+  <section class="slip stack">
     <h2 class="rule">{tell('privacy.erase')}</h2>
     <p class="dim">{tell('privacy.erase.hint')}</p>
     {#if finding.problem}<Refusal problem={finding.problem} />{/if}
@@ -74,7 +74,7 @@
     </div>
   </section>
 
-  <section class="stack">
+  <section class="slip stack">
     <h2 class="rule">{tell('privacy.keep')}</h2>
     <p class="dim">{tell('privacy.keep.hint')}</p>
     {#if keeping.problem}<Refusal problem={keeping.problem} />{/if}
@@ -90,7 +90,7 @@
     {#if saved}<p role="status">{tell('privacy.keep.saved')}</p>{/if}
   </section>
 
-  <section>
+  <section class="slip">
     <h2 class="rule">{tell('privacy.where')}</h2>
     <div class="table-scroll" tabindex="-1">
       <table class="list-table cards">

@@ -52,7 +52,7 @@
 {#if found.length}
   <div class="table-scroll" aria-busy={!whole}>
     <table class="list-table cards">
-      <thead><tr><th scope="col">{word('programme.event')}</th><th scope="col">{word('programme.state')}</th><th scope="col">{word('programme.next.date')}</th><th scope="col" class="n">{word('programme.ahead')}</th><th scope="col" class="n">{word('programme.sold')}</th><td></td><th scope="col" class="n wide-only">{word('programme.takings')}</th><th scope="col"><span class="vh">{word('programme.goto')}</span></th></tr></thead>
+      <thead><tr><th scope="col">{word('programme.event')}</th><th scope="col">{word('programme.state')}</th><th scope="col">{word('programme.next.date')}</th><th scope="col" class="n wide-only">{word('programme.ahead')}</th><th scope="col" class="n">{word('programme.sold')}</th><td></td><th scope="col" class="n wide-only">{word('programme.takings')}</th><th scope="col"><span class="vh">{word('programme.goto')}</span></th></tr></thead>
       <tbody>
         {#each found as { event, dates } (event.id)}
           {@const [next, all] = [dates[0], seats(dates)]}
@@ -60,7 +60,7 @@
             <th scope="row" class="grow"><a href="/admin/event/{event.id}">{event.title}</a></th>
             <td>{#if event.state === 'published'}{word('programme.event.published')}{:else}<span class="tag plain">{word(event.state === 'archived' ? 'programme.event.archived' : 'programme.is.draft')}</span>{/if}</td>
             <td class="next">{#if next}{day(next)}, <Exact text={time(next.starts_at, next.zone ?? 'UTC')} />{:else if whole}<span class="dim">{word('programme.ahead.none')}</span>{/if}</td>
-            <td class="n" data-name={word('programme.ahead')}>{n(dates.length)}</td>
+            <td class="n wide-only">{n(dates.length)}</td>
             <td class="n" data-name={word('programme.sold')}>{dates.length ? n(sold(dates)) : '–'}</td>
             <td class="dim of">{#if all}{word('programme.of', { n: all })}&nbsp;<span class="fill" style:--part="{Math.floor((sold(dates) / all) * 100)}%" aria-hidden="true"></span>{/if}</td>
             <td class="n wide-only"><Exact text={takings(dates, true) || '–'} /></td>
@@ -84,6 +84,7 @@
   .next, .of { white-space: nowrap; }
   .of { padding-inline-start: 0 !important; }
   .tag.plain { background: var(--soft); color: var(--ink-2); }
-  @media (max-width: 73.75em) { .fill { display: none; } }
+  @media (max-width: 73.75em) { .fill { display: none; } .next { white-space: normal; min-inline-size: 7rem; } }
+  @media (40em < width <= 62em) { .of { font-size: var(--t-xs); } tr > :not(:first-child) { padding-inline: var(--s1); } .acts a { padding-inline: var(--s1); } }
   @media (max-width: 40em) { tr { justify-content: start !important; } .grow { flex-basis: 100%; } }
 </style>

@@ -134,7 +134,9 @@
 <style>
   select { max-inline-size: min(100%, 22rem); }
   p { max-inline-size: none; }
-  .figures { margin: 0; grid-template-columns: repeat(auto-fit, minmax(min(100%, 13rem), 1fr)); }
+  .figures { margin: 0; display: flex; flex-wrap: wrap; }
+  .figures > div { flex: 1 1 10rem; }
+  [data-figure] { white-space: nowrap; }
   .charts { display: grid; gap: var(--gap); grid-template-columns: repeat(auto-fit, minmax(min(100%, 32rem), 1fr)); align-items: start; }
   [aria-busy='true'] { cursor: progress; }
 </style>

@@ -40,7 +40,7 @@
 {#if venue}
   <h2 class="rule">{tell('notes')}</h2>
   <p class="dim">{tell('notes.lead')}</p>
-  <form class="stack" onsubmit={save}>
+  <form class="slip stack" onsubmit={save}>
     {#each NOTES as name (name)}
       <label class="field"><span>{tell(`notes.${name}`)}</span><textarea class="input" rows="3" maxlength={CHARS_MAX} bind:value={notes[name]}></textarea><span class="hint">{tell(`notes.${name}.hint`)}</span></label>
     {/each}

@@ -173,4 +173,5 @@
   .bar i { background: var(--accent); }
   .named { max-block-size: 14rem; overflow-y: auto; padding: var(--s3) var(--s4); border-block-start: 1px solid var(--hair); }
   h2 { overflow-wrap: anywhere; }
+  @media (min-width: 40em) { tbody th { min-inline-size: 15rem; } }
 </style>
