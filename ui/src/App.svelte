@@ -58,10 +58,10 @@
       {#if brand()?.logo?.files?.length}<img src={brand()?.logo?.files?.[0]?.url} alt={houseName()} width={brand()?.logo?.files?.[0]?.width} height={brand()?.logo?.files?.[0]?.height} />
       {:else}<svg viewBox="0 0 32 22" aria-hidden="true"><path d="M2 0h18v3h2V0h8a2 2 0 0 1 2 2v5a4 4 0 0 0 0 8v5a2 2 0 0 1-2 2h-8v-3h-2v3H2a2 2 0 0 1-2-2v-5a4 4 0 0 0 0-8V2a2 2 0 0 1 2-2zm18 6v4h2V6zm0 7v4h2v-4z" fill-rule="evenodd" /></svg>{houseName()}{/if}
     </a>
-    <nav aria-label={say('nav')}>
+    {#if route.page !== 'checkout'}<nav aria-label={say('nav')}>
       <a href="/">{say('nav.programme')}</a>
       <a href="/find"><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 6h18v3.5a2.5 2.5 0 0 0 0 5V18H3v-3.5a2.5 2.5 0 0 0 0-5zM14.5 9v0m0 3v0m0 3v0" /></svg>{say('nav.find')}</a>
-    </nav>
+    </nav>{/if}
   </div>
 </header>{/if}
 {#if !online}

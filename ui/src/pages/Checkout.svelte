@@ -301,6 +301,7 @@
     {#snippet stub()}
       {#if over}<strong>{say('expired.title')}</strong>
       {:else}
+        {#if hold}<div class="held"><span>{say('total')}</span><strong><Exact text={money((order ?? hold).total)} /></strong></div>{/if}
         <div class="held"><span>{say('held.for')}</span><span class="timer" class:soon={left < SOON_MS} role="timer" aria-live="off"><Exact text={minutes(left)} /></span>
           {#if hold && hold.extensions_left > 0}<button class="button quiet small" type="button" onclick={extend}>{say('more.time')}</button>{/if}</div>
       {/if}
