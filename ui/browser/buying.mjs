@@ -70,9 +70,9 @@ export const buying = (demo) => ({
     let organization;
     for (const [title, start] of [['Macbeth', '2099-05-01T21:30:00Z'], ['Othello', '2099-05-01T22:30:00Z']]) {
       const [event] = await eventWithDates(house, title, [start]);
-      ({ organization } = await api(house, 'PATCH', `/api/v1/events/${event}`, { category: 'theatre' }));
+      ({ organization } = await api(house, 'PATCH', `/api/v1/events/${event}`, { category: 'tragedy' }));
     }
-    await until('both can be found', async () => (await api(house, 'GET', `/api/v1/search?organization=${organization}&category=theatre`)).total === 2, 30_000);
+    await until('both can be found', async () => (await api(house, 'GET', `/api/v1/search?organization=${organization}&category=tragedy`)).total === 2, 30_000);
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/?organization=${organization}`);
     await page.getByRole('button', { name: 'This weekend' }).tap();

@@ -71,9 +71,17 @@ export const programme = (demo) => ({
     assert.equal((await read(house, first)).state, 'cancelled');
     await until('its tickets are refunded', async () => (await api(house, 'GET', `/api/v1/showtimes/${first}/refunds`)).state === 'done');
 
+    // The second is postponed to a day that is already known.
+    await row(second).getByRole('checkbox').check();
+    await page.getByRole('button', { name: 'Postpone…' }).click();
+    await dialog.getByLabel('Set it now').check();
+    await dialog.getByLabel('New day').fill('2099-10-28');
+    await dialog.getByRole('button', { name: 'Move 1 date' }).click();
+    await row(second).filter({ hasText: '28 Oct' }).waitFor();
+
     // From a date in the calendar to all that belongs to it.
     await page.getByRole('link', { name: 'Calendar' }).click();
-    await page.locator(`[data-day="2099-10-25"] [data-date=${second}]`).click();
+    await page.locator(`[data-day="2099-10-28"] [data-date=${second}]`).click();
     await page.locator(`#ways a[href="/admin/prices/${event}"]`).waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.keyboard.press('h');
