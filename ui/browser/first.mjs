@@ -17,11 +17,11 @@ export const first = (demo) => ({
     await page.goto(`${demo.url}/admin`);
     await page.locator('[data-first="0"]').waitFor();
     assert.equal(await page.locator('[data-step]').count(), 3);
-    await button('Go on without').click();
+    await button('Skip for now').click();
     await page.locator('[data-step=payment] .ok').waitFor();
     await good();
 
-    await button('Fill with an example').click();
+    await button('Add example data').click();
     await page.locator('section[data-example=there]').waitFor();
     await page.locator('[data-date]').first().waitFor();
     // What is not the house's own leaves its first step where it was.
@@ -33,6 +33,7 @@ export const first = (demo) => ({
 
     // One of its dates goes with its orders; then all the rest.
     const dates = page.locator('tr[data-date]');
+    await dates.first().waitFor();
     const before = await dates.count();
     await dates.last().getByRole('checkbox').check();
     await button('Delete…').click();
@@ -47,7 +48,7 @@ export const first = (demo) => ({
     await good();
     await sheet.getByRole('button', { name: 'Remove the example' }).click();
     await page.locator('section[data-example]').waitFor({ state: 'detached' });
-    await button('Fill with an example').waitFor();
+    await button('Add example data').waitFor();
     assert.deepEqual([await example(), (await api(house, 'GET', '/api/v1/orders')).items, (await api(house, 'GET', `/api/v1/venues?organization=${organization}`)).items], [null, [], []]);
     await good();
   },

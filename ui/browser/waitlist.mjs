@@ -41,6 +41,9 @@ export const waitlist = (demo) => ({
     assert.equal((await fetch(`${demo.url}/w/wle_01`, { headers: { accept: 'text/html' } })).status, 200);
     await page.goto(`${demo.url}/s/${showtime.id}`);
     await page.locator('[data-sold-out]').getByRole('link', { name: 'Join waitlist' }).waitFor();
+    // Of the two other dates, only one has tickets.
+    await page.locator('[data-other-dates]').waitFor();
+    assert.match(await page.locator('[data-other-dates] a').textContent(), / 1 Jan/);
     await page.goto(`${demo.url}/e/${event}`);
     await page.getByRole('link', { name: /^Join waitlist.* 8 January/ }).tap();
     await page.getByRole('heading', { name: 'Join the waitlist' }).waitFor();
@@ -151,7 +154,7 @@ export const waitlist = (demo) => ({
     await page.goto(`${demo.url}/admin/house/${showtime.id}`);
     await page.getByRole('link', { name: 'Waitlist (2)' }).click();
     await page.locator('[data-figure=tickets]').filter({ hasText: '4' }).waitFor();
-    await page.getByRole('checkbox', { name: 'Offer seats that come back' }).click();
+    await page.getByRole('checkbox', { name: 'Offer returned seats' }).click();
     await until('offers are paused', async () => (await api(demo, 'GET', `/api/v1/showtimes/${showtime.id}/waitlist`)).paused);
     await release(demo, last);
     const row = (entry) => page.locator(`[data-entry=${entry.id}]`);
