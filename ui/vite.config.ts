@@ -36,5 +36,5 @@ export default defineConfig({
   server: { proxy: Object.fromEntries(['/api', '/images', '/events/', '/docs', '/readyz'].map((path) => [path, { target: demo, ws: true, changeOrigin: true, headers: { origin: demo } }])) },
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
   // Vitest would leave one core idle, which is half of a small machine.
-  test: { pool: 'threads', maxWorkers: '100%', environment: 'happy-dom', include: ['src/**/*.test.ts'] },
+  test: { maxWorkers: '100%', environment: 'happy-dom', include: ['src/**/*.test.ts'] },
 });
