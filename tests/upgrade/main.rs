@@ -79,6 +79,7 @@ async fn node_by_node_while_sales_go_on() {
         released.things_alike(&cluster, number).await;
     }
     doors_agree(&cluster, &stage.showtimes[0]).await;
+    refusals_agree(&cluster, &stage.showtimes[0]).await;
     lead(&mut cluster, &mut buyers, &[3]).await;
 
     upgrade(&mut cluster, &mut buyers, 3).await;
@@ -106,5 +107,16 @@ async fn doors_agree(cluster: &Cluster, showtime: &str) {
         let scan = json!({ "code": text(&shown, "code"), "gate": "A" });
         let scanned = ask(reads, Call::post(&format!("/api/v1/showtimes/{showtime}/scans"), &scan)).await;
         assert_eq!(scanned["verdict"], "admitted", "node {reads} on a ticket of node {writes}: {scanned}");
+    }
+}
+
+/// A refusal by an upgraded leader reaches a node of the old version in that version's words. Both record it, so the digests
+/// at the end compare it too.
+async fn refusals_agree(cluster: &Cluster, showtime: &str) {
+    let refund = Call::post(&format!("/api/v1/showtimes/{showtime}/refunds"), &json!({ "reason": "Flood" }));
+    let refund = refund.bearer(&cluster.key).key("a-refusal-between-versions");
+    for number in [3, 2] {
+        let refused = cluster.call(number, &refund).await.unwrap().expect(409);
+        assert!(text(&refused, "detail").starts_with("only a cancelled showtime is refunded as a whole"), "{refused}");
     }
 }
