@@ -115,7 +115,7 @@ async function outbox(demo, { ada, house }) {
   const page = await visitor(PHONE);
   await signIn(demo, page);
   await page.goto(`${demo.url}/admin/outbox`);
-  await page.getByLabel('Whose').selectOption('All houses');
+  await page.getByLabel('Sent by').selectOption('All houses');
   await page.getByRole('searchbox').fill(ada);
   const mail = page.locator(`[data-mail="${ada}"]`);
   await mail.locator('summary').click();
@@ -126,7 +126,7 @@ async function outbox(demo, { ada, house }) {
   await page.locator(`[data-member="${ada}"]`).getByRole('button', { name: 'Change role' }).click();
   await page.getByRole('dialog').getByRole('radio', { name: /^Door/ }).check();
   await look(page, 'role');
-  await confirm(page, 'What may Ada Lovelace do?', 'Save role');
+  await confirm(page, 'Choose a role for Ada Lovelace', 'Save role');
   const role = async () => (await api(demo, 'GET', `/api/v1/organizations/${house}/members?limit=100`)).items.find((one) => one.email === ada)?.role;
   await until('she is at the door', async () => (await role()) === 'scanner');
   await page.locator(`[data-member="${ada}"]`).getByRole('button', { name: 'Remove' }).click();

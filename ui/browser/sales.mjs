@@ -1,5 +1,4 @@
-//! The sales page, in an organization of its own so that no other scenario changes its figures. It checks sums over the period and
-//! never a particular day, because midnight may pass while it runs.
+//! The sales page, in an organization of its own so that no other scenario changes its figures.
 import assert from 'node:assert/strict';
 import { signIn, until } from './demo.mjs';
 import { eventWithDates, sell } from './programme.mjs';
@@ -12,7 +11,9 @@ export const sales = (demo) => ({
     const [, first, second, unsold] = await eventWithDates(house, 'Twelfth Night', ['2099-05-01T18:00:00Z', '2099-05-02T18:00:00Z', '2099-05-03T18:00:00Z']);
     await sell(house, first, 5);
     await sell(house, second, 2);
-    const page = await visitor(DESK);
+    // A time zone where it is about noon, so that the day cannot change during the scenario.
+    const hoursBehind = new Date().getUTCHours() - 12;
+    const page = await visitor({ ...DESK, timezoneId: hoursBehind ? `Etc/GMT${hoursBehind > 0 ? '+' : ''}${hoursBehind}` : 'UTC' });
     await signIn(demo, page, owner);
     const figures = (...expected) => until(`the figures are ${expected}`, async () => (await page.locator('[aria-busy=false] [data-figure]').allTextContents()).join() === expected.join(), 30_000);
 
