@@ -377,6 +377,8 @@ export const paying = (demo) => ({
     await page.getByRole('link', { name: 'Enter your name' }).click();
     assert.equal(await page.evaluate(() => document.activeElement?.id), 'name');
     assert.deepEqual(await barriers(page), []);
+    await page.keyboard.type('Ada');
+    await page.getByRole('link', { name: 'Enter your name' }).waitFor({ state: 'detached' });
     void orderOf;
   },
 });

@@ -203,12 +203,21 @@
   if (typed) buyer = typed[0];
   if (typed) answers = typed[1];
 
+  function mistakes(): Record<string, string> {
+    const found: Record<string, string> = {};
+    if (!buyer.name.trim()) found.name = say('form.name.missing');
+    if (!/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(buyer.email.trim())) found.email = say('form.email.wrong');
+    for (const field of missing(fields, answers)) found[field.key] = say('answer.needed', { question: field.question.text });
+    return found;
+  }
   function check(): boolean {
-    wrong = {};
-    if (!buyer.name.trim()) wrong.name = say('form.name.missing');
-    if (!/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(buyer.email.trim())) wrong.email = say('form.email.wrong');
-    for (const field of missing(fields, answers)) wrong[field.key] = say('answer.needed', { question: field.question.text });
+    wrong = mistakes();
     return Object.keys(wrong).length === 0;
+  }
+  /** Removes a field's error as soon as it is corrected. */
+  function recheck({ target }: Event): void {
+    const field = (target as Element).id;
+    if (wrong[field] && !mistakes()[field]) delete wrong[field];
   }
   /** What the server refuses is told where it was typed. */
   async function correct(field: string, text: string): Promise<void> {
@@ -338,7 +347,7 @@
 <p class="vh" role="status" aria-live="polite" data-said>{said}</p>
 
 {#snippet form(hold: Schemas['Hold'])}
-  <form class="stack" onsubmit={pay} novalidate aria-label={say('form.title')}>
+  <form class="stack" oninput={recheck} onchange={(e) => e.target instanceof HTMLSelectElement && recheck(e)} onsubmit={pay} novalidate aria-label={say('form.title')}>
     {#if Object.keys(wrong).length}
       <div class="note bad" tabindex="-1" bind:this={summary} role="alert"><h2>{say('form.wrong')}</h2><ul>{#each Object.entries(wrong) as [name, text] (name)}<li><a href="#{name}" onclick={(e) => { e.preventDefault(); document.getElementById(name)?.focus(); }}>{text}</a></li>{/each}</ul></div>
     {/if}
