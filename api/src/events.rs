@@ -82,6 +82,10 @@ pub(crate) struct EventBody {
     /// Minimum age in years.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     age_limit: Option<u8>,
+    /// 0 tells buyers that there is no interval.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(maximum = 9)]
+    intervals: Option<u8>,
     /// The most important first.
     #[serde(default)]
     #[schema(max_items = 20)]
@@ -129,7 +133,7 @@ pub(crate) struct EventJson {
 }
 
 impl EventBody {
-    fn of(d: &EventDetails) -> Self {
+    fn of(d: &EventDetails, intervals: Option<u8>) -> Self {
         Self {
             title: d.title.clone(),
             summary: d.summary.clone(),
@@ -138,6 +142,7 @@ impl EventBody {
             tags: d.tags.clone(),
             languages: d.languages.clone(),
             age_limit: d.age_limit,
+            intervals,
             images: d.images.iter().map(ShownBody::of).collect(),
             accessibility: d.accessibility.clone(),
             visibility: match d.visibility {
@@ -183,12 +188,13 @@ impl EventBody {
     }
 }
 
-fn view(e: &Event, state: &booking::State) -> EventJson {
+/// After a write, `intervals` is what was written: this node may not have applied it yet.
+fn view(e: &Event, intervals: Option<u8>, state: &booking::State) -> EventJson {
     let images = e.details.images.iter().map(|shown| ShownBody::view(shown, state)).collect();
     EventJson {
         id: e.id,
         organization: e.organization,
-        body: EventBody { images, ..EventBody::of(&e.details) },
+        body: EventBody { images, ..EventBody::of(&e.details, intervals) },
         created_at: Time(e.created_at_ms),
     }
 }
@@ -197,12 +203,16 @@ fn view(e: &Event, state: &booking::State) -> EventJson {
     responses((status = 201, description = "The event", body = EventJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.staff(Scope::Catalogue)?.organization;
-    let details = action.json::<EventBody>()?.details()?;
-    let id = app.mint(EventId::mint);
-    let command = Command::CreateEvent(CreateEvent { id, organization, details });
+    let body: EventBody = action.json()?;
+    let intervals = body.intervals;
+    let create = CreateEvent { id: app.mint(EventId::mint), organization, details: body.details()? };
+    let command = match intervals {
+        Some(count) => Command::CreateEventWithIntervals(Box::new(create), count),
+        None => Command::CreateEvent(create),
+    };
     let answer = app.propose(&action, organization.0, command).await?;
     let event = answer.event()?;
-    Ok(Reply::created(&view(event, &app.cluster.state()))?.answered(&answer).version(event.version))
+    Ok(Reply::created(&view(event, intervals, &app.cluster.state()))?.answered(&answer).version(event.version))
 }
 
 #[utoipa::path(get, path = "/api/v1/events", tag = "Catalogue", summary = "List events",
@@ -220,7 +230,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
             && of.is_none_or(|o| e.organization == o)
             && visibility::lists_event(&reading.caller, e)
     });
-    Ok(Reply::ok(&page(seen, limit, |e| e.id, |e| view(e, &state)))?.at(state.index()).hashed())
+    Ok(Reply::ok(&page(seen, limit, |e| e.id, |e| view(e, state.intervals(e.id), &state)))?.at(state.index()).hashed())
 }
 
 #[utoipa::path(get, path = "/api/v1/events/{event}", tag = "Catalogue", summary = "Get an event",
@@ -229,7 +239,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<EventId>, reading:
     reading.fresh(&app, Consistency::Local).await?;
     let state = app.cluster.state();
     let event = visibility::event(&state, &reading.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
-    let reply = Reply::ok(&view(event, &state))?.at(state.index());
+    let reply = Reply::ok(&view(event, state.intervals(id), &state))?.at(state.index());
     Ok(match images::variant(&event.details.images, &state) {
         Some(variant) => reply.variant(event.version, &variant),
         None => reply.version(event.version),
@@ -245,15 +255,22 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<EventId>, action
     let organization = action.caller.staff(Scope::Catalogue)?.organization;
     app.cluster.linearizable().await?;
     let mine = |s: &booking::State| s.event(id).filter(|e| e.organization == organization).cloned();
-    let event = app.must_find(mine).await?;
-    let details = patch::merge(&action, &EventBody::of(&event.details))?.details()?;
+    let (event, before) = app.must_find(|s| Some((mine(s)?, s.intervals(id)))).await?;
+    let body = patch::merge(&action, &EventBody::of(&event.details, before))?;
+    let (intervals, details) = (body.intervals, body.details()?);
     let named = conditional::expected(action.headers())?;
     let expected = named.unwrap_or(event.version);
-    let command = Command::UpdateEvent(UpdateEvent { organization, id, expected, details });
+    let update = UpdateEvent { organization, id, expected, details };
+    // The plain command also works while some nodes still run an older version.
+    let command = if intervals == before {
+        Command::UpdateEvent(update)
+    } else {
+        Command::UpdateEventWithIntervals(Box::new(update), intervals)
+    };
     let answer = app.propose(&action, organization.0, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, None).unless_named(named))?;
     let event = answer.event()?;
-    Ok(Reply::ok(&view(event, &app.cluster.state()))?.answered(&answer).version(event.version))
+    Ok(Reply::ok(&view(event, intervals, &app.cluster.state()))?.answered(&answer).version(event.version))
 }
 
 #[utoipa::path(delete, path = "/api/v1/events/{event}", tag = "Catalogue",

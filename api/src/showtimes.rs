@@ -176,6 +176,9 @@ pub(crate) struct ShowtimeJson {
     local_starts_at: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     local_ends_at: Option<String>,
+    /// When the doors open, if the organization has set `doors_minutes`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    doors_at: Option<Time>,
     /// Original start, if the showtime was moved after tickets were held or sold, or was postponed.
     #[serde(skip_serializing_if = "Option::is_none")]
     moved_from: Option<Time>,
@@ -300,6 +303,7 @@ fn venue(state: &booking::State, of: &Showtime) -> Option<VenueId> {
 }
 
 fn view(state: &booking::State, s: &Showtime, staff: bool, now_ms: u64) -> ShowtimeJson {
+    let doors_ms = u64::from(state.message_settings(s.organization).doors_minutes) * 60_000;
     ShowtimeJson {
         id: s.id,
         event: s.event,
@@ -309,6 +313,7 @@ fn view(state: &booking::State, s: &Showtime, staff: bool, now_ms: u64) -> Showt
         prices: prices::now(&s.details, &prices::seen_by(staff), now_ms),
         local_starts_at: time::local(s.details.starts_at_ms, &s.details.zone),
         local_ends_at: s.details.ends_at_ms.map(|end| time::local(end, &s.details.zone)),
+        doors_at: (doors_ms > 0).then(|| Time(s.details.starts_at_ms.saturating_sub(doors_ms))),
         moved_from: s.moved.map(|moved| Time(moved.from_ms)),
         moved_at: s.moved.map(|moved| Time(moved.at_ms)),
         waitlist: SummaryJson::of(state, s, now_ms),
@@ -364,7 +369,8 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     let (staff, now_ms) = (reading.caller.sees(showtime.organization), app.now_ms());
     let body = view(&state, showtime, staff, now_ms);
     let reply = Reply::ok(&body)?.at(state.index());
-    let variants = [prices::variant(&showtime.details, staff, now_ms), body.waitlist.variant()];
+    let doors = body.doors_at.map(|at| format!("d{}", at.0));
+    let variants = [prices::variant(&showtime.details, staff, now_ms), body.waitlist.variant(), doors];
     let variant: String = variants.into_iter().flatten().collect();
     Ok(if variant.is_empty() { reply.version(showtime.version) } else { reply.variant(showtime.version, &variant) })
 }

@@ -20,6 +20,7 @@ pub mod completeness;
 pub(crate) mod deleting;
 pub(crate) mod events;
 mod index;
+pub mod intervals;
 pub mod moving;
 pub mod notes;
 pub mod questions;

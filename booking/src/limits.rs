@@ -102,7 +102,7 @@ pub const PAYMENT_TIME_MAX_MS: u64 = 7_200_000;
 pub const RESEATS_MAX: usize = 200;
 /// How often a ticket can be passed on.
 pub const TRANSFERS_PER_TICKET_MAX: u16 = 20;
-/// Characters of what staff note of an order.
+/// Characters of what staff note of an order, and of a briefing.
 pub const NOTE_CHARS_MAX: usize = 2_000;
 /// Scans that are kept with a ticket.
 pub const SCANS_PER_TICKET_MAX: usize = 32;
@@ -230,6 +230,8 @@ pub const ENTRIES_LOOKED_AT_MAX: usize = 2_000;
 pub const EXTRA_OFFER_MIN_MS: u64 = 3_600_000;
 /// Such offers end this long before the public sale begins, or sooner if buyers have longer to pay, in ms: an hour.
 pub const BEFORE_SALE_MS: u64 = 3_600_000;
+/// Intervals of an event.
+pub const INTERVALS_MAX: u8 = 9;
 /// Characters of each note about a venue.
 pub const VENUE_NOTE_CHARS_MAX: usize = 1_000;
 /// Sections of a venue with a picture of the view: the largest arenas have some 150.

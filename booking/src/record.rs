@@ -185,4 +185,6 @@ records! {
     Example(id: example::ExampleId) => tenants.examples: example::Example,
     /// What the doors of a showtime need to know.
     Briefing(id: ShowtimeId) => catalogue.briefings: catalogue::briefings::Briefing,
+    /// How many intervals an event has.
+    Intervals(id: EventId) => catalogue.intervals: catalogue::intervals::Intervals,
 }

@@ -14,7 +14,7 @@ use crate::admission;
 use crate::alerts;
 use crate::audit::{self, Deeds};
 use crate::blocks;
-use crate::catalogue::{briefings, deleting, events, notes, series, showtimes, venues, views};
+use crate::catalogue::{briefings, deleting, events, intervals, notes, series, showtimes, venues, views};
 use crate::change::{Applied, Change, Reply};
 use crate::command::{AreaQuantity, Command, Proposal};
 use crate::contacts;
@@ -216,6 +216,8 @@ impl State {
             Command::ImportPlan(plan) => venues::import_plan(self, cx, plan),
             Command::CreateEvent(c) => events::create(self, cx, c),
             Command::UpdateEvent(c) => events::update(self, cx, c),
+            Command::CreateEventWithIntervals(c, count) => intervals::create(self, cx, c, *count),
+            Command::UpdateEventWithIntervals(c, count) => intervals::update(self, cx, c, *count),
             Command::DeleteEvent(c) => events::delete(self, cx, c),
             Command::CreateShowtime(c) => showtimes::create(self, cx, c),
             Command::UpdateShowtime(c) => showtimes::update(self, cx, c),

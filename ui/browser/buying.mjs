@@ -65,12 +65,34 @@ export const buying = (demo) => ({
     assert.deepEqual(page.complaints, []);
   }),
 
+  'a returning buyer types nothing, and reads when the doors open': async () => {
+    const { house } = await newHouse(demo, `Club ${Date.now()}`);
+    const [event, showtime] = await eventWithDates(house, 'Late Set', ['2099-01-05T19:00:00Z']);
+    const { organization } = await api(house, 'GET', `/api/v1/events/${event}`);
+    await api(house, 'PUT', `/api/v1/organizations/${organization}/message-settings`, { reminder_hours: 0, doors_minutes: 45, thanks: false });
+    const page = await visitor(PHONE);
+    for (const isFirst of [true, false]) {
+      await page.goto(`${demo.url}/s/${showtime}`);
+      await page.getByRole('button', { name: 'More' }).tap();
+      await page.getByRole('button', { name: 'Checkout' }).tap();
+      if (isFirst) {
+        await fillIn(page);
+        await page.getByLabel('Remember this on this device').check();
+      }
+      await page.getByRole('button', { name: /^Pay/ }).tap();
+      await pay(page);
+      await state(page, 'paid');
+    }
+    await page.getByText(/Doors open at (19|0?7):15/).first().waitFor();
+    assert.deepEqual([await barriers(page), page.complaints], [[], []]);
+  },
+
   'an event is found by its date, and leads on to similar ones': async () => {
     const { house } = await newHouse(demo, `Playhouse ${Date.now()}`);
     let organization;
     for (const [title, start] of [['Macbeth', '2099-05-01T21:30:00Z'], ['Othello', '2099-05-01T22:30:00Z']]) {
       const [event] = await eventWithDates(house, title, [start]);
-      ({ organization } = await api(house, 'PATCH', `/api/v1/events/${event}`, { category: 'tragedy' }));
+      ({ organization } = await api(house, 'PATCH', `/api/v1/events/${event}`, { category: 'tragedy', intervals: 1 }));
     }
     await until('both can be found', async () => (await api(house, 'GET', `/api/v1/search?organization=${organization}&category=tragedy`)).total === 2, 30_000);
     const page = await visitor(PHONE);
@@ -86,6 +108,7 @@ export const buying = (demo) => ({
     await page.getByRole('link', { name: 'Macbeth' }).tap();
     await page.locator('[data-similar]').getByRole('link', { name: 'Othello' }).tap();
     await page.getByRole('heading', { name: 'Othello', level: 1 }).waitFor();
+    await page.locator('.hero .facts').getByText('1 interval').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

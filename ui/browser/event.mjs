@@ -37,6 +37,7 @@ export const events = (demo) => {
       await page.getByLabel('Tags').fill('new writing');
       await page.getByLabel('Tags').press('Enter');
       await page.getByLabel('Minimum age').fill('12');
+      await page.getByLabel('Intervals').selectOption('No interval');
       await page.getByLabel('Buyers can refund tickets themselves').check();
       const picture = { name: 'poster.png', mimeType: 'image/png', buffer: await page.screenshot({ clip: { x: 0, y: 0, width: 240, height: 150 } }) };
       await page.locator('input[type=file]').setInputFiles([picture, { ...picture, name: 'second.png' }, { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('no picture') }]);
@@ -56,7 +57,7 @@ export const events = (demo) => {
       assert.equal(await tooWide(page), '');
       await page.setViewportSize(DESK.viewport);
       const event = await read(idOf(page));
-      assert.deepEqual([event.title, event.state, event.category, event.languages, event.tags, event.age_limit, event.refunds.until_minutes_before_start], [`${name}!`, 'draft', 'theatre', ['tr'], ['new writing'], 12, 1440]);
+      assert.deepEqual([event.title, event.state, event.category, event.languages, event.tags, event.age_limit, event.intervals, event.refunds.until_minutes_before_start], [`${name}!`, 'draft', 'theatre', ['tr'], ['new writing'], 12, 0, 1440]);
       assert.deepEqual([event.images.map((one) => one.alt), event.images[0].focus.x < 3], [['A tree of glass', ''], true]);
       assert.deepEqual(event.questions.map(({ text, kind, choices }) => [text, kind, choices]), [['Which coat?', 'choice', ['Red', 'Blue']]]);
 

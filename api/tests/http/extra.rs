@@ -171,3 +171,36 @@ async fn buyers_see_the_view_from_a_section() {
     node.staff("PUT", &views, &twice).await.problem(422, "rule-violated");
     assert_eq!(node.staff("PUT", &views, &json!({"views": []})).await.expect(200), json!({"views": []}));
 }
+
+#[tokio::test]
+async fn intervals_are_saved_with_their_event_or_not_at_all() {
+    let node = Node::start().await;
+    let event = id(&node.staff("POST", "/api/v1/events", &json!({"title": "Lear", "intervals": 2})).await.expect(201));
+    let path = format!("/api/v1/events/{event}");
+    for (patch, status, intervals) in [
+        (json!({"title": "King Lear"}), 200, json!(2)),
+        (json!({"title": "", "intervals": 1}), 422, json!(2)),
+        (json!({"title": "Other", "intervals": 10}), 422, json!(2)),
+        (json!({"intervals": null}), 200, Value::Null),
+        (json!({"intervals": 0}), 200, json!(0)),
+    ] {
+        node.staff("PATCH", &path, &patch).await.expect(status);
+        let now = node.staff("GET", &path, &Value::Null).await.expect(200);
+        assert_eq!((&now["title"], &now["intervals"]), (&json!("King Lear"), &intervals), "{patch}");
+    }
+    assert_eq!(node.staff("DELETE", &path, &Value::Null).await.status, 204);
+    assert_eq!(node.cluster.state().intervals(event.parse().unwrap()), None);
+}
+
+#[tokio::test]
+async fn a_showtime_says_when_its_doors_open() {
+    let node = Node::start().await;
+    let path = format!("/api/v1/showtimes/{}", House::build(&node).await.showtime);
+    let before = node.buyer("GET", &path, &Value::Null).await;
+    assert!(before.expect(200).get("doors_at").is_none());
+    let settings =
+        format!("/api/v1/organizations/{}/message-settings", before.json()["organization"].as_str().unwrap());
+    node.staff("PUT", &settings, &json!({"reminder_hours": 0, "doors_minutes": 45, "thanks": false})).await.expect(200);
+    let now = node.ask("GET", &path, &[("if-none-match", before.header("etag"))], &Value::Null).await.expect(200);
+    assert_eq!(now["doors_at"], "2099-01-01T18:15:00.000Z");
+}

@@ -79,7 +79,13 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
             .named(state.catalogue.venues.get(&c.id).map_or("", |v| &v.details.name)),
         Command::ImportPlan(plan) => of(plan.organization, Action::PlanImported, plan.id).named(&plan.name),
         Command::CreateEvent(c) => of(c.organization, Action::EventCreated, c.id).named(&c.details.title),
+        Command::CreateEventWithIntervals(c, _) => {
+            of(c.organization, Action::EventCreated, c.id).named(&c.details.title)
+        }
         Command::UpdateEvent(c) => of(c.organization, Action::EventChanged, c.id).named(&c.details.title),
+        Command::UpdateEventWithIntervals(c, _) => {
+            of(c.organization, Action::EventChanged, c.id).named(&c.details.title)
+        }
         Command::DeleteEvent(c) => of(c.organization, Action::EventDeleted, c.id).named(state.title(c.id)),
         Command::CreateShowtime(c) => {
             of(c.organization, Action::ShowtimesCreated, c.id).named(state.title(c.event)).counting(1)

@@ -101,6 +101,7 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteEvent) -> Re
         return Err(Conflict::EventHasShowtimes.into());
     }
     images::shown(state, cx, &shown, &[]);
+    state.catalogue.intervals.remove(&mut cx.journal, c.id);
     state.catalogue.events.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::EventChanged(c.id));
     Ok(Reply::Done)

@@ -74,6 +74,8 @@ impl Command {
             | Self::DeleteVenue(_)
             | Self::CreateEvent(_)
             | Self::UpdateEvent(_)
+            | Self::CreateEventWithIntervals(..)
+            | Self::UpdateEventWithIntervals(..)
             | Self::DeleteEvent(_)
             | Self::DeletePlan(_)
             | Self::PlaceHold(_)

@@ -331,6 +331,10 @@ pub enum Command {
     RemoveExample(RemoveExample),
     /// Replaces what the doors of a showtime need to know.
     SetBriefing(SetBriefing),
+    /// Creates an event and says how many intervals it has.
+    CreateEventWithIntervals(Box<CreateEvent>, u8),
+    /// Changes an event and its number of intervals.
+    UpdateEventWithIntervals(Box<UpdateEvent>, Option<u8>),
 }
 
 /// See [`Command::AddImage`].

@@ -1,7 +1,7 @@
 //! Which rules a command came with: an older program cannot read it, so it is not logged before these are in force.
 
 use crate::admission::HOLDERS_ACT;
-use crate::catalogue::briefings;
+use crate::catalogue::{briefings, intervals};
 use crate::command::{Command, Pay};
 use crate::state::{FIRST_RULES_VERSION, MESSAGES, WAITLISTS};
 
@@ -43,6 +43,7 @@ impl Command {
             | Self::MakeExample(_)
             | Self::RemoveExample(_) => MESSAGES,
             Self::SetBriefing(_) => briefings::SINCE,
+            Self::CreateEventWithIntervals(..) | Self::UpdateEventWithIntervals(..) => intervals::SINCE,
             Self::PlaceOrder(order) if order.pay == Pay::Free => Pay::FREE_SINCE,
             Self::TransferHeldTicket(_) => HOLDERS_ACT,
             Self::Tick

@@ -6,6 +6,7 @@ use crate::accounts::users::Users;
 use crate::alerts::Alerts;
 use crate::blocks::Blocks;
 use crate::catalogue::briefings::Briefing;
+use crate::catalogue::intervals::Intervals;
 use crate::catalogue::notes::VenueNotes;
 use crate::catalogue::views::VenueViews;
 use crate::catalogue::{Event, Showtimes, Venue};
@@ -50,6 +51,7 @@ pub(crate) struct Catalogue {
     pub(crate) venue_views: Table<VenueViews>,
     pub(crate) plans: Table<Plan, Census>,
     pub(crate) events: Table<Event, Census>,
+    pub(crate) intervals: Table<Intervals>,
     pub(crate) showtimes: Showtimes,
     pub(crate) briefings: Table<Briefing>,
     pub(crate) old_prices: Table<Prices>,

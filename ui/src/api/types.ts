@@ -3766,6 +3766,11 @@ export interface components {
             id: string;
             /** @description The most important first. */
             images?: components["schemas"]["EventImage"][];
+            /**
+             * Format: int32
+             * @description 0 tells buyers that there is no interval.
+             */
+            intervals?: number | null;
             /** @description Languages of the performance, as BCP 47 tags. */
             languages?: string[];
             organization: string;
@@ -3793,6 +3798,11 @@ export interface components {
             description?: string;
             /** @description The most important first. */
             images?: components["schemas"]["EventImage"][];
+            /**
+             * Format: int32
+             * @description 0 tells buyers that there is no interval.
+             */
+            intervals?: number | null;
             /** @description Languages of the performance, as BCP 47 tags. */
             languages?: string[];
             /** @description Questions for buyers, in this order. Orders keep the questions they were placed with. */
@@ -3830,6 +3840,8 @@ export interface components {
             category?: string;
             description?: string;
             images?: components["schemas"]["EventImage"][];
+            /** Format: int32 */
+            intervals?: number | null;
             languages?: string[];
             questions?: components["schemas"]["Question"][];
             refunds?: components["schemas"]["RefundRule"] | null;
@@ -5372,6 +5384,7 @@ export interface components {
         };
         Showtime: {
             created_at: components["schemas"]["Time"];
+            doors_at?: components["schemas"]["Time"] | null;
             ends_at?: components["schemas"]["Time"] | null;
             event: string;
             /** @description In addition to the fees of the price tiers. */

@@ -244,7 +244,7 @@
             <p class="small dim">{events[ticket.event]?.title ?? event?.title}</p>
             <p class="seat"><Exact text={ticket.seat ? `${ticket.seat.section}, ${say('seat.name', { row: ticket.seat.row, seat: ticket.seat.number })}` : ticket.label} /></p>
             {#if ticket.entrance}<p class="small">{say('entrance', { name: ticket.entrance })}</p>{/if}
-            <p>{day(s.starts_at, s.zone ?? 'UTC')}<br /><strong><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></strong>{#if s.venue && venues[s.venue]}&nbsp;· {venues[s.venue]?.name}{/if}</p>
+            <p>{day(s.starts_at, s.zone ?? 'UTC')}<br /><strong><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></strong>{#if s.venue && venues[s.venue]}&nbsp;· {venues[s.venue]?.name}{/if}{#if s.doors_at}<br /><Filled text={say('doors.open')} time={time(s.doors_at, s.zone ?? 'UTC')} />{/if}</p>
             <p class="small dim">{typeName(ticket.tier, ticket.ticket_type)}</p>
             {#if ticket.state !== 'valid'}<span class="tag warn">{say('ticket.void')}</span>{/if}
             {#if ticket.inside_since}<span class="tag ok"><Filled text={say('ticket.used')} time={time(ticket.inside_since, s.zone ?? 'UTC')} /></span>{/if}

@@ -1,18 +1,19 @@
-//! Samples of what is stored of extra dates, of notes about venues, and of briefings.
+//! Samples of what is stored of extra dates, of notes about venues, of briefings and of intervals.
 
 use std::sync::Arc;
 
 use booking::catalogue::briefings::Briefing;
+use booking::catalogue::intervals::Intervals;
 use booking::catalogue::notes::{VenueNotes, VenueNotesId};
 use booking::catalogue::views::{VenueViews, VenueViewsId, View};
-use booking::command::{InviteWaiting, SetBriefing, SetVenueNotes, SetVenueViews};
+use booking::command::{CreateEvent, InviteWaiting, SetBriefing, SetVenueNotes, SetVenueViews, UpdateEvent};
 use booking::ids::{EntryId, ImageId, ShowtimeId};
 use booking::images::EventImage;
 use booking::waitlist::extra::{ExtraDate, ExtraDateId, Invited, InvitedId};
 use booking::{Command, Record, RecordKey};
 
 use super::waitlist::ENTRY;
-use super::{HOLD, ORG, SHOW, VENUE};
+use super::{EVENT, HOLD, ORG, SHOW, VENUE, event};
 
 const EXTRA: ShowtimeId = ShowtimeId(0x2b);
 const THERE: EntryId = EntryId(0x2c);
@@ -26,10 +27,14 @@ fn views() -> Vec<View> {
 }
 
 pub(super) fn extra_commands() -> Vec<Command> {
+    let create = CreateEvent { id: EVENT, organization: ORG, details: event().details };
+    let update = UpdateEvent { organization: ORG, id: EVENT, expected: 7, details: event().details };
     vec![
         Command::InviteWaiting(InviteWaiting { organization: ORG, from: SHOW, to: EXTRA, until_ms: 3 }),
         Command::SetVenueNotes(Box::new(SetVenueNotes { organization: ORG, venue: VENUE, notes: notes() })),
         Command::SetVenueViews(Box::new(SetVenueViews { organization: ORG, venue: VENUE, views: views() })),
+        Command::CreateEventWithIntervals(Box::new(create), 1),
+        Command::UpdateEventWithIntervals(Box::new(update), Some(2)),
         Command::SetBriefing(SetBriefing { organization: ORG, showtime: SHOW, text: "b".into() }),
     ]
 }
@@ -44,6 +49,7 @@ pub(super) fn extra_records() -> Vec<(RecordKey, Record)> {
         (RecordKey::Invited(turn), Record::Invited(Arc::new(invited))),
         (RecordKey::VenueNotes(VenueNotesId(VENUE)), Record::VenueNotes(Arc::new(notes()))),
         (RecordKey::VenueViews(VenueViewsId(VENUE)), Record::VenueViews(Arc::new(VenueViews(views())))),
+        (RecordKey::Intervals(EVENT), Record::Intervals(Arc::new(Intervals(1)))),
         (RecordKey::Briefing(SHOW), Record::Briefing(Arc::new(Briefing { text: "b".into() }))),
     ]
 }

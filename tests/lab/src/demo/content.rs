@@ -90,6 +90,9 @@ pub(super) struct DemoEvent {
     pub(super) tags: Vec<String>,
     pub(super) languages: Vec<String>,
     pub(super) age_limit: Option<u8>,
+    /// Running time, where it matters to the description.
+    pub(super) minutes: Option<usize>,
+    pub(super) intervals: Option<u8>,
     /// Name of the hall.
     pub(super) hall: String,
     /// Prices of the hall's tiers, in percent.

@@ -125,15 +125,13 @@ impl Staff {
     ) -> anyhow::Result<()> {
         let picture = self.hang_up(event).await?;
         let alt = format!("Poster: {}", event.title);
-        let mut body = json!({
+        let body = json!({
             "title": event.title, "summary": event.summary, "description": event.description,
             "category": event.category, "tags": event.tags, "languages": event.languages,
             "accessibility": at.venue.accessibility, "images": [{"image": picture, "alt": alt}],
             "questions": event.questions, "refunds": {"until_minutes_before_start": REFUNDS_UNTIL_MINUTES},
+            "age_limit": event.age_limit, "intervals": event.intervals,
         });
-        if let (Some(age), Some(body)) = (event.age_limit, body.as_object_mut()) {
-            body.insert("age_limit".to_owned(), age.into());
-        }
         let made = self.rest.post_once("/api/v1/events", &body, &key("event", &event.title)).await?;
         let id = text(&made, "id");
         let mut showtime = json!({
@@ -152,7 +150,8 @@ impl Staff {
         let plays = event.plays.iter().filter_map(|play| content::day_and_time(play));
         let plays: Vec<String> =
             plays.map(|(day, time)| format!("{}T{time}", client::on_day(self.now_s, day))).collect();
-        let series = json!({"showtime": showtime, "extra": plays, "duration_minutes": 90 + 30 * (n % 3)});
+        let minutes = event.minutes.unwrap_or(90 + 30 * (n % 3));
+        let series = json!({"showtime": showtime, "extra": plays, "duration_minutes": minutes});
         let path = format!("/api/v1/events/{id}/showtimes/series");
         let made = self.rest.post_once(&path, &series, &key("showtimes", &event.title)).await?;
         self.rest.patch(&format!("/api/v1/events/{id}"), &json!({"state": "published"})).await?;

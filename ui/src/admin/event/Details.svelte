@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given } from '../../api/client';
   import { languageName } from '../../i18n/format';
-  import { language } from '../../i18n/words.svelte';
+  import { language, say } from '../../i18n/words.svelte';
   import Both from './Both.svelte';
   import type { Editing } from './editing.svelte';
   import { once } from './fields';
@@ -46,6 +46,12 @@
       <input id="event-age_limit" class="few" type="number" min="0" max="99" step="1" inputmode="numeric" value={editing.fields.age_limit ?? ''} oninput={(e) => (editing.fields.age_limit = Math.min(Math.max(Math.round(e.currentTarget.valueAsNumber) || 0, 0), 99) || null)} aria-describedby="event-age-hint" />
       <span class="hint" id="event-age-hint">{word('event.age_limit.hint')}</span>
       <Both {editing} field="age_limit" /></div>
+    <div class="field"><label for="event-intervals">{word('event.intervals')}</label>
+      <select id="event-intervals" bind:value={editing.fields.intervals}>
+        <option value={null}>{word('event.intervals.unsaid')}</option>
+        {#each { length: 10 }, n (n)}<option value={n}>{say(n ? 'intervals' : 'intervals.none', { n })}</option>{/each}
+      </select>
+      <Both {editing} field="intervals" /></div>
     <div class="field"><label for="event-languages">{word('event.languages')}</label>
       {@render chosen(editing.fields.languages, languageName, (one) => (editing.fields.languages = editing.fields.languages.filter((other) => other !== one)))}
       <select id="event-languages" value="" onchange={(e) => { editing.fields.languages = [...editing.fields.languages, e.currentTarget.value]; e.currentTarget.value = ''; }}>
