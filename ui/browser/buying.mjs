@@ -40,8 +40,9 @@ export const buying = (demo) => ({
     await until('the programme is there', async () => {
       await page.goto(demo.url);
       await page.locator('.event').first().waitFor();
-      return (await page.locator('.event').count()) > 10;
+      return parseInt(await page.locator('.found strong').textContent(), 10) > 10;
     });
+    await page.locator('.event').nth(10).waitFor();
     /** What was found before stays until there is an answer. */
     const fewer = async (choose) => {
       const all = await page.locator('.event').count();

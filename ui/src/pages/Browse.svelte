@@ -20,8 +20,9 @@
   type Result = Schemas['SearchResult'];
   /** As many as the server puts into the page (`api/src/ui/shell.rs`). */
   const EVENTS = 24;
+  const FIRST_ROW = 4;
 
-  let result: Result | undefined = $state();
+  let result: Result | undefined = $state.raw();
   let problem: Problem | undefined = $state();
   let busy = $state(false);
   let asked = '';
@@ -35,6 +36,11 @@
   /** Else the first event that has a poster leads. */
   const lead = $derived(filtered || poster ? undefined : result?.items.find((event) => event.image?.files?.length));
   printOn('whole', () => poster ?? lead?.image ?? undefined);
+
+  // On a slow phone the events below the first screen would hold up the leading poster, so they follow after it is painted.
+  let painted = $state(false);
+  $effect(() => void (result && requestAnimationFrame(() => setTimeout(() => (painted = true)))));
+  const others = $derived((result?.items ?? []).filter((event) => event !== lead).slice(0, lead && !painted ? FIRST_ROW : undefined));
 
   async function load(search: string): Promise<void> {
     asked = search;
@@ -138,7 +144,7 @@
           <div class="note"><h2>{filtered ? say('none.match') : say('none.yet')}</h2><p>{filtered ? say('none.match.more') : say('none.yet.more')}</p></div>
         {/if}
         <ol class="plain bill">
-          {#each result.items.filter((event) => event !== lead) as event, i (event.id)}
+          {#each others as event, i (event.id)}
             {@const first = event.showtimes[0]}
             {@const colors = onPaper(event, i)}
             <li class="event" class:paper={colors} style:--paper={colors && `light-dark(${colors.paper}, ${colors.dark_paper})`} style:--on-paper={colors && `light-dark(${colors.ink}, #faf0ee)`}>
