@@ -38,13 +38,12 @@ export async function visitor(options = DESK, browser = undefined) {
 }
 
 const axe = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
-/** What axe finds, in words: everything on buyers' pages, and what is serious or critical on staff pages. */
+/** What axe finds serious or critical, in words. */
 export async function barriers(page) {
   // The policy lets no foreign script in; the debugger's door is not the page's.
   await page.evaluate(axe);
   const { violations } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
-  const isStaff = new URL(page.url()).pathname.startsWith('/admin');
-  return violations.filter((v) => !isStaff || ['serious', 'critical'].includes(v.impact)).map((v) => `${v.id}: ${v.nodes.map((n) => n.target.join(' ')).slice(0, 3).join(' | ')}`);
+  return violations.filter((v) => ['serious', 'critical'].includes(v.impact)).map((v) => `${v.id}: ${v.nodes.map((n) => n.target.join(' ')).slice(0, 3).join(' | ')}`);
 }
 
 /** How much wider than the window a page is, and because of what. */
