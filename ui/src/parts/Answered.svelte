@@ -32,10 +32,14 @@
   }
 </script>
 
-<details class="no-print"><summary>{title}</summary>
+<details class="no-print"><summary><h2>{title}</h2></summary>
   <form class="stack" onsubmit={save} novalidate>
     <Questions fields={of.fields} bind:answers {wrong} />
     {#if refusal}<ProblemBox problem={refusal} />{/if}
     <p><button class="button" disabled={busy || !news.length}>{say('save')}</button></p>
   </form>
 </details>
+
+<style>
+  summary h2 { display: inline; margin: 0; font: inherit; letter-spacing: inherit; }
+</style>

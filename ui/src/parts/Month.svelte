@@ -20,7 +20,7 @@
 
 <div class="row">
   <button class="button small" type="button" disabled={chosen === 0} onclick={() => (chosen -= 1)} aria-label={say('month.before')}>←</button>
-  <h3 aria-live="polite">{date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', year: 'numeric' })}</h3>
+  <h2 aria-live="polite">{date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', year: 'numeric' })}</h2>
   <button class="button small" type="button" disabled={chosen >= months.length - 1} onclick={() => (chosen += 1)} aria-label={say('month.after')}>→</button>
 </div>
 <table class="calendar">
@@ -38,3 +38,7 @@
     {/each}
   </tbody>
 </table>
+
+<style>
+  h2 { font-size: var(--t-l); }
+</style>
