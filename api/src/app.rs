@@ -201,6 +201,8 @@ pub(crate) struct Inner {
     /// Access tokens that were verified.
     pub(crate) known: Known,
     pub(crate) sent: Sent,
+    /// Held while a picture is converted to WebP.
+    pub(crate) converting: Arc<tokio::sync::Mutex<()>>,
     pub(crate) snapshots: Snapshots,
     /// The built web UI.
     pub(crate) files: Files,
@@ -262,6 +264,7 @@ impl App {
             ring: Ring::default(),
             known: Known::default(),
             sent: Sent::default(),
+            converting: Arc::default(),
             snapshots: Snapshots::default(),
             files: Files::default(),
             stopping: AtomicBool::new(false),

@@ -145,7 +145,7 @@ from_path!(
     booking::ids::TicketId,
     booking::ids::KeyId,
     booking::ids::ImageId,
-    crate::images::FileName,
+    crate::images::download::FileName,
     booking::ids::VoucherId,
     booking::ids::TaskId,
     booking::ids::SessionId,

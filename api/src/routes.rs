@@ -92,7 +92,7 @@ rows! {
     images::list                             SEEN      Read,
     images::read                             SEEN      Read,
     images::looks::update                    CATALOGUE Change,
-    images::file                             Nothing   Other,
+    images::download::file                   Nothing   Other,
     showtimes::create                        CATALOGUE Change,
     showtimes::list                          Nothing   Read,
     showtimes::series::create                CATALOGUE Change,

@@ -84,7 +84,7 @@ export const looks = (demo) => ({
       const page = await visitor(options);
       await page.goto(`${demo.url}${path}`);
       const shown = await page.locator('img.poster').first().evaluate(async (poster) => { await poster.decode(); return poster.currentSrc; });
-      const ahead = await page.evaluate(() => performance.getEntriesByType('resource').filter((one) => one.initiatorType === 'link' && one.name.endsWith('.jpg')).map((one) => one.name));
+      const ahead = await page.evaluate(() => performance.getEntriesByType('resource').filter((one) => one.initiatorType === 'link' && one.name.endsWith('.webp')).map((one) => one.name));
       assert.deepEqual(ahead, [shown]);
     }
   },

@@ -8,6 +8,7 @@
 //! | `colours` | colours as a picture's profile means them |
 //! | `paper` | what pages about it are printed on |
 //! | `crop` | the part that previews of links show |
+//! | `convert` | the same file as WebP |
 
 use std::io::Cursor;
 
@@ -16,9 +17,11 @@ use image::imageops::{self, FilterType};
 use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Limits, Rgb, RgbImage};
 
 mod colours;
+mod convert;
 mod crop;
 mod paper;
 
+pub use convert::to_webp;
 pub use crop::preview;
 pub use paper::{Colour, Paper, ink};
 

@@ -1,10 +1,11 @@
-//! `/api/v1/images` and `/images/{file}`: pictures of events, which are uploaded, listed, and served in several widths.
-//! The crate `pictures` processes them, and `looks` has their colours and focus. Which picture an event shows is part
-//! of the event.
+//! `/api/v1/images`: pictures of events, which are uploaded and listed. The crate `pictures` processes them, `download`
+//! serves their files, and `looks` has their colours and focus. Which picture an event shows is part of the event.
 
+pub(crate) mod download;
 pub(crate) mod looks;
 mod sent;
 
+pub(crate) use download::bytes;
 pub(crate) use sent::Sent;
 
 use axum::body::Bytes;
@@ -16,12 +17,11 @@ use booking::keys::Scope;
 use booking::{Command, State};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
-use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 
 use crate::action::LargeAction;
 use crate::app::App;
-use crate::hex::{hex, unhex};
+use crate::hex::hex;
 use crate::lists::{ListQuery, Page, page};
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
@@ -30,9 +30,6 @@ use crate::reply::Reply;
 use crate::time::Time;
 
 use looks::{ColorsJson, FocusJson};
-
-/// Files are named by their content: they never change.
-const FOR_EVER: &str = "public, max-age=31536000, immutable";
 
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct FileJson {
@@ -52,7 +49,7 @@ pub(crate) struct ImageJson {
     id: ImageId,
     #[schema(value_type = String)]
     organization: OrganizationId,
-    /// Height of the widest file, in pixels.
+    /// Width of the widest file, in pixels.
     width: u16,
     /// Height of the widest file, in pixels.
     height: u16,
@@ -254,66 +251,4 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ImageId>, reading:
     let image = state.image(id).filter(|i| i.organization == organization);
     let image = image.ok_or_else(|| Kind::NotFound.problem())?;
     Ok(Reply::ok(&view(image, state.image_look(id)))?.at(state.index()).hashed())
-}
-
-/// The name of a file: the hash of its content; of the part that previews of links show, with the point that stays in view.
-pub(crate) struct FileName {
-    hash: [u8; 32],
-    preview: Option<Focus>,
-}
-
-impl std::str::FromStr for FileName {
-    type Err = &'static str;
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        Self::read(text).ok_or("expected 64 hexadecimal digits and .jpg")
-    }
-}
-
-impl FileName {
-    fn read(text: &str) -> Option<Self> {
-        let name = text.strip_suffix(".jpg")?;
-        let Some((hash, at)) = name.split_once('-') else { return Some(Self { hash: unhex(name)?, preview: None }) };
-        let percent = |text: &str| text.parse().ok().filter(|percent: &u8| *percent <= 100);
-        let (x, y) = at.split_once('-')?;
-        Some(Self { hash: unhex(hash)?, preview: Some(Focus { x: percent(x)?, y: percent(y)? }) })
-    }
-}
-
-#[utoipa::path(get, path = "/images/{file}", tag = "Catalogue", summary = "Download an image",
-    description = "File names come from an image's `files`. Anyone who knows one can download the file, even before \
-        the event is published; names cannot be guessed. With `-X-Y` before `.jpg`, the image is cropped to 1.91:1 \
-        for link previews, keeping the point at X and Y per cent in view.",
-    responses((status = 200, description = "The image", content_type = "image/jpeg", body = Vec<u8>)))]
-pub(crate) async fn file(Shared(app): Shared<App>, Id(name): Id<FileName>, _: Reading) -> Result<Reply, Problem> {
-    let FileName { hash, preview } = name;
-    // A part is a file of its own among those that were sent lately.
-    let kept =
-        preview.map_or(hash, |Focus { x, y }| Sha256::new().chain_update(hash).chain_update([x, y]).finalize().into());
-    let etag = format!("\"{}\"", hex(&kept));
-    let bytes = match (app.sent.find(&kept), preview) {
-        (Some(bytes), _) => bytes,
-        (None, None) => bytes(&app, hash).await?,
-        (None, Some(focus)) => {
-            let whole = bytes(&app, hash).await?;
-            let part =
-                app.pictures.read(move || pictures::preview(&whole, (focus.x, focus.y), raft::FILE_BYTES_MAX)).await?;
-            let part = Bytes::from(part.map_err(|_| Kind::Internal.problem())?);
-            app.sent.keep(kept, &part);
-            part
-        }
-    };
-    Ok(Reply::bytes("image/jpeg", bytes).tagged(etag, FOR_EVER))
-}
-
-/// What is in a file.
-pub(crate) async fn bytes(app: &App, hash: [u8; 32]) -> Result<Bytes, Problem> {
-    if let Some(bytes) = app.sent.find(&hash) {
-        return Ok(bytes);
-    }
-    // A follower may not know yet what another node answered.
-    app.must_find(|s| s.names_file(&hash).then_some(())).await?;
-    let found = app.cluster.file(hash).await?;
-    let bytes = found.ok_or_else(|| Kind::NodeBehind.detail("this node does not have the picture yet"))?;
-    app.sent.keep(hash, &bytes);
-    Ok(bytes)
 }

@@ -94,7 +94,8 @@ impl Content {
 
     /// Lets the browser fetch the picture that leads the page while it still reads the program that shows it.
     fn lead_with(&mut self, files: impl Iterator<Item = (String, u16)>) {
-        let files: Vec<String> = files.map(|(url, width)| format!("{url} {width}w")).collect();
+        let files: Vec<String> =
+            files.map(|(url, width)| format!("{} {width}w", url.replace(".jpg", ".webp"))).collect();
         if !files.is_empty() {
             let _ = write!(
                 self.next,

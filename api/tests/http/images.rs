@@ -6,6 +6,7 @@ use axum::body::Body;
 use axum::http::Request;
 use booking::command::{Actor, AddImage, Command, Request as Asked};
 use booking::ids::ImageId;
+use futures_util::future::join_all;
 use image::{DynamicImage, ImageFormat, Rgb, RgbImage};
 use serde_json::{Value, json};
 use tokio::time::Instant;
@@ -71,6 +72,36 @@ async fn a_picture_is_uploaded_shown_with_an_event_and_read() {
     }
     let gone = node.staff("PATCH", &path, &json!({"images": []})).await.expect(200);
     assert_eq!(gone["images"], json!([]));
+}
+
+#[tokio::test]
+async fn a_crowd_gets_a_picture_as_webp_or_as_jpeg_until_that_is_ready() {
+    let node = Node::start().await;
+    let image = upload(&node, &node.key, "", "image/png", png(900, 600, 200)).await.expect(201);
+    let file = &image["files"][1];
+    let path = file["url"].as_str().unwrap().replace(".jpg", ".webp");
+    let (began, nothing) = (Instant::now(), Value::Null);
+    let converted = loop {
+        // More than can wait for a reader thread.
+        let crowd = join_all((0..30).map(|_| node.buyer("GET", &path, &nothing))).await;
+        for answer in &crowd {
+            assert_eq!(answer.status.as_u16(), 200);
+            let format = image::guess_format(&answer.body).unwrap();
+            assert_eq!(answer.header("content-type"), format.to_mime_type());
+            assert_eq!(answer.header("cache-control").contains("immutable"), format == ImageFormat::WebP);
+        }
+        if let Some(answer) = crowd.into_iter().find(|answer| answer.header("content-type") == "image/webp") {
+            break answer;
+        }
+        assert!(began.elapsed() < Duration::from_mins(1), "it was never converted");
+    };
+    assert!((converted.body.len() as u64) < file["bytes"].as_u64().unwrap());
+    let shown = image::load_from_memory(&converted.body).unwrap();
+    assert_eq!((shown.width(), shown.height()), (640, 427));
+    let seen = [("if-none-match", converted.header("etag"))];
+    assert_eq!(node.ask("GET", &path, &seen, &nothing).await.status.as_u16(), 304);
+    assert_eq!(node.ask("GET", file["url"].as_str().unwrap(), &seen, &nothing).await.status.as_u16(), 200);
+    node.buyer("GET", &format!("/images/{}.webp", "0".repeat(64)), &nothing).await.problem(404, "not-found");
 }
 
 #[tokio::test]

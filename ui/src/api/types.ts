@@ -3012,7 +3012,7 @@ export interface paths {
         };
         /**
          * Download an image
-         * @description File names come from an image's `files`. Anyone who knows one can download the file, even before the event is published; names cannot be guessed. With `-X-Y` before `.jpg`, the image is cropped to 1.91:1 for link previews, keeping the point at X and Y per cent in view.
+         * @description File names come from an image's `files`. Anyone who knows one can download the file, even before the event is published; names cannot be guessed. With `-X-Y` before `.jpg`, the image is cropped to 1.91:1 for link previews, keeping the point at X and Y per cent in view. With `.webp` instead of `.jpg` you get a smaller WebP, or the JPEG if the node is too busy to convert it.
          */
         get: operations["get_images_file"];
         put?: never;
@@ -4198,7 +4198,7 @@ export interface components {
             uses: number;
             /**
              * Format: int32
-             * @description Height of the widest file, in pixels.
+             * @description Width of the widest file, in pixels.
              */
             width: number;
         };
@@ -12007,6 +12007,7 @@ export interface operations {
                 };
                 content: {
                     "image/jpeg": number[];
+                    "image/webp": number[];
                 };
             };
         };
