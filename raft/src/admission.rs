@@ -5,7 +5,7 @@
 //! A token bucket (ITU-T I.371's generic cell rate algorithm, as a counter): it fills with the rate, and each request
 //! takes one. It holds a quarter of a second's worth: after a pause of the disk or the machine nobody is refused who
 //! came meanwhile, and what is taken at once never queues for longer than that. The `governor` crate cannot
-//! overdraw a bucket, which is how buyers who hold seats get to pay for them.
+//! overdraw a bucket, and we need that so that buyers who hold seats can always pay for them.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
