@@ -38,12 +38,15 @@ export async function visitor(options = DESK, browser = undefined) {
 }
 
 const axe = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
-/** What axe finds serious or critical, in words. */
+/** What axe finds, in words: everything on buyers' pages, and what is serious or critical on staff pages. */
 export async function barriers(page) {
-  // The policy lets no foreign script in; the debugger's door is not the page's.
+  const isStaff = new URL(page.url()).pathname.startsWith('/admin');
+  // A page has no main heading while it loads, so that rule of axe is replaced by waiting for one.
+  if (!isStaff) await page.getByRole('heading', { level: 1 }).first().waitFor({ state: 'attached' });
+  // The content security policy does not apply to scripts that the debugger runs.
   await page.evaluate(axe);
-  const { violations } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
-  return violations.filter((v) => ['serious', 'critical'].includes(v.impact)).map((v) => `${v.id}: ${v.nodes.map((n) => n.target.join(' ')).slice(0, 3).join(' | ')}`);
+  const { violations } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'], rules: { 'page-has-heading-one': { enabled: false } } }));
+  return violations.filter((v) => !isStaff || ['serious', 'critical'].includes(v.impact)).map((v) => `${v.id}: ${v.nodes.map((n) => n.target.join(' ')).slice(0, 3).join(' | ')}`);
 }
 
 /** How much wider than the window a page is, and because of what. */

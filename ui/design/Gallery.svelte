@@ -43,7 +43,7 @@
 </script>
 
 <header class="top"><div class="wrap"><span class="brand">Usher</span><nav aria-label="Parts"><a href="#words">Words</a><a href="#tickets">Tickets</a><a href="#seats">Seats</a></nav></div></header>
-<main class="wrap stack">
+<main><div class="wrap stack">
   <h1>The parts of the pages</h1>
   <p class="say">What several pages share, in all its states.</p>
 
@@ -112,8 +112,9 @@
     <div class="panel cart"><h2>Your tickets</h2><Cart lines={linesOf(house)} sum={euro(26_700)} voucher="" onremove={nothing} ontype={nothing} /></div>
   </div>
   <Counts of={{ free: 35, held: 10, sold: 10, blocked: 5 }} />
-</main>
+</div>
 <Offer entry={offered.entry} hold={offered.hold} {show} skew={new Skew()} work={new Work()} ondecline={nothing} onover={nothing} />
+</main>
 
 <style>
   .on { max-inline-size: 30rem; padding: var(--s5); }
