@@ -1,10 +1,12 @@
-//! How fast the pages are, on this machine: `npm run bench [-- load|house|frames|pixels]`, best with USHER_BIN=…/target/dist/usher and nothing else running.
+//! How fast the pages are, on this machine: `npm run bench [-- load|house|frames|pixels|editor [SEATS]]`, best with USHER_BIN=…/target/dist/usher and nothing else running.
 //! - load: on a slow phone (150 ms, 1.6 Mbit/s, a quarter of the processor) the programme: largest paint, list to be seen, what
 //!   jumps; and the seat map of a theatre, from its address until it is live
 //! - house: a house of 60,000 seats until it is drawn; from a click on a seat to its mark; what it takes
 //! - frames: a house of 20,000 and one of 60,000 seats dragged while so many seats change a second, the latter also on a phone
 //!   (twice the pixels, a quarter of the processor); and what it takes of the processor while nobody touches it
 //! - pixels: from asking for a seat until every map shows it, drawn
+//! - editor: selecting, painting, moving, panning and zooming in a seating plan of 5,000 seats
+import { editor } from './bench-editor.mjs';
 import { houseOf, showtimeLike, startDemo } from './demo.mjs';
 import { close, DESK, live, visitor } from './visitor.mjs';
 
@@ -195,6 +197,10 @@ try {
   if ('house'.startsWith(wanted)) await house(60_000);
   if ('frames'.startsWith(wanted)) for (const [seats, way] of [[20_000, 'dragged'], [60_000, 'dragged'], [60_000, 'phone'], [60_000, 'still']]) await frames(seats, way);
   if ('pixels'.startsWith(wanted)) await pixels();
+  if ('editor'.startsWith(wanted)) {
+    const seats = Number(process.argv[3] ?? 5_000);
+    for (const [what, times] of Object.entries(await editor(demo, seats))) console.log(`editor  ${seats} seats, ${what}: p50 ${ms(at(times, 0.5))}, p95 ${ms(at(times, 0.95))} of ${times.length}`);
+  }
 } finally {
   await close();
   await demo.stop();
