@@ -38,13 +38,16 @@ export const ownerAtFirst: string | undefined = [...boot.keys()].map((path) => p
 let current = 0;
 /** The highest log index seen: a later answer, by whichever node, is never older. */
 let seen = 0;
+/** The index of the last write, until the page's own node has it: a follower answers a write before it has applied it. */
+let written = 0;
 
 const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
 async function attempt(node: string, path: string, request: Request, body: ArrayBuffer | undefined): Promise<Response> {
   const headers = new Headers(request.headers);
-  // Beyond its own node: what was done a moment ago through one must be seen through the next.
-  if (seen && request.method === 'GET' && node !== location.origin) headers.set('x-min-log-index', String(seen));
+  // Not always at its own node: a request with this header cannot use what the head of the page has preloaded.
+  const least = request.method === 'GET' && (node === location.origin ? written : seen);
+  if (least) headers.set('x-min-log-index', String(least));
   const cut = AbortSignal.timeout(headers.get('content-type')?.startsWith('image/') ? PICTURE_MS : PATIENCE_MS);
   const signal = request.signal ? AbortSignal.any([request.signal, cut]) : cut;
   return globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });
@@ -82,7 +85,10 @@ async function ask(request: Request): Promise<Response> {
         if (!response.headers.get('cache-control')?.includes('max-age')) cluster.learn(response.headers.get('date') ?? undefined);
         if (!again(response)) {
           current = at;
-          seen = Math.max(seen, Number(response.headers.get('x-log-index')) || 0);
+          const index = Number(response.headers.get('x-log-index')) || 0;
+          seen = Math.max(seen, index);
+          if (!reads) written = Math.max(written, index);
+          else if (!at && index >= written) written = 0;
           return response;
         }
         last = response;

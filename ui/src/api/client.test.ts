@@ -1,0 +1,21 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { client, given } from './client';
+
+afterEach(() => vi.unstubAllGlobals());
+
+test('a page sees its own write, even from a node that lags', async () => {
+  const asked: (string | null)[] = [];
+  let applied = 5;
+  vi.stubGlobal('fetch', async (_: string, { method, headers }: { method: string; headers: Headers }) => {
+    if (method !== 'GET') return Response.json({ title: 'New' }, { headers: { 'x-log-index': '9' } });
+    asked.push(headers.get('x-min-log-index'));
+    applied = Math.max(applied, Number(asked.at(-1)));
+    return Response.json({ title: applied < 9 ? 'Old' : 'New' }, { headers: { 'x-log-index': String(applied) } });
+  });
+  const params = { path: { event: 'evt_1' } };
+  const title = async () => (await given(client.GET('/api/v1/events/{event}', { params }))).title;
+  expect(await title()).toBe('Old');
+  await given(client.PATCH('/api/v1/events/{event}', { params, body: { title: 'New' } }));
+  expect([await title(), await title()]).toEqual(['New', 'New']);
+  expect(asked).toEqual([null, '9', null]);
+});
