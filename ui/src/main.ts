@@ -11,10 +11,10 @@ import { followTranslation } from './parts/translated';
 import { routeOf } from './router.svelte';
 
 // A node with another build was asked for a piece of this one, during an upgrade: begin anew with that build, once. Not in
-// checkout, which loads its pieces when it is entered.
+// checkout, which loads its pieces when it is entered, and not offline, where a reload could take a working door down.
 addEventListener('vite:preloadError', (event) => {
   // Where the next page could not know of it, it would begin anew for ever.
-  if (location.pathname.startsWith('/c/') || visit.get('usher.reloaded') || !visit.set('usher.reloaded', '1')) return;
+  if (!navigator.onLine || location.pathname.startsWith('/c/') || visit.get('usher.reloaded') || !visit.set('usher.reloaded', '1')) return;
   event.preventDefault();
   location.reload();
 });
