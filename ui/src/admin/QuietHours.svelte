@@ -28,8 +28,8 @@
   <p class="small dim">{tell('quiet.hint')}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
   <div class="row">
-    <label class="field"><span>{tell('quiet.from')}</span><input type="time" required bind:value={hours.from} /></label>
-    <label class="field"><span>{tell('quiet.until')}</span><input type="time" required bind:value={hours.until} /></label>
+    <label class="field"><span>{tell('quiet.from')}</span><input type="time" required readonly={work.busy} bind:value={hours.from} /></label>
+    <label class="field"><span>{tell('quiet.until')}</span><input type="time" required readonly={work.busy} bind:value={hours.until} /></label>
     <button class="button" disabled={work.busy}>{tell('quiet.save')}</button>
   </div>
   {#if saved}<p role="status">{tell('quiet.saved')}</p>{/if}

@@ -7,6 +7,8 @@
   await loadMessageWords();
   /** The language that is written in stays from one e-mail to the next. */
   const last: { language?: Language } = {};
+  /** One save after the other: each names the version that the one before it made. The last one may outlive its page. */
+  let saving: Promise<void> = Promise.resolve();
 </script>
 
 <script lang="ts">
@@ -57,8 +59,6 @@
   let resetting = $state(false);
   const work = new Work();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  /** One save after the other: each names the version that the one before it made. */
-  let saving: Promise<void> = Promise.resolve();
 
   const of = $derived({ organization: organization() ?? '', occasion, language });
   const at = $derived({ params: { path: of } });
@@ -90,6 +90,7 @@
       await look();
     });
   onMount(async () => {
+    await saving;
     await load();
     // Whoever may not see orders sees made-up data.
     orders = await given(client.GET('/api/v1/orders', { params: { query: { sort: 'newest', state: 'paid', limit: ORDERS } } })).then((found) => found.items, () => []);

@@ -51,7 +51,9 @@ class Run {
 export const run = new Run();
 
 /** Adds the copy as a draft, unless the event already plays there at that time: trying again makes no duplicates. */
-async function copy(date: Listed, days: number): Promise<Partial<Row>> {
+async function copy({ id }: Listed, days: number): Promise<Partial<Row>> {
+  // The list may be older than a change that was just made.
+  const date = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } }));
   const from = startAfter(date, days);
   const existing = await every({ event: date.event, from, until: later(from, 1) });
   if (!existing.some((other) => other.venue === date.venue && other.state !== 'cancelled')) {
