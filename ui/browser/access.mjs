@@ -1,4 +1,4 @@
-//! No serious barrier on any page, in either light; pages say what they are; languages; what a page carries from the server.
+//! No barrier on any page, in either light; pages say what they are; languages; what a page carries from the server.
 import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
@@ -74,6 +74,15 @@ export const access = (demo) => ({
     }
     assert.deepEqual(page.complaints, []);
   }),
+
+  'a long run shows its next date after more than a hundred past ones': async () => {
+    const past = Array.from({ length: 101 }, (_, day) => new Date(Date.UTC(2026, 0, 1 + day, 19)).toISOString());
+    const { event, showtimes } = await house(demo, { starts: [...past, '2099-01-01T19:00:00Z'] });
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/e/${event}`);
+    await page.locator(`#showtimes a[href="/s/${showtimes.at(-1)}"]`).waitFor();
+    assert.equal(await page.locator('.showtime').count(), 1);
+  },
 
   'the month view and its days are without barriers': async () => {
     const page = await visitor(DESK);

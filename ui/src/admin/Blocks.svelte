@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
+  import { every } from '../api/every';
   import { type Problem, problemOf } from '../api/problem';
   import type { Area } from '../seats/house';
   import Confirm from './Confirm.svelte';
@@ -22,7 +23,7 @@
   async function load(): Promise<void> {
     read = performance.now();
     try {
-      blocks = (await given(client.GET('/api/v1/showtimes/{showtime}/blocks', { params: { path: { showtime }, query: { limit: 100 } } }))).items;
+      blocks = await every((query) => given(client.GET('/api/v1/showtimes/{showtime}/blocks', { params: { path: { showtime }, query } })));
       problem = undefined;
     } catch (error) {
       problem = problemOf(error);

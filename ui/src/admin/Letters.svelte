@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
+  import { every } from '../api/every';
   import { date } from '../i18n/format';
   import { Work } from '../parts/work.svelte';
   import Refusal from './Refusal.svelte';
@@ -16,7 +17,7 @@
 
   const doing = (what: () => Promise<unknown>) => work.do(async () => {
     await what();
-    letters = (await given(client.GET('/api/v1/orders/{order}/letters', { params: { ...params, query: { limit: 100 } } }))).items;
+    letters = await every((query) => given(client.GET('/api/v1/orders/{order}/letters', { params: { ...params, query } })));
   });
   const send = () => doing(() => given(client.POST('/api/v1/orders/{order}/letters', { params })));
   onMount(() => void doing(async () => {}));

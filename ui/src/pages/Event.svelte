@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
+  import { showtimesOf } from '../api/every';
   import { minutes } from '../api/clock';
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
@@ -30,8 +31,6 @@
 
   type Showtime = Schemas['Showtime'];
   let { id }: { id: string } = $props();
-  /** As many as the server puts into the page (`api/src/ui/shell.rs`). */
-  const SHOWTIMES = 100;
   /** Fewer than one in ten is few. */
   const FEW = 0.1;
   /** Showtimes whose free places are counted without being asked. */
@@ -64,9 +63,9 @@
       const path = { event: id };
       const [of, list] = await Promise.all([
         given(client.GET('/api/v1/events/{event}', { params: { path } })),
-        given(client.GET('/api/v1/events/{event}/showtimes', { params: { path, query: { limit: SHOWTIMES } } })),
+        showtimesOf(id),
       ]);
-      [event, showtimes] = preview ? [preview.changed(of), preview.shown(list.items)] : [of, list.items];
+      [event, showtimes] = preview ? [preview.changed(of), preview.shown(list)] : [of, list];
       void wear(of.organization);
       for (const venue of new Set(showtimes.flatMap((s) => (s.venue ? [s.venue] : [])))) {
         given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } })).then((v) => (venues[venue] = v), () => undefined);

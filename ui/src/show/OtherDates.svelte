@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
+  import { showtimesOf } from '../api/every';
   import { now } from '../api/now.svelte';
   import { dayShort, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
@@ -17,7 +18,7 @@
   const isAhead = (at: string | null | undefined) => Date.parse(at ?? '') > now();
   const sells = (s: Showtime) => s.state === 'on_sale' && !isAhead(s.on_sale_from) && isAhead(s.starts_at) && isAhead(s.on_sale_until ?? s.starts_at);
   async function load(): Promise<void> {
-    const { items } = await given(client.GET('/api/v1/events/{event}/showtimes', { params: { path: { event: showtime.event }, query: { limit: 100 } } }));
+    const items = await showtimesOf(showtime.event);
     const next = items.filter((s) => s.id !== showtime.id && sells(s)).sort((a, b) => a.starts_at.localeCompare(b.starts_at)).slice(0, CHECKED);
     const counts = await Promise.all(next.map((s) => given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: s.id } } }))));
     others = next.filter((_, i) => counts[i]?.places.free).slice(0, SHOWN);

@@ -4,7 +4,7 @@
   import { date } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { every } from '../every';
+  import { every } from '../../api/every';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { tell } from '../words';

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { showtimesOf } from '../../api/every';
   import { dayShort, list } from '../../i18n/format';
   import { sayIf } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -29,9 +30,9 @@
     const path = { event };
     const [check, shown] = await Promise.all([
       given(client.GET('/api/v1/events/{event}/check', { params: { path } })).catch(() => undefined),
-      given(client.GET('/api/v1/events/{event}/showtimes', { params: { path, query: { limit: 100 } } })).catch(() => undefined),
+      showtimesOf(event).catch(() => undefined),
     ]);
-    [gaps, dates] = [check?.missing ?? gaps, shown?.items ?? dates];
+    [gaps, dates] = [check?.missing ?? gaps, shown ?? dates];
   }
 
   const lacking = $derived(missing(gaps ?? [], editing.fields, editing.id, plans));

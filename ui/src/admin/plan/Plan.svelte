@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { every } from '../../api/every';
   import { time } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -58,7 +59,7 @@
   const load = () => work.do(async () => {
     if (id === 'new') {
       const of = new URLSearchParams(here.query).get('venue');
-      if (!of) return void (venues = (await given(client.GET('/api/v1/venues', { params: { query: { limit: 100 } } }))).items.filter((one) => one.organization === organization()));
+      if (!of) return void (venues = (await every((query) => given(client.GET('/api/v1/venues', { params: { query } })))).filter((one) => one.organization === organization()));
       venue = await given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue: of } } }));
       drawing = new Drawing(draftOf(), emptyPlan(word('plan.new'), word('plan.category.first'), word('plan.tool.stage'), word('plan.drawn')));
       if (!seatsOf(drawing.plan).length) drawing.tool = 'block';

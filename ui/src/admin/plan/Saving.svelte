@@ -3,6 +3,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { every } from '../../api/every';
   import { problemOf } from '../../api/problem';
   import { dayShort, list, time } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
@@ -39,7 +40,7 @@
 
   const look = () => work.do(async () => {
     looked = await given(client.POST('/api/v1/venues/{venue}/plans', { params: { path, query: { preview: true } }, body }));
-    const all = (await given(client.GET('/api/v1/venues/{venue}/plans', { params: { path, query: { limit: 100 } } }))).items;
+    const all = await every((query) => given(client.GET('/api/v1/venues/{venue}/plans', { params: { path, query } })));
     newer = base && all.findLast((one) => one.id !== base.id && one.name === base.name && Date.parse(one.created_at ?? '') > Date.parse(base.created_at ?? ''));
     if (!base?.id || !dates.length) return;
     const { before, played } = await takenIn(base.id, dates, (count) => (done = count));

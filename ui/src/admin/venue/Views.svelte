@@ -1,6 +1,7 @@
 <!-- What buyers see from the sections of a venue: a picture for each, as the seating plans name them. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { every } from '../../api/every';
   import Poster from '../../parts/Poster.svelte';
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
@@ -16,10 +17,10 @@
   void work.do(async () => {
     const [shown, plans] = await Promise.all([
       given(client.GET('/api/v1/venues/{venue}/views', path)),
-      given(client.GET('/api/v1/venues/{venue}/plans', { params: { ...path.params, query: { limit: 100 } } })),
+      every((query) => given(client.GET('/api/v1/venues/{venue}/plans', { params: { ...path.params, query } }))),
     ]);
     views = shown.views;
-    sections = [...new Set([...plans.items.flatMap((plan) => plan.sections.map((section) => section.name)), ...views.map((view) => view.section)])];
+    sections = [...new Set([...plans.flatMap((plan) => plan.sections.map((section) => section.name)), ...views.map((view) => view.section)])];
   });
   const save = async (to: Schemas['View'][]) => (views = (await given(client.PUT('/api/v1/venues/{venue}/views', { ...path, body: { views: to } }))).views);
   const others = (section: string) => views.filter((view) => view.section !== section);

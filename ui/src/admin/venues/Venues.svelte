@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { every } from '../../api/every';
   import { date } from '../../i18n/format';
   import { download, save } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
@@ -14,7 +15,7 @@
   import { organization } from '../session.svelte';
   import Sketch from './Sketch.svelte';
   import { csvOfPlan } from './table';
-  import { every, type Kept, plansOf } from './trial.svelte';
+  import { type Kept, plansOf } from './trial.svelte';
   import VenueForm from './VenueForm.svelte';
   import { about, word } from './words';
 

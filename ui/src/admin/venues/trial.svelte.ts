@@ -1,5 +1,6 @@
 //! What the server says of a plan, or of tickets, before it is stored: asked once nothing has changed for a moment, and only the last answer counts.
 import { client, given, type Schemas } from '../../api/client';
+import { every } from '../../api/every';
 import { type Problem, problemOf } from '../../api/problem';
 
 type Plan = Schemas['Plan'];
@@ -30,16 +31,6 @@ export class Trial<T = Plan> {
 /** Whether a refusal is about the plan itself, and not about asking. */
 export const isAboutPlan = (problem: Problem | undefined): boolean => problem?.status === 400 || problem?.status === 422;
 
-/** All things of a list, page by page. */
-export async function every<T>(ask: (query: { limit: number; cursor?: string }) => Promise<{ items: T[]; next_cursor?: string | null }>): Promise<T[]> {
-  const all: T[] = [];
-  for (let cursor: string | undefined; ;) {
-    const page = await ask({ limit: 100, ...(cursor ? { cursor } : {}) });
-    all.push(...page.items);
-    cursor = page.next_cursor ?? undefined;
-    if (!cursor) return all;
-  }
-}
 /** The plans of a venue, the newest first. */
 export const plansOf = async (venue: string): Promise<Kept[]> =>
   ((await every((query) => given(client.GET('/api/v1/venues/{venue}/plans', { params: { path: { venue }, query } })))) as Kept[]).reverse();

@@ -1,6 +1,7 @@
 <!-- What a voucher is good for: events, some of their dates, price groups, ticket types; and blocked seats that it opens. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { every } from '../../api/every';
   import { date } from '../../i18n/format';
   import { type Catalogue, toCome } from './catalogue.svelte';
   import type { Draft } from './voucher';
@@ -32,7 +33,7 @@
     const key = askedKey;
     const dates = asked;
     void Promise.all(dates.map(async (one) => {
-      const { items } = await given(client.GET('/api/v1/showtimes/{showtime}/blocks', { params: { path: { showtime: one.id }, query: { limit: 100 } } })).catch(() => ({ items: [] as Schemas['Block'][] }));
+      const items = await every((query) => given(client.GET('/api/v1/showtimes/{showtime}/blocks', { params: { path: { showtime: one.id }, query } }))).catch(() => [] as Schemas['Block'][]);
       return items.map((block) => ({ block, at: when(one) }));
     })).then((found) => {
       if (key === askedKey) blocks = found.flat();

@@ -1,6 +1,7 @@
 <!-- Joining the waitlist of a sold-out date, and of others of the same event in one go. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { showtimesOf } from '../../api/every';
   import { isSignedIn, keepWaiting, rememberedBuyer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { type Problem, problemOf, told } from '../../api/problem';
@@ -20,8 +21,8 @@
 
   type Showtime = Schemas['Showtime'];
   let { id }: { id: string } = $props();
-  /** As many as an event's page asks for, and as many as are offered before somebody asks for more. */
-  const [SHOWTIMES, SHOWN] = [100, 8];
+  /** Dates that are offered before somebody asks for more. */
+  const SHOWN = 8;
 
   let show: Show | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
@@ -45,7 +46,7 @@
     problem = undefined;
     try {
       show = await readShow(id);
-      const { items } = await given(client.GET('/api/v1/events/{event}/showtimes', { params: { path: { event: show.event.id }, query: { limit: SHOWTIMES } } }));
+      const items = await showtimesOf(show.event.id);
       dates = items.filter((s) => waitingFor(s).open && (waitingFor(s).sold_out || s.id === id) && Date.parse(s.starts_at) > now()).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
     } catch (error) {
       problem = problemOf(error);
