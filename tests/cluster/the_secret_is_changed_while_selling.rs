@@ -23,6 +23,12 @@ impl Sold {
     fn secret(&self) -> &str {
         self.token.split('_').nth(1).unwrap()
     }
+
+    /// The same for its code: the first three letters hold the version and the upper byte of the key's name, which differs
+    /// between the two secrets. Each node switches by itself, so a token and its code may be of different secrets.
+    fn series(&self) -> &str {
+        self.code.strip_prefix("USHER1:").unwrap().get(..3).unwrap()
+    }
 }
 
 struct Shop {
@@ -51,22 +57,22 @@ impl Shop {
         let ticket = Call::get(&format!("/api/v1/tickets/{}", text(&order["tickets"][0], "id"))).bearer(&token);
         let code = text(&self.ask(at(nth + 2), &ticket).await.expect(200), "code");
         self.sold.push(Sold { order: text(&order, "id"), token, code });
-        self.is_good(self.sold.last().unwrap(), among, true).await;
+        self.is_good(self.sold.last().unwrap(), among, (true, true)).await;
     }
 
     /// Whether the order's link opens it, and the door takes the code, at each of these nodes.
-    async fn is_good(&self, sold: &Sold, among: &[usize], good: bool) {
+    async fn is_good(&self, sold: &Sold, among: &[usize], (opens, admits): (bool, bool)) {
         for &at in among {
             let link = Call::get(&format!("/api/v1/orders/{}", sold.order)).bearer(&sold.token);
             let opened = self.ask(at, &link).await;
-            assert_eq!(opened.status, if good { 200 } else { 401 }, "node {at}: {}", opened.told());
+            assert_eq!(opened.status, if opens { 200 } else { 401 }, "node {at}: {}", opened.told());
             let scan = Call::post(
                 &format!("/api/v1/showtimes/{}/scans", self.stage.showtimes[0]),
                 &json!({ "code": sold.code, "gate": "north" }),
             );
             let scanned = self.ask(at, &scan.bearer(&self.cluster.key).once(&draw_key())).await;
             let verdict = text(&scanned.expect(200), "verdict");
-            assert_eq!(verdict != "forged", good, "node {at}: {verdict}");
+            assert_eq!(verdict != "forged", admits, "node {at}: {verdict}");
         }
     }
 
@@ -104,6 +110,8 @@ async fn node_by_node_until_the_date_has_passed() {
         shop.sell(&all).await;
     }
     let old_secret = shop.sold[0].secret().to_owned();
+    let old_series = shop.sold[0].series().to_owned();
+    let are_new = |sold: &Sold| (sold.secret() != old_secret, sold.series() != old_series);
 
     let old = shop.cluster.folder().join("cluster.secret");
     let new = shop.cluster.folder().join("cluster.secret.new");
@@ -122,7 +130,10 @@ async fn node_by_node_until_the_date_has_passed() {
             shop.sell(&all).await;
         }
         if number < 3 {
-            assert!(shop.sold.iter().all(|sold| sold.secret() == old_secret), "one node does not know the new one yet");
+            assert!(
+                shop.sold.iter().all(|sold| are_new(sold) == (false, false)),
+                "one node does not know the new one yet"
+            );
             let told = shop.doctor().await;
             assert!(told.iter().any(|finding| finding["level"] == "warning"), "{told:#?}");
         }
@@ -138,9 +149,9 @@ async fn node_by_node_until_the_date_has_passed() {
     for _ in all {
         shop.sell(&all).await;
     }
-    assert!(shop.sold.iter().rev().take(3).all(|sold| sold.secret() != old_secret));
+    assert!(shop.sold.iter().rev().take(3).all(|sold| are_new(sold) == (true, true)));
     for sold in &shop.sold {
-        shop.is_good(sold, &all, true).await;
+        shop.is_good(sold, &all, (true, true)).await;
     }
     let told = shop.doctor().await;
     assert!(told.iter().all(|finding| finding["level"] == "ok"), "{told:#?}");
@@ -154,7 +165,7 @@ async fn node_by_node_until_the_date_has_passed() {
 
     clock.jump(80 * 366 * 86_400);
     for sold in &shop.sold {
-        shop.is_good(sold, &all, sold.secret() != old_secret).await;
+        shop.is_good(sold, &all, are_new(sold)).await;
     }
     let refused = shop.ask(1, &Call::get("/api/v1/keys").bearer(&first_key)).await;
     assert_eq!(refused.status, 401, "{}", refused.told());
