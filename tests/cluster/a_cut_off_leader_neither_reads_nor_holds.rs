@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use tests::buyers::Buyers;
+use tests::buyers::{Buyers, insist};
 use tests::checker::judge;
 use tests::harness::{Cluster, PATIENCE, Setup, draw_key};
 use tests::http::{Call, Client};
@@ -76,7 +76,7 @@ async fn cut_off(switch: Switch) {
     let verdict = judge(&buyers.stop().await.recorded());
     assert!(verdict.good(), "{verdict}");
     // The hold it was asked for when cut off was never acknowledged; under the same key it happens now, once.
-    let answer = cluster.call(leader, &another).await.unwrap();
+    let answer = insist(vec![address], 0, another).await;
     assert!(matches!(answer.status, 201 | 409), "{}", answer.told());
     cluster.settle().await;
 }
@@ -119,14 +119,15 @@ async fn whoever_asks_it_for_a_hold_is_sent_elsewhere_at_once() {
 /// A follower that is cut off does not disturb the others when it returns (pre-vote).
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_that_returns_deposes_nobody() {
-    let mut cluster = Cluster::start(Setup::nodes(3).on(Switch::new(3))).await;
-    let stage = Stage::set(&mut cluster, Wanted { rows: 40, ..Wanted::default() }).await;
+    let mut cluster = Cluster::start(Setup::nodes(3).on(Switch::new(3)).slow_elections()).await;
+    let stage = Stage::set(&mut cluster, Wanted { showtimes: 4, ..Wanted::default() }).await;
     let leader = cluster.leader().await;
     let away = leader % 3 + 1;
     let term = cluster.status(leader).await.unwrap()["term"].clone();
     let mut buyers = Buyers::at(&[cluster.nodes[leader - 1].http], &cluster.key, &stage, 4);
     cluster.switch.as_ref().unwrap().cut(away);
-    buyers.go_on_for(Duration::from_secs(4)).await;
+    // Long enough for it to seek election more than once.
+    buyers.go_on_for(Duration::from_secs(7)).await;
     cluster.switch.as_ref().unwrap().heal(away);
     cluster.node(away).answers("/readyz", PATIENCE).await;
     buyers.acknowledge(50, PATIENCE).await;

@@ -21,9 +21,8 @@ async fn the_log_was_purged_past_it_while_sales_go_on() {
     cluster.purged(leader).await;
     cluster.restart(away).await;
     buyers.acknowledge(100, PATIENCE).await;
-    let received = cluster.metric(away, "snapshots_received").await;
+    cluster.received_snapshot(away).await;
     buyers.stop().await.check(&mut cluster).await;
-    assert!(received >= 1.0, "it came back without a snapshot");
     // It is a full member again: the cluster goes on without one of the others.
     let other = (1..=3).find(|n| *n != away && *n != leader).unwrap();
     cluster.node(other).kill();

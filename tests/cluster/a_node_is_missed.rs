@@ -19,7 +19,7 @@ async fn becomes(cluster: &Cluster, at: usize, id: &str, wanted: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn down_drained_and_back() {
-    let mut cluster = Cluster::start(Setup::nodes(3)).await;
+    let mut cluster = Cluster::start(Setup::nodes(3).slow_elections()).await;
     let leader = cluster.leader().await;
     let (away, other) = (leader % 3 + 1, (leader + 1) % 3 + 1);
     let id = cluster.id(leader, away).await.unwrap();

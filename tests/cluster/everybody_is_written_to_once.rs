@@ -47,7 +47,8 @@ async fn a_message_goes_on_under_the_next_leader() {
         assert_eq!(sent.expect(201)["people"], PEOPLE);
         cluster.node(leader).kill();
         until("everybody is written to", PATIENCE, async || {
-            let list = cluster.staff(Call::get(&path)).await.expect(200);
+            // A node that lags would show the previous message, which has been sent, as the newest.
+            let list = cluster.staff(Call::get(&format!("{path}?consistency=linearizable"))).await.expect(200);
             let newest: &Value = list["items"].as_array()?.last()?;
             (newest["state"] == "sent" && newest["sent"] == PEOPLE).then_some(())
         })

@@ -41,7 +41,7 @@ fn reconfigure(config: &Path, section: &str, keys: &[(&str, &Path)]) {
 async fn with_another_secret_or_of_another_cluster() {
     let mut cluster = Cluster::start(Setup::nodes(1).spare(1)).await;
     let stage = Stage::set(&mut cluster, Wanted { rows: 2, row: 10, ..Wanted::default() }).await;
-    let mut foreign = Cluster::start(Setup::nodes(1)).await;
+    let mut foreign = Cluster::start(Setup::nodes(1).beside()).await;
 
     // Of another cluster: it has an identity, and keeps to it.
     let answer = add(&mut cluster, &foreign.nodes[0].peer.to_string()).await;

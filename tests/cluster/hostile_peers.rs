@@ -86,7 +86,7 @@ async fn sells(cluster: &mut Cluster, stage: &Stage, place: &mut usize) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn strangers_stop_nothing_and_learn_nothing() {
-    let mut cluster = Cluster::start(Setup::nodes(3)).await;
+    let mut cluster = Cluster::start(Setup::nodes(3).slow_elections()).await;
     let stage = Stage::set(&mut cluster, Wanted { rows: 4, row: 20, ..Wanted::default() }).await;
     let mut place = 0;
     sells(&mut cluster, &stage, &mut place).await;

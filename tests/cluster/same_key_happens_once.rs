@@ -22,7 +22,8 @@ fn assert_same(first: &Answer, again: &Answer) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn on_every_node_and_across_leader_loss() {
-    let mut cluster = Cluster::start(Setup::nodes(3)).await;
+    // A node repeats a request that an election interrupts, and then even the first answer is a replay.
+    let mut cluster = Cluster::start(Setup::nodes(3).slow_elections()).await;
     let stage = Stage::set(&mut cluster, Wanted { rows: 4, row: 20, ..Wanted::default() }).await;
     let leader = cluster.leader().await;
     let showtime = &stage.showtimes[0];

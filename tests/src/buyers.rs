@@ -13,7 +13,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use crate::dice::Dice;
-use crate::harness::{Cluster, draw_key};
+use crate::harness::{Cluster, PATIENCE, draw_key};
 use crate::history::{Asked, Fresh, History, House, Life, Op, Outcome, Told, Way};
 use crate::http::{Answer, Call, Client};
 use crate::stage::{Stage, hold, hold_area, release, sell, text};
@@ -464,7 +464,7 @@ impl Buyers {
     /// Lets them go on for a while.
     pub async fn go_on_for(&mut self, span: Duration) {
         let end = Instant::now() + span;
-        crate::waiting::until("time passes", span * 2 + span, async || {
+        crate::waiting::until("time passes", span + PATIENCE, async || {
             self.nobody_failed();
             (Instant::now() >= end).then_some(())
         })

@@ -154,12 +154,19 @@ impl WallClock {
     /// Sets it to the real time plus so many seconds.
     pub fn jump(&self, seconds: i64) {
         // A rate stays until another is named.
-        fs::write(&self.file, format!("{seconds:+} x1.0\n")).unwrap();
+        self.set(&format!("{seconds:+} x1.0\n"));
     }
 
     /// Lets it run at another rate from now on.
     pub fn run_at(&self, rate: f64) {
-        fs::write(&self.file, format!("+0 x{rate:.1}\n")).unwrap();
+        self.set(&format!("+0 x{rate:.1}\n"));
+    }
+
+    /// Replaces the file in one step: a node reads it whenever it looks at the clock, and must never find it empty.
+    fn set(&self, text: &str) {
+        let next = self.file.with_extension("next");
+        fs::write(&next, text).unwrap();
+        fs::rename(&next, &self.file).unwrap();
     }
 
     /// What the node's environment needs.

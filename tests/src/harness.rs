@@ -39,6 +39,8 @@ pub struct Setup<'a> {
     spare: usize,
     /// Takes the machine for itself: for tests that measure time.
     alone: bool,
+    /// Runs beside another cluster of the same test.
+    beside: bool,
     /// Joins all sections of the configuration.
     settings: Vec<(&'static str, &'static str, toml::Value)>,
     switch: Option<Switch>,
@@ -59,6 +61,15 @@ impl<'a> Setup<'a> {
     pub fn alone(mut self) -> Self {
         self.alone = true;
         self
+    }
+    /// For a test's second cluster. If it waited for room, it could queue behind a test that waits for the first to end.
+    pub fn beside(mut self) -> Self {
+        self.beside = true;
+        self
+    }
+    /// A leader that stalls for a second or two stays the leader: for tests that an unplanned election would fail.
+    pub fn slow_elections(self) -> Self {
+        self.with("cluster", "election_min_ms", 1_200).with("cluster", "election_max_ms", 1_500)
     }
     pub fn with(mut self, section: &'static str, key: &'static str, value: impl Into<toml::Value>) -> Self {
         self.settings.push((section, key, value.into()));
@@ -170,7 +181,7 @@ impl Cluster {
 
     /// Writes folders and configurations and starts nothing.
     async fn prepare(setup: Setup<'_>) -> Self {
-        let room = ROOM.acquire_many(if setup.alone { 2 } else { 1 }).await.unwrap();
+        let room = ROOM.acquire_many(if setup.alone { 2 } else { u32::from(!setup.beside) }).await.unwrap();
         let folder = tempfile::Builder::new().prefix("usher-cluster-").tempdir().unwrap();
         let secret_file = folder.path().join("cluster.secret");
         private_file(&secret_file, SECRET);
@@ -316,6 +327,11 @@ impl Cluster {
         (answer.status == 200).then(|| answer.json())
     }
 
+    /// The same, waiting for an answer: the node asks all members first, which takes a while if one is away.
+    pub async fn await_status(&self, number: usize) -> Value {
+        until("a node shows the cluster's status", PATIENCE, async || self.status(number).await).await
+    }
+
     /// The id of a node in the cluster, as a node that runs sees it.
     pub async fn id(&self, via: usize, number: usize) -> Option<String> {
         let address = self.nodes[number - 1].peer.to_string();
@@ -361,12 +377,18 @@ impl Cluster {
 
     /// Waits until the leader has purged all of the log that it has applied now.
     pub async fn purged(&self, leader: usize) {
-        let applied = self.status(leader).await.unwrap()["applied"].as_u64().unwrap();
+        let applied = self.await_status(leader).await["applied"].as_u64().unwrap();
         until("the leader has purged what it had applied", PATIENCE * 2, async || {
             let purged = self.status(leader).await?["this_node"]["purged"].as_u64()?;
             (purged > applied).then_some(())
         })
         .await;
+    }
+
+    /// Waits until a node has received a snapshot. It may call itself ready before, as soon as it hears of a leader.
+    pub async fn received_snapshot(&self, number: usize) {
+        let what = format!("node {number} receives a snapshot");
+        until(&what, PATIENCE, async || (self.metric(number, "snapshots_received").await >= 1.0).then_some(())).await;
     }
 
     /// The value of a node's metric whose name contains a text.

@@ -52,8 +52,7 @@ async fn send_away(cluster: &mut Cluster, buyers: &mut Buyers, number: usize, le
     cluster.node(number).kill();
     cluster.purged(leader).await;
     cluster.restart(number).await;
-    let received = cluster.metric(number, "snapshots_received").await;
-    assert!(received >= 1.0, "node {number} came back without a snapshot of node {leader}");
+    cluster.received_snapshot(number).await;
     buyers.acknowledge(BETWEEN, PATIENCE).await;
 }
 
