@@ -26,13 +26,15 @@ use crate::peers::snapshot_stream::Offer;
 use crate::peers::tls::UNBOUND;
 use crate::sync::lock;
 use crate::types::{Entry, LeaderId, LogId, Payload, Vote};
-use crate::{Cluster, Options, Parts, Role, Secret, SystemClock, Threads};
+use crate::{Cluster, Options, Parts, Role, Secret, SystemClock, Threads, Timings};
 
 mod between;
 mod crowds;
 
 const SECRET: &[u8] = b"a secret of the tests";
 const PATIENCE: Duration = Duration::from_secs(20);
+/// These tests blame any new term on the hostile peer, so a stall of a busy machine must not cause an election.
+const STEADY: Timings = Timings { heartbeat_ms: 60, election_min_ms: 1_500, election_max_ms: 2_000 };
 
 /// TCP that keeps what each connection said, for a replay.
 #[derive(Clone, Default)]
@@ -75,8 +77,13 @@ impl Network for Recorder {
 }
 
 async fn start(address: SocketAddr, network: Arc<dyn Network>) -> Cluster {
+    start_with(address, network, Timings::default()).await
+}
+
+async fn start_with(address: SocketAddr, network: Arc<dyn Network>, timings: Timings) -> Cluster {
     let secret = Secret::new(SECRET).unwrap();
     let mut options = Options::new(address, &address.to_string(), "http://node", "/nowhere".into(), secret);
+    options.timings = timings;
     options.on_fatal = Arc::new(|why| eprintln!("fatal: {why}"));
     let parts = Parts {
         disk: Arc::new(MemDisk::new()),
@@ -114,11 +121,15 @@ struct Standing {
 
 impl Rig {
     async fn start(n: usize) -> Self {
+        Self::with_timings(n, STEADY).await
+    }
+
+    async fn with_timings(n: usize, timings: Timings) -> Self {
         let addresses = free(n);
         let recorder = Recorder::default();
         let mut nodes = Vec::new();
         for address in &addresses {
-            nodes.push(start(*address, Arc::new(recorder.clone())).await);
+            nodes.push(start_with(*address, Arc::new(recorder.clone()), timings).await);
         }
         nodes[0].initialize().await.unwrap();
         let rig = Self { nodes, addresses, recorder, next: 1 };
@@ -282,7 +293,8 @@ async fn a_stranger_with_the_secret_is_refused_while_the_cluster_works() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_removed_node_is_out_although_it_has_the_secret_and_its_disk() {
-    let mut rig = Rig::start(3).await;
+    // With the usual timings, so that the removed node has time to campaign.
+    let mut rig = Rig::with_timings(3, Timings::default()).await;
     rig.sells().await;
     let removed = rig.party(2);
     rig.nodes[0].remove(removed.node_id).await.unwrap();

@@ -102,7 +102,7 @@ async fn run(seed: u64, nodes: usize, faults: usize) {
     }
     h.network.heal();
     directory.lock().unwrap().clear();
-    h.node(0).linearizable().await.unwrap();
+    h.serving(0).await;
     h.settled().await;
     let acknowledged = acknowledged.lock().unwrap().clone();
     for (i, node) in h.running() {

@@ -9,7 +9,7 @@ use storage::Keep;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use crate::harness::{Harness, WALL_MS, address, make_organization, until};
+use crate::harness::{Harness, WALL_MS, address, make_organization, steady, until};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_leader_that_is_cut_off_neither_commits_nor_answers_reads() {
@@ -25,6 +25,7 @@ async fn a_leader_that_is_cut_off_neither_commits_nor_answers_reads() {
     h.make_organization(3 - new, 3).await.unwrap();
     assert!(h.node(0).state().organization(OrganizationId(3)).is_none());
     h.network.heal();
+    h.serving(0).await;
     // The same request again: it happens once, whatever became of the first.
     h.make_organization(0, 2).await.unwrap();
     h.node(0).linearizable().await.unwrap();
@@ -54,6 +55,7 @@ async fn a_follower_that_alone_cannot_reach_the_leader_says_whether_anything_was
         assert!(h.node(0).state().organization(OrganizationId(3)).is_none(), "{cuts:?}");
         h.make_organization(2, 4).await.unwrap();
         h.network.heal();
+        h.serving(1).await;
         for n in 2..=3 {
             h.make_organization(1, n).await.unwrap();
         }
@@ -79,6 +81,7 @@ async fn a_node_that_is_cut_off_refuses_at_once() {
         assert_eq!(h.node(cut).add_learner("127.0.0.1:1").await.unwrap_err(), Error::NoLeader);
         assert!(began.elapsed() < Duration::from_millis(500), "{:?}", began.elapsed());
         h.leader(&[1, 2 - cut]).await;
+        h.serving(1).await;
         h.make_organization(1, n + 1).await.unwrap();
         h.network.heal();
         until("it hears a leader again", || h.node(cut).status().leader).await;
@@ -124,13 +127,14 @@ async fn a_lost_leader_is_replaced_within_two_seconds() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn shutting_the_leader_down_hands_over() {
-    let mut h = Harness::cluster(3).await;
+    let mut h = Harness::tuned(3, steady).await;
     h.make_organization(1, 1).await.unwrap();
     let term = h.node(1).status().term;
-    h.stop(0).await;
     let began = Instant::now();
+    h.stop(0).await;
     h.make_organization(2, 2).await.unwrap();
-    assert!(began.elapsed() < Duration::from_millis(500), "{:?}", began.elapsed());
+    assert!(began.elapsed() < Duration::from_secs(3), "sooner than anybody would campaign: {:?}", began.elapsed());
+    until("the next term", || (h.node(1).status().term > term).then_some(())).await;
     assert_eq!(h.node(1).status().term, term + 1, "handed over, not campaigned for");
     h.shutdown().await;
 }

@@ -40,6 +40,12 @@ pub(crate) async fn until<T>(what: &str, mut met: impl FnMut() -> Option<T>) -> 
     }
 }
 
+/// For tests that need the leader to stay: nobody campaigns until it has been silent for 3.5 s (its lease, then the shortest wait).
+pub(crate) fn steady(options: &mut Options) {
+    options.timings.election_min_ms = 1_500;
+    options.timings.election_max_ms = 2_000;
+}
+
 impl Harness {
     /// Nodes without a cluster.
     pub(crate) async fn unjoined(n: usize, tune: fn(&mut Options)) -> Self {
@@ -162,6 +168,21 @@ impl Harness {
             among.iter().copied().find(|i| self.nodes[*i].as_ref().is_some_and(|n| n.status().role == Role::Leader))
         })
         .await
+    }
+
+    /// Waits until a node answers a linearizable read. After a fault, replacing dead streams and electing a leader can take
+    /// longer than one request waits.
+    pub(crate) async fn serving(&self, i: usize) {
+        let deadline = Instant::now() + PATIENCE;
+        while let Err(error) = self.node(i).linearizable().await {
+            assert!(Instant::now() < deadline, "node {i} does not serve: {error}");
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    }
+
+    /// Waits until the nodes whose tails were cut have noticed that they are caught up. Only then may they campaign.
+    pub(crate) async fn whole(&self) {
+        until("whole logs", || self.running().all(|(_, node)| node.metrics().torn_bytes == 0).then_some(())).await;
     }
 
     /// All running nodes have applied and synced the same, and have equal digests. A node can apply an entry that only the

@@ -7,7 +7,7 @@ use booking::{Actor, Command, Request};
 use raft::{Cluster, Error, Parts, Role};
 use storage::{Keep, MemDisk, OsDisk};
 
-use crate::harness::{Harness, address, make_organization, until};
+use crate::harness::{Harness, address, make_organization, steady, until};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_power_cut_of_all_nodes_loses_nothing_acknowledged() {
@@ -24,7 +24,7 @@ async fn a_power_cut_of_all_nodes_loses_nothing_acknowledged() {
         for i in 0..3 {
             h.start(i).await;
         }
-        h.node(0).linearizable().await.unwrap();
+        h.serving(0).await;
         assert_eq!(h.node(0).state().organizations().count() as u128, next);
         h.settled().await;
     }
@@ -38,7 +38,11 @@ fn small_snapshots(options: &mut raft::Options) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_that_fell_behind_the_log_gets_a_snapshot() {
-    let mut h = Harness::tuned(3, small_snapshots).await;
+    let mut h = Harness::tuned(3, |options| {
+        small_snapshots(options);
+        steady(options);
+    })
+    .await;
     h.make_organization(0, 1).await.unwrap();
     h.settled().await;
     h.stop(2).await;
@@ -139,6 +143,7 @@ async fn digests_are_remembered_and_equal() {
     for n in 1..=1_030 {
         h.make_organization(0, n).await.unwrap();
     }
+    h.settled().await;
     let mut digests = Vec::new();
     for (_, node) in h.running() {
         digests.push(node.digest(Some(1_024)).await.unwrap().unwrap());
@@ -207,12 +212,14 @@ async fn cut_tails_of_a_majority_elect_whoever_goes_furthest() {
     assert!(!matches!(behind, Ok(Ok(_))), "without the second an acknowledged entry would be lost");
     h.start(1).await;
     until("what the second had synced is there", || (h.node(1).status().last_log >= last).then_some(())).await;
+    h.serving(1).await;
     h.make_organization(1, 11).await.unwrap();
     h.settled().await;
     for n in 1..=11 {
         assert!(h.make_organization(2, n).await.unwrap().replayed, "{n} was acknowledged");
     }
     // Both may lead again.
+    h.whole().await;
     h.stop(1).await;
     h.make_organization(0, 12).await.unwrap();
     h.shutdown().await;
@@ -253,7 +260,8 @@ async fn with_a_voter_lost_for_good_an_operator_lets_a_cut_node_lead() {
     h.shutdown().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+/// On one thread, so that the restarted node cannot elect itself and apply more before its digest is read.
+#[tokio::test]
 async fn a_node_starts_from_its_copy_and_from_a_backup() {
     let folder = tempfile::tempdir().unwrap();
     let mut h = Harness::unjoined(1, |_| {}).await;
@@ -314,6 +322,7 @@ async fn a_node_whose_tail_was_cut_campaigns_only_once_caught_up() {
     h.start(2).await;
     h.make_organization(2, 11).await.unwrap();
     h.settled().await;
+    h.whole().await;
     h.stop(0).await;
     h.stop(1).await;
     h.start(1).await;
@@ -327,6 +336,7 @@ async fn a_node_whose_tail_was_cut_campaigns_only_once_caught_up() {
         spoil_last_record(&h.disks[i]);
         h.start(i).await;
     }
+    h.serving(0).await;
     h.make_organization(0, 13).await.unwrap();
     h.shutdown().await;
 }

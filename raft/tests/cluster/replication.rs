@@ -3,11 +3,11 @@
 use booking::ids::OrganizationId;
 use tokio::task::JoinSet;
 
-use crate::harness::{Harness, make_organization};
+use crate::harness::{Harness, make_organization, steady};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_one_node_takes_all_nodes_have() {
-    let h = Harness::cluster(3).await;
+    let h = Harness::tuned(3, steady).await;
     for n in 1..=30 {
         let answer = h.make_organization(usize::try_from(n % 3).unwrap(), n).await.unwrap();
         assert!(answer.outcome.is_ok() && !answer.replayed);
@@ -27,7 +27,7 @@ async fn what_one_node_takes_all_nodes_have() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn many_at_a_time_share_entries() {
-    let h = Harness::cluster(3).await;
+    let h = Harness::tuned(3, steady).await;
     let mut tasks = JoinSet::new();
     for n in 1..=2_000_u128 {
         let node = h.node(usize::try_from(n % 3).unwrap()).clone();

@@ -60,6 +60,7 @@ async fn newer_rules_come_into_force_when_the_last_member_knows_them() {
     assert!(refused.contains("upgrade this node"), "{refused}");
     h.disks[0] = storage::MemDisk::new();
     h.start(0).await;
+    h.serving(1).await;
     let refused = h.node(1).add_learner(&address(0).to_string()).await.unwrap_err().to_string();
     assert!(refused.contains("upgrade this node"), "{refused}");
     h.make_organization(1, 10).await.unwrap();
