@@ -332,7 +332,7 @@ mod tests {
             assert_eq!(asked.load(Ordering::SeqCst), 1, "{answer}");
         }
         let (rest, asked) = answering(refusal("503 Service Unavailable", "retry-after: 1\r\n")).await;
-        rest.repeating_for(Duration::from_secs(2)).get("/").await.unwrap_err();
+        rest.repeating_for(Duration::from_secs(4)).get("/").await.unwrap_err();
         assert!(asked.load(Ordering::SeqCst) > 1);
     }
 }

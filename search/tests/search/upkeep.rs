@@ -38,6 +38,8 @@ fn every_change_is_found_at_its_index() {
     assert_eq!(total(&search, "interlude"), 1);
     follow(&search, world.delete_event(other));
     assert_eq!(total(&search, "interlude"), 0);
+    // The keeper publishes a change a moment before it reports that it is done. Only then does the index pass that change.
+    follow(&search, (world.index() + 1, Vec::new()));
     // An entry that changes nothing of ours moves the index on at once.
     search.changed(world.index() + 100, &[]);
     assert_eq!(search.index(), world.index() + 100);
