@@ -254,15 +254,13 @@ mod tests {
 
     #[test]
     fn what_was_taken_comes_back_evenly() {
-        let rates = rates(|q| q.holds = Quota { requests: 4, within_s: 1 });
-        let mut hold = || rates.of_buyer(peer("192.0.2.1"), Class::PlaceHold);
-        let began = Instant::now();
-        assert_eq!(taken(5, &mut hold), 4);
-        while hold().is_err() {
-            std::thread::yield_now();
+        let mut rates = rates(|q| q.holds = Quota { requests: 4, within_s: 3_600 });
+        for (minutes, free) in [(0, 4), (14, 0), (1, 1), (30, 2), (120, 4)] {
+            // Moving the start back lets that much time pass.
+            rates.holds.began -= Duration::from_mins(minutes);
+            let hold = || rates.of_buyer(peer("192.0.2.1"), Class::PlaceHold);
+            assert_eq!(taken(5, hold), free, "after {minutes} more minutes");
         }
-        let took = began.elapsed();
-        assert!((Duration::from_millis(250)..Duration::from_millis(500)).contains(&took), "{took:?}");
     }
 
     #[test]

@@ -47,8 +47,20 @@ async fn say(socket: &mut Socket, message: Value) {
     socket.send(Message::Text(message.to_string().into())).await.unwrap();
 }
 
+fn is_heartbeat(message: &Message) -> bool {
+    let value = message.to_text().ok().and_then(|text| serde_json::from_str::<Value>(text).ok());
+    value.is_some_and(|value| value.get("heartbeat").is_some())
+}
+
+/// The next message other than a heartbeat, which may come between any two.
 async fn hear(socket: &mut Socket) -> Message {
-    tokio::time::timeout(WITHIN, socket.next()).await.unwrap().unwrap().unwrap()
+    let deadline = tokio::time::Instant::now() + WITHIN;
+    loop {
+        let message = tokio::time::timeout_at(deadline, socket.next()).await.unwrap().unwrap().unwrap();
+        if !is_heartbeat(&message) {
+            return message;
+        }
+    }
 }
 
 async fn hear_json(socket: &mut Socket) -> Value {
@@ -200,7 +212,7 @@ async fn a_viewer_that_comes_back_gets_what_it_missed() {
     assert_eq!(hear_json(&mut back).await["error"]["code"], "not-found");
     say(&mut back, json!({"dance": 1})).await;
     assert_eq!(hear_json(&mut back).await["error"]["code"], "malformed-request");
-    let seen = tokio::time::timeout(WITHIN, async { while hear_json(&mut back).await.get("heartbeat").is_none() {} });
+    let seen = tokio::time::timeout(WITHIN, async { while !is_heartbeat(&back.next().await.unwrap().unwrap()) {} });
     seen.await.expect("a heartbeat");
 }
 

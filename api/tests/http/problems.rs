@@ -7,6 +7,7 @@ use axum::http::Request;
 use raft::SystemClock;
 use serde_json::{Value, json};
 
+use crate::search::searchable;
 use crate::support::{House, Node, SECRET, cluster};
 
 #[tokio::test]
@@ -265,7 +266,7 @@ async fn pages_of_our_own_addresses_may_read_the_answers() {
 /// Wrong ids, wrong bodies, wrong types on every route: always a refusal, never an error.
 #[tokio::test]
 async fn no_request_makes_an_error() {
-    let node = Node::start().await;
+    let node = searchable().await;
     let house = House::build(&node).await;
     let document = node.buyer("GET", "/api/v1/openapi.json", &Value::Null).await.expect(200);
     let bodies = [

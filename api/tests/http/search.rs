@@ -1,8 +1,23 @@
 //! Searching: found by whoever may see it, at once when asked to be, and by nobody else.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
+use tokio::time::Instant;
 
 use crate::support::{House, Node, id, showtime};
+
+/// A node that has built its search index. That happens in the background, and searches get 503 until then.
+pub(crate) async fn searchable() -> Node {
+    let node = Node::start().await;
+    let began = Instant::now();
+    let path = "/api/v1/search/suggestions?q=none&consistency=linearizable";
+    while node.buyer("GET", path, &Value::Null).await.status == 503 {
+        assert!(began.elapsed() < Duration::from_secs(30), "the search index is not ready");
+        tokio::task::yield_now().await;
+    }
+    node
+}
 
 /// A search that reflects an earlier answer.
 async fn search(node: &Node, token: Option<&str>, query: &str, index: &str) -> Value {
@@ -24,7 +39,7 @@ fn titles(found: &Value) -> Vec<String> {
 
 #[tokio::test]
 async fn what_was_just_made_is_found_with_all_that_it_has() {
-    let node = Node::start().await;
+    let node = searchable().await;
     let house = House::build(&node).await;
     let path = format!("/api/v1/venues/{}", house.venue);
     let place = json!({"city": "Ulm", "geo": {"latitude": 48.4, "longitude": 9.98}});
@@ -72,7 +87,7 @@ async fn what_was_just_made_is_found_with_all_that_it_has() {
 
 #[tokio::test]
 async fn a_wrong_parameter_is_named() {
-    let node = Node::start().await;
+    let node = searchable().await;
     let long = format!("q={}", "x".repeat(201));
     for (query, name) in [
         (long.as_str(), "q"),
@@ -98,7 +113,7 @@ async fn a_wrong_parameter_is_named() {
 /// for a moment longer than they are public, however far the index is behind.
 #[tokio::test]
 async fn nothing_is_found_by_whom_it_does_not_concern() {
-    let node = Node::start().await;
+    let node = searchable().await;
     let made = node.staff("POST", "/api/v1/organizations", &json!({"name": "Other"})).await.expect(201);
     let theirs = made["key"].as_str().unwrap().to_owned();
     let ours = node.key.clone();
@@ -154,7 +169,7 @@ async fn nothing_is_found_by_whom_it_does_not_concern() {
 
 #[tokio::test]
 async fn pages_follow_one_another() {
-    let node = Node::start().await;
+    let node = searchable().await;
     let mut index = String::new();
     for n in 0..7 {
         let made =
