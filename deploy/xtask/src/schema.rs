@@ -88,6 +88,16 @@ fn ask(tool: &Path, demo: &Demo, folder: &Path, credentials: &str, phases: &str)
     command
 }
 
+/// A port for the demo, which also listens 90 and 100 above it. All three are below the range that the system hands out,
+/// where any connection of another test could take them.
+fn free_port() -> Result<u16> {
+    let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
+    let first = 11_000 + u16::try_from(std::process::id() % 800)?;
+    (first..11_900)
+        .find(|port| [0, 90, 100].into_iter().all(|above: u16| is_free(*port + above)))
+        .context("no free port")
+}
+
 /// A running `usher demo`, ended when it goes.
 struct Demo {
     child: Child,
@@ -97,7 +107,7 @@ struct Demo {
 
 impl Demo {
     fn start(folder: &Path) -> Result<Self> {
-        let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?.port();
+        let port = free_port()?;
         let mut child = Command::new(usher())
             .args(["demo", "--nodes", "1", "--port", &port.to_string(), "--data"])
             .arg(folder.join("nodes"))
