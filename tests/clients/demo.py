@@ -7,11 +7,13 @@ import signal
 import socket
 import subprocess
 import sys
+import time
 import urllib.error
 import urllib.request
 
 USHER = sys.argv[1]
 READY_S = 120
+WITHIN_S = 60
 
 
 def is_free(port):
@@ -52,6 +54,16 @@ def call(method, url, body=None, headers=None):
 def expect(wanted, got, what):
     if wanted != got:
         sys.exit(f"{what}: expected {wanted!r}, got {got!r}")
+
+
+def until(what, look):
+    end = time.monotonic() + WITHIN_S
+    while time.monotonic() < end:
+        found = look()
+        if found:
+            return found
+        time.sleep(0.05)
+    sys.exit(f"{what}: not within {WITHIN_S} s")
 
 
 def started(args, env=None, later=None):
@@ -108,3 +120,25 @@ class Demo:
         if status >= 300:
             sys.exit(f"{method} {path}: {status} {answer}")
         return answer
+
+    def events(self):
+        """What a search finds, once the node's index has caught up."""
+
+        def look():
+            url = f"{self.url}/api/v1/search?limit=100&consistency=linearizable"
+            status, answer = call("GET", url, headers={"authorization": f"Bearer {self.told['key']}"})
+            if status == 503:
+                return None
+            expect(200, status, f"searching ({answer})")
+            return answer
+
+        return until("the search index", look)["items"]
+
+    def cluster(self):
+        """The cluster's status, once it has a leader."""
+
+        def look():
+            status = self.staff("GET", "/api/v1/cluster")
+            return status if status["leader"] else None
+
+        return until("a leader", look)

@@ -16,9 +16,9 @@ import tempfile
 import time
 from collections import Counter
 
-from demo import Demo, call, expect
+from demo import Demo, call, expect, until
 from icalendar import Calendar
-from post import PASSWORD, PostOffice, restarted, until
+from post import PASSWORD, PostOffice, restarted
 
 
 class Links(html.parser.HTMLParser):
@@ -50,7 +50,7 @@ def opened(text):
 class Run:
     def __init__(self, demo, post):
         self.demo, self.post = demo, post
-        found = demo.staff("GET", "/api/v1/search?limit=100")["items"]
+        found = demo.events()
         self.showtimes = [showtime["id"] for event in found for showtime in event["showtimes"] if showtime["state"] == "on_sale"]
 
     def buy(self, address, language="de"):
@@ -117,7 +117,7 @@ class Run:
         for address in addresses:
             self.buy(address)
         until("an attempt", self.post.tried.is_set)
-        status = self.demo.staff("GET", "/api/v1/cluster")
+        status = self.demo.cluster()
         leader = next(node["public_url"].rstrip("/") for node in status["nodes"] if node["id"] == status["leader"])
         nodes = {node["url"].rstrip("/"): node["pid"] for node in self.demo.told["nodes"]}
         os.kill(nodes[leader], signal.SIGKILL)

@@ -22,8 +22,8 @@ from collections import Counter
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, utils
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
-from demo import Demo, call, expect, free_port
-from post import PostOffice, is_over, restarted, started, until
+from demo import Demo, call, expect, free_port, until
+from post import PostOffice, is_over, restarted, started
 
 ADA, CLEO = "+4915100000001", "+4915100000003"
 SECRET = "a key of the gateway"
@@ -164,7 +164,7 @@ class Story:
 
     def kill_the_leader(self):
         """While there is something to be sent that nobody takes yet; another node goes on with it."""
-        status = self.demo.staff("GET", "/api/v1/cluster")
+        status = self.demo.cluster()
         url = next(node["public_url"].rstrip("/") for node in status["nodes"] if node["id"] == status["leader"])
         dead = next(node for node in self.demo.told["nodes"] if node["url"].rstrip("/") == url)
         os.kill(dead["pid"], signal.SIGKILL)
@@ -209,14 +209,20 @@ class Story:
         expect("Seats for you: Kleine Nachtmusik", said["title"], "the notification")
         expect(page, is_signed(headers["authorization"], f"https://localhost:{self.push.port}"), "who signed it")
         told(2)
+        until("the offer by text message", lambda: self.gateway.to(CLEO))
         # What it opens is Cleo's offer.
         token = said["page"].split("#")[1]
         offer = self.ask("GET", f"/api/v1/waitlist/{entry['id']}", token=token)["offer"]
         self.pay(offer["hold"], offer["token"], "Cleo", CLEO)
         until("Cleo's tickets", lambda: len(self.gateway.to(CLEO)) == 2)
         told(3)
+        # The next leader would repeat a message that was delivered but not yet recorded as sent.
+        self.settled()
         move = {"starts_at": "2099-01-02T19:00:00Z"}
         self.while_nobody_takes_anything(lambda: self.demo.staff("PATCH", f"/api/v1/showtimes/{self.showtime}", move))
+        self.settled()
+
+    def settled(self):
         until("nothing waits", lambda: self.demo.staff("GET", "/api/v1/mails?state=waiting")["items"] == [])
 
     def page(self):

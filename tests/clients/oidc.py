@@ -67,8 +67,13 @@ class Run:
         """An endpoint as another node serves it."""
         return self.metadata[endpoint].replace(self.issuer, self.urls[node])
 
+    def published(self, node):
+        """The keys that a node publishes. A follower learns of a new one a moment after the leader."""
+        return requests.get(self.at("jwks_uri", node), timeout=20).json()["keys"]
+
     def checked(self, token, audience, node=1):
         """What a token says, by the keys that a node publishes and by nothing else."""
+        until("the token's key", lambda: any(key["kid"] == kid(token) for key in self.published(node)))
         keys = jwt.PyJWKClient(self.at("jwks_uri", node), cache_keys=False)
         key = keys.get_signing_key_from_jwt(token)
         # Its clock is not turned with the nodes': times are looked at by the nodes.
@@ -207,7 +212,7 @@ def leader_lost(run, browser, client):
     session = run.session(client)
     tokens, _ = run.sign_in(browser, session)
     rest = run.account("grace@example.org", "staff")
-    cluster = run.demo.staff("GET", "/api/v1/cluster")
+    cluster = run.demo.cluster()
     url = next(node["public_url"] for node in cluster["nodes"] if node["id"] == cluster["leader"])
     leader = run.urls.index(url.rstrip("/"))
     others = [i for i in range(3) if i != leader]
@@ -263,7 +268,9 @@ def main():
             out(run, browser, client)
             before = own_token(run, client)
             demo.staff("POST", "/api/v1/cluster/signing-keys")
-            published = requests.get(run.at("jwks_uri", 2), timeout=20).json()["keys"]
+            for node in range(3):
+                until("the next key", lambda node=node: len(run.published(node)) > 1)
+            published = run.published(2)
             expect(2, len(published), "keys that are published")
             during = own_token(run, client)
             expect(kid(before), kid(during), "the key that signs while the next is published")

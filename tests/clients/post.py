@@ -8,7 +8,6 @@ import ssl
 import subprocess
 import sys
 import threading
-import time
 from datetime import datetime, timedelta, timezone
 
 from aiosmtpd.controller import Controller
@@ -17,10 +16,9 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
-from demo import free_port, raw
+from demo import free_port, raw, until
 
 PASSWORD = "not sixteen"
-WITHIN_S = 60
 
 
 def certificate(folder):
@@ -97,20 +95,12 @@ class PostOffice:
             return [letter for to, letter in self.letters if to == [address]]
 
 
-def until(what, look):
-    end = time.monotonic() + WITHIN_S
-    while time.monotonic() < end:
-        found = look()
-        if found:
-            return found
-        time.sleep(0.05)
-    sys.exit(f"{what}: not within {WITHIN_S} s")
-
-
 def is_over(pid):
+    """A process shows as a zombie once its first thread has ended, but keeps its ports and locks until the last one has."""
     try:
-        return open(f"/proc/{pid}/stat").read().rsplit(")", 1)[1].split()[0] == "Z"
-    except FileNotFoundError:
+        state = open(f"/proc/{pid}/stat").read().rsplit(")", 1)[1].split()[0]
+        return state == "Z" and len(os.listdir(f"/proc/{pid}/task")) <= 1
+    except (FileNotFoundError, ProcessLookupError):
         return True
 
 

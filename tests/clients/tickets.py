@@ -103,7 +103,7 @@ def check_door_list(demo, showtime, tickets, keys):
 def check(demo):
     showtimes = [
         (event, showtime)
-        for event in demo.staff("GET", "/api/v1/search?limit=100")["items"]
+        for event in demo.events()
         for showtime in event["showtimes"]
         if showtime["state"] == "on_sale"
     ]
