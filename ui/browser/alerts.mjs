@@ -53,7 +53,7 @@ export const alerts = (demo) => ({
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/looks`);
     const from = page.getByLabel('From', { exact: true });
-    await from.waitFor();
+    await until('the hours are loaded', () => from.inputValue(), 30_000);
     await from.fill('22:30');
     await page.getByRole('button', { name: 'Save quiet hours' }).click();
     await page.getByText('Quiet hours saved.').waitFor();

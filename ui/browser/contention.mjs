@@ -204,7 +204,7 @@ export const contention = (demo) => ({
     await node.getByRole('button', { name: 'Remove' }).click();
     await sure('Remove');
     await node.waitFor({ state: 'detached', timeout: 30_000 });
-    assert.equal((await api(demo, 'GET', '/api/v1/cluster')).nodes.length, 3);
+    await until('three are left', async () => (await api(demo, 'GET', '/api/v1/cluster')).nodes.length === 3);
     assert.deepEqual(page.complaints, []);
   }),
 

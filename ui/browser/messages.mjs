@@ -68,12 +68,15 @@ export const messages = (demo) => ({
     const page = await owner(demo, '/admin/messages/moved');
     await page.getByRole('button', { name: 'Deutsch' }).click();
     await until('the German text is there', async () => (await page.getByLabel('Subject', { exact: true }).inputValue()).startsWith('Neuer Termin'));
+    let stored = false;
+    page.on('response', (response) => (stored ||= response.request().method() === 'PUT' && response.ok()));
     await page.getByLabel('Subject', { exact: true }).fill('Neuer Abend: {{ event }}');
     // At once, by keyboard, to another e-mail and back.
     await page.getByRole('link', { name: /^Refund/ }).focus();
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'Refund', level: 1 }).waitFor();
-    await until('it is saved', async () => page.getByRole('link', { name: /^New date/ }).click().then(() => page.getByLabel('Subject', { exact: true }).inputValue()).then((text) => text === 'Neuer Abend: {{ event }}'));
+    await until('it is saved', () => stored);
+    await until('it is there again', async () => page.getByRole('link', { name: /^New date/ }).click().then(() => page.getByLabel('Subject', { exact: true }).inputValue()).then((text) => text === 'Neuer Abend: {{ event }}'));
     assert.equal(await page.getByLabel('Subject', { exact: true }).inputValue(), 'Neuer Abend: {{ event }}');
     await page.getByRole('button', { name: 'Back to the original' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Back to the original' }).click();

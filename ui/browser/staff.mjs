@@ -20,10 +20,14 @@ async function seatIn(page, name) {
   const sections = page.locator('#section');
   const seat = page.getByRole('gridcell', { name }).first();
   await page.getByRole('gridcell').first().waitFor();
-  for (const value of await sections.locator('option').evaluateAll((all) => all.map(({ value }) => value))) {
-    if (await seat.count()) break;
-    await sections.selectOption(value);
-  }
+  // The list is shown before it knows which seats are taken.
+  await until('the seat is listed', async () => {
+    for (const value of await sections.locator('option').evaluateAll((all) => all.map(({ value }) => value))) {
+      if (await seat.count()) break;
+      await sections.selectOption(value);
+    }
+    return seat.count();
+  }, 30_000);
   await seat.click();
 }
 
@@ -47,12 +51,14 @@ export const staff = (demo) => ({
     await page.locator('.ticket').first().waitFor();
     const house = page.getByLabel('House', { exact: true });
     const [first, second] = await house.locator('option').allTextContents();
-    await house.selectOption(second);
+    // Choosing a house loads the page again.
+    const workFor = (name) => Promise.all([page.waitForEvent('load'), house.selectOption(name)]);
+    await workFor(second);
     await page.getByRole('link', { name: 'Branding' }).click();
     await page.getByLabel('Name', { exact: true }).waitFor();
     assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), second);
     assert.deepEqual(await barriers(page), []);
-    await house.selectOption(first);
+    await workFor(first);
     await page.locator('.ticket').first().waitFor();
     assert.equal(await page.evaluate(() => JSON.stringify([document.cookie, localStorage, sessionStorage]).includes('usk_')), false);
     await page.getByRole('button', { name: 'Sign out' }).click();
@@ -368,8 +374,11 @@ export const staff = (demo) => ({
     const task = page.locator('[data-task]').filter({ has: page.locator(`a[href="/admin/order/${order}"]`) });
     await task.waitFor({ timeout: 30_000 });
     assert.deepEqual(await barriers(page), []);
-    await task.getByRole('button', { name: 'Try again' }).click();
-    await task.waitFor({ state: 'detached' });
+    const [retried] = await Promise.all([page.waitForResponse('**/tasks/*/retry'), task.getByRole('button', { name: 'Try again' }).click()]);
+    assert.ok(retried.ok());
+    // The task leaves the list, unless the refund fails again before the page has looked.
+    const failedAgain = async () => (await api(demo, 'GET', '/api/v1/tasks?state=trouble')).items.some((one) => one.order === order);
+    await until('the refund is tried again', async () => !(await task.count()) || failedAgain(), 30_000);
     await task.waitFor({ timeout: 30_000 });
     await task.getByRole('button', { name: 'It went through' }).click();
     const sure = page.getByRole('dialog');
@@ -522,6 +531,8 @@ export const staff = (demo) => ({
     const codes = await Promise.all(tickets.map(async (of) => (await api(demo, 'GET', `/api/v1/tickets/${of.id}`)).code));
     const page = await clerk(demo, `/admin/door/${id}`, PHONE);
     await page.locator('.verdict[data-list=true]').waitFor();
+    // The code reader is loaded after the list.
+    await page.getByText('This door also works offline.').waitFor();
     await page.context().setOffline(true);
     const scan = async (text, verdict, word) => {
       await page.getByLabel('Code or ticket number').fill(text);
@@ -586,12 +597,12 @@ export const staff = (demo) => ({
     await page.getByRole('dialog').getByRole('button', { name: 'Take out of service' }).click();
     await leader.getByText('Out of service', { exact: true }).waitFor();
     await page.locator(`[data-role=leader]:not([data-node="${id}"])`).waitFor();
-    assert.equal(await readiness(), 503);
+    await until('load balancers turn away', async () => (await readiness()) === 503);
     assert.deepEqual(await barriers(page), []);
     await leader.getByRole('button', { name: 'Put back into service' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Put back into service' }).click();
     await page.locator('.changes li').filter({ hasText: 'is back in service' }).first().waitFor();
-    assert.equal(await readiness(), 200);
+    await until('load balancers come back', async () => (await readiness()) === 200);
     good(page);
   }),
 });
