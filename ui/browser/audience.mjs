@@ -72,6 +72,7 @@ export const audiences = (demo) => ({
     const of = await page.getByLabel('Name', { exact: true }).inputValue();
     const house = await until('the house is found', async () => (await api(demo, 'GET', '/api/v1/organizations?limit=100')).items.find((one) => one.name === of));
     const path = `/api/v1/organizations/${house.id}/message-settings`;
+    await until('this node has the change', async () => (await api(demo, 'GET', path)).reminder_hours === 48);
     assert.deepEqual(await api(demo, 'GET', path), { reminder_hours: 48, doors_minutes: 45, thanks: true });
     await api(demo, 'PUT', path, { reminder_hours: 24, doors_minutes: 0, thanks: false });
     assert.deepEqual(page.complaints, []);

@@ -100,7 +100,7 @@ export async function api(demo, method, path, body, headers = {}) {
 export async function letters(demo) {
   const all = [];
   for (let next = ''; next !== undefined;) {
-    const { items, next_cursor: cursor } = await api(demo, 'GET', `/api/v1/mails?limit=100${next}`);
+    const { items, next_cursor: cursor } = await api(demo, 'GET', `/api/v1/mails?limit=100&consistency=linearizable${next}`);
     all.push(...items);
     next = cursor ? `&cursor=${cursor}` : undefined;
   }

@@ -57,7 +57,7 @@ export async function newHouse(demo, name) {
   const { id, key } = await api(demo, 'POST', '/api/v1/organizations', { name });
   const email = `${id.slice(4).toLowerCase()}@example.org`;
   await api({ ...demo, key }, 'POST', `/api/v1/organizations/${id}/invitations`, { email, role: 'owner' });
-  const { items: [mail] } = await api(demo, 'GET', `/api/v1/mails?sort=newest&limit=1&to=${email}`);
+  const { items: [mail] } = await api(demo, 'GET', `/api/v1/mails?sort=newest&limit=1&consistency=linearizable&to=${email}`);
   await api(demo, 'POST', '/api/v1/account/links/follow', { token: /#(usl_[\w-]+)/.exec(mail.text)[1], name: 'Mara Lind', password: PASSWORD });
   return { house: { ...demo, key }, owner: { email, password: PASSWORD } };
 }
