@@ -199,7 +199,8 @@ impl Cluster {
         };
         status.leader = metrics.current_leader.filter(|_| current);
         status.term = metrics.current_term;
-        status.committed = metrics.local_committed.map_or(0, |id| id.index);
+        // Including what this node has only heard of: that is how it knows that it is behind.
+        status.committed = metrics.local_committed.max(metrics.cluster_committed).map_or(0, |id| id.index);
         status.last_log = metrics.last_log_index.unwrap_or(0);
         status.snapshot = metrics.snapshot.map_or(0, |id| id.index);
         status.purged = metrics.purged.map_or(0, |id| id.index);

@@ -54,6 +54,12 @@ async fn a_full_disk_keeps_it_away_and_it_says_so() {
         node.log_text().contains("not enough space on the disk").then_some(())
     })
     .await;
+    // `/readyz` goes by the gap between these two.
+    until("it knows that it is behind", PATIENCE, async || {
+        let committed = cluster.metric(2, "log_committed_index").await;
+        (committed > cluster.metric(2, "log_applied_index").await).then_some(())
+    })
+    .await;
     disk.free();
     cluster.node(2).answers("/readyz", PATIENCE).await;
     buyers.acknowledge(50, PATIENCE).await;

@@ -385,7 +385,7 @@ impl Cluster {
         .await;
     }
 
-    /// Waits until a node has received a snapshot. It may call itself ready before, as soon as it hears of a leader.
+    /// Waits until a node has received a snapshot. It calls itself ready before that unless it is far behind.
     pub async fn received_snapshot(&self, number: usize) {
         let what = format!("node {number} receives a snapshot");
         until(&what, PATIENCE, async || (self.metric(number, "snapshots_received").await >= 1.0).then_some(())).await;
