@@ -70,7 +70,7 @@ impl Shared {
     }
 }
 
-/// Words cannot be looked for yet: the index is being made. Everything else can.
+/// The index is being built. Searches without words work sooner, once the events have been read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this node is still building its search index")]
 pub struct NotReady;
@@ -165,6 +165,11 @@ impl Search {
         if waiting.is_done && live.current { live.index.max(waiting.index) } else { live.index }
     }
 
+    /// Whether the events have been read since the start. Until then every search is refused.
+    pub fn has_started(&self) -> bool {
+        self.shared.live().number > 0
+    }
+
     /// Searches; returns the log index that the answer reflects, too. `staff_of`: the organization whose unpublished events
     /// the caller may see. `now_ms`: cluster time.
     pub fn find(
@@ -173,6 +178,9 @@ impl Search {
         staff_of: Option<OrganizationId>,
         now_ms: u64,
     ) -> Result<(Arc<Found>, u64), NotReady> {
+        if !self.has_started() {
+            return Err(NotReady);
+        }
         let index = self.index();
         let generation = self.shared.live();
         let minute_ms = now_ms - now_ms % MINUTE_MS;

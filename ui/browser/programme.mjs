@@ -48,7 +48,6 @@ export const programme = (demo) => ({
     await dialog.getByRole('button', { name: 'Change 2 dates' }).click();
     await page.locator('[data-run=done]').waitFor();
     assert.deepEqual(await Promise.all([first, second].map(async (id) => (await read(house, id)).local_starts_at.slice(11, 16))), ['19:00', '19:00']);
-    // Copies are made from the list, which is read again after the change.
     for (const id of [first, second]) await row(id).filter({ hasText: '19:00' }).waitFor();
 
     // Both are copied to next year as drafts; doing it twice adds nothing.

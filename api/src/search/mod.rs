@@ -253,9 +253,9 @@ async fn parameters(app: &App, reading: &Reading) -> Result<Vec<(String, String)
         least = least.max(Some(app.cluster.applied()));
     }
     let until = Instant::now() + BEHIND;
-    while least.is_some_and(|least| app.search.index() < least) {
+    while !app.search.has_started() || least.is_some_and(|least| app.search.index() < least) {
         if Instant::now() >= until {
-            return Err(Refusal::NodeBehind.detail("the search index has not yet reached the requested log index"));
+            return Err(Refusal::NodeBehind.detail("the search index of this node has not caught up yet"));
         }
         tokio::time::sleep(LOOK_EVERY).await;
     }

@@ -1,7 +1,9 @@
 //! Keeping up: changes, restarts, damage, restored backups.
 
+use std::sync::{Arc, OnceLock};
+
 use booking::State;
-use search::Search;
+use search::{NotReady, Query, Read, Search};
 
 use crate::world::{A, NOW_MS, World, event, find, showtime, titles, wait};
 
@@ -21,6 +23,26 @@ fn follow(search: &Search, (index, changes): (u64, Vec<booking::Change>)) {
 fn total(search: &Search, words: &str) -> usize {
     let found = find(search, &[("q", words)]);
     if found.partial { 0 } else { found.total }
+}
+
+#[test]
+fn a_node_that_has_just_started_does_not_say_that_nothing_is_on() {
+    let world = World::new();
+    first(&world);
+    let gate = Arc::new(OnceLock::new());
+    let (read, opened) = (world.read(), gate.clone());
+    let slow: Read = Arc::new(move |look| {
+        if std::thread::current().name() == Some("search") {
+            opened.wait();
+        }
+        read(look);
+    });
+    let search = Search::start(None, slow).unwrap();
+    let early = search.find(&Query::read(std::iter::empty()).unwrap(), None, NOW_MS);
+    gate.set(()).unwrap();
+    assert_eq!(early.err(), Some(NotReady));
+    wait(|| search.has_started());
+    assert_eq!(titles(&find(&search, &[])), ["Overture"]);
 }
 
 #[test]
@@ -44,7 +66,7 @@ fn every_change_is_found_at_its_index() {
     search.changed(world.index() + 100, &[]);
     assert_eq!(search.index(), world.index() + 100);
     // And an answer that was kept is one of now, since it still holds.
-    let query = search::Query::read([("q", "finale")]).unwrap();
+    let query = Query::read([("q", "finale")]).unwrap();
     for index in [world.index() + 100, world.index() + 200] {
         search.changed(index, &[]);
         assert_eq!(search.find(&query, None, NOW_MS).unwrap().1, index);
