@@ -7,12 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 /// Ours, and which of ours each may name.
-const CRATES: [(&str, &[&str]); 14] = [
+const CRATES: [(&str, &[&str]); 15] = [
     ("booking", &[]),
     ("storage", &[]),
     ("raft", &["booking", "storage"]),
     ("search", &["booking"]),
-    ("api", &["booking", "pictures", "raft", "search"]),
+    ("api", &["bank", "booking", "pictures", "raft", "search"]),
+    ("api/bank", &[]),
     ("api/pictures", &[]),
     ("node", &["api", "booking", "client", "effects", "lab", "raft", "storage"]),
     ("node/client", &[]),

@@ -1,0 +1,95 @@
+//! IBANs (ISO 13616) and BICs (ISO 9362) as people type them. Deliberately not here: national check digits, and whether an
+//! account or a bank exists.
+
+use crate::Error;
+
+/// The countries of the IBAN registry (release 101), by the length of their IBANs.
+const LENGTHS: [(usize, &str); 18] = [
+    (15, "NO"),
+    (16, "BE"),
+    (18, "DK FI FK FO GL NL SD"),
+    (19, "MK SI"),
+    (20, "AT BA EE KZ LT LU MN XK"),
+    (21, "CH HR LI LV"),
+    (22, "BG BH CR DE GB GE IE ME RS VA"),
+    (23, "AE GI IL IQ OM SO TL"),
+    (24, "AD CZ ES MD PK RO SA SE SK TN VG"),
+    (25, "LY PT ST"),
+    (26, "IS TR"),
+    (27, "BI DJ FR GR IT MC MR SM"),
+    (28, "AL AZ BY CY DO GT HN HU LB NI PL SV"),
+    (29, "BR EG PS QA UA"),
+    (30, "JO KW MU YE"),
+    (31, "MT SC"),
+    (32, "LC"),
+    (33, "RU"),
+];
+
+/// The remainder of ISO 7064 MOD 97-10, in which A to Z stand for 10 to 35.
+pub(crate) fn remainder(characters: impl Iterator<Item = char>) -> u32 {
+    let values = characters.filter_map(|c| c.to_digit(36));
+    values.fold(0, |sum, value| (sum * if value < 10 { 10 } else { 100 } + value) % 97)
+}
+
+/// In capitals, without separators and the invisible characters that come along when text is copied.
+pub(crate) fn compact(typed: &str) -> String {
+    let is_filler = |c: char| {
+        c.is_whitespace()
+            || matches!(c, '-' | '.' | '\u{ad}' | '\u{200b}'..='\u{2015}' | '\u{202a}'..='\u{202e}' | '\u{2060}' | '\u{feff}')
+    };
+    typed.chars().filter(|c| !is_filler(*c)).map(|c| c.to_ascii_uppercase()).collect()
+}
+
+/// An IBAN in capitals and without spaces, if its length fits its country and its check digits hold.
+pub fn iban(typed: &str) -> Result<String, Error> {
+    let compact = compact(typed);
+    let iban = compact.strip_prefix("IBAN").map_or(compact.as_str(), |rest| rest.trim_start_matches(':'));
+    if !iban.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+        return Err(Error::new("An IBAN has only the letters A to Z and digits: remove the other characters."));
+    }
+    let (head, account) = iban.split_at_checked(4).unwrap_or_default();
+    let (country, check) = head.split_at_checked(2).unwrap_or_default();
+    let (true, Ok(check)) = (country.bytes().all(|byte| byte.is_ascii_alphabetic()), check.parse::<u8>()) else {
+        return Err(Error::new("An IBAN begins with two letters and two digits, such as DE89: enter all of it."));
+    };
+    let Some((length, _)) = LENGTHS.iter().find(|(_, countries)| countries.contains(country)) else {
+        return Err(Error::new(format!("No country's IBANs begin with {country}: check the first two letters.")));
+    };
+    if iban.len() != *length {
+        return Err(Error::new(format!(
+            "An IBAN that begins with {country} has {length} characters, but this one has {}: compare it with your bank statement.",
+            iban.len()
+        )));
+    }
+    if !(2..=98).contains(&check) || remainder(account.chars().chain(head.chars())) != 1 {
+        return Err(Error::new("The check digits of this IBAN do not match: look for a typing mistake."));
+    }
+    Ok(iban.to_owned())
+}
+
+/// A BIC in capitals and without spaces, if it has the form of one.
+pub fn bic(typed: &str) -> Result<String, Error> {
+    let compact = compact(typed);
+    let bic = compact.strip_prefix("BIC:").unwrap_or(&compact);
+    if !matches!(bic.len(), 8 | 11) || !bic.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+        return Err(Error::new("A BIC has 8 or 11 letters and digits: compare it with your bank statement."));
+    }
+    if !bic.bytes().skip(4).take(2).all(|byte| byte.is_ascii_alphabetic()) {
+        return Err(Error::new(
+            "The fifth and sixth characters of a BIC are letters that name a country: look for a typing mistake.",
+        ));
+    }
+    Ok(bic.to_owned())
+}
+
+/// In groups of four, as IBANs and references are printed.
+pub fn grouped(text: &str) -> String {
+    let mut groups = String::new();
+    for (nth, c) in text.chars().filter(|c| !c.is_whitespace()).enumerate() {
+        if nth > 0 && nth % 4 == 0 {
+            groups.push(' ');
+        }
+        groups.push(c);
+    }
+    groups
+}
