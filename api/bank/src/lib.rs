@@ -8,12 +8,25 @@
 //! | `references` | payment references: making them, and finding them in a text |
 //! | `accounts` | IBANs and BICs |
 //! | `qr` | what the QR code for banking apps says |
+//! | `decoding` | a file's bytes as text, and the kinds of file that are refused |
+//! | `camt/` | statements in ISO 20022 XML |
+//! | `csv/` | statements as tables |
+//! | `dates`, `amounts` | days and money as banks write them |
+//! | `tally` | the entries of either format collected into a statement |
+//! | `identity` | how a credit is recognised when it is read again, and where that fails |
 
 use std::fmt;
 
 mod accounts;
+mod amounts;
+mod camt;
+mod csv;
+mod dates;
+mod decoding;
+mod identity;
 mod qr;
 mod references;
+mod tally;
 
 pub use accounts::{bic, grouped, iban};
 pub use qr::epc;
@@ -35,7 +48,7 @@ pub struct Statement {
     pub format: Format,
     /// Money that has arrived, in the order of the file.
     pub credits: Vec<Credit>,
-    /// How many entries were left out because they are no incoming payment: debits, reversals and amounts of zero.
+    /// How many entries were left out because they are no incoming payment: debits, reversals, returned transfers and amounts of zero.
     pub debits: usize,
     /// How many entries were left out because the bank has not booked them.
     pub pending: usize,
@@ -118,6 +131,16 @@ impl std::error::Error for Error {}
 /// Reads a bank's export, in CAMT or CSV. `default_currency` applies where the file names none. `decimals` says how many digits a
 /// currency has after the point; credits in a currency that it does not know are listed as unreadable.
 pub fn read(bytes: &[u8], default_currency: &str, decimals: impl Fn(&str) -> Option<u8>) -> Result<Statement, Error> {
-    let _ = (bytes, default_currency, decimals);
-    Err(Error::new("Bank statements cannot be read yet."))
+    if bytes.len() > BYTES_MAX {
+        return Err(Error::new(format!("The file is larger than {} MB: export a shorter period.", BYTES_MAX >> 20)));
+    }
+    let currency = default_currency.trim().to_ascii_uppercase();
+    let text = decoding::text(bytes, &currency)?;
+    let format = if text.trim_start().starts_with('<') { Format::Camt } else { Format::Csv };
+    let mut tally = tally::Tally::new(format, &decimals);
+    match format {
+        Format::Camt => camt::read(&text, &currency, &mut tally)?,
+        Format::Csv => csv::read(&text, &currency, &mut tally)?,
+    }
+    Ok(tally.finish())
 }

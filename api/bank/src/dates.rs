@@ -1,0 +1,96 @@
+//! Days as banks write them: `2026-03-31T09:30`, `20260331`, `31.03.26`, `3/31/2026`, `31 Mar 2026`. Deliberately not here: times
+//! and time zones, since the booking day is the one that the bank wrote.
+
+use crate::Date;
+
+/// How the names of the months begin in English, German, French, Dutch and Turkish.
+const MONTHS: [&str; 12] = [
+    "jan jän oca",
+    "feb fév fev şub",
+    "mar mär mrz maa mrt",
+    "apr avr nis",
+    "may mai mei",
+    "jun juin haz",
+    "jul juil tem",
+    "aug aoû aou ağu",
+    "sep eyl",
+    "oct okt eki",
+    "nov kas",
+    "dec dez déc ara",
+];
+/// More than a date with a time and a zone has.
+const BYTES_MAX: usize = 64;
+
+/// Which of two numbers before the year is the day.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Order {
+    DayFirst,
+    MonthFirst,
+}
+
+fn month(name: &str) -> Option<u8> {
+    let name = name.to_lowercase();
+    (1..).zip(MONTHS).find(|(_, starts)| starts.split(' ').any(|start| name.starts_with(start))).map(|(nth, _)| nth)
+}
+
+fn date(year: &str, month: u8, day: &str) -> Option<Date> {
+    let year = match (year.len(), year.parse::<i16>().ok()?) {
+        (2, year @ 70..) => 1900 + year,
+        (2, year) => 2000 + year,
+        (4, year @ 1970..2200) => year,
+        _ => return None,
+    };
+    let days = match month {
+        2 if year % 4 == 0 && year != 2100 => 29,
+        2 => 28,
+        4 | 6 | 9 | 11 => 30,
+        1..=12 => 31,
+        _ => return None,
+    };
+    day.parse().ok().filter(|day| (1..=days).contains(day)).map(|day| Date { year, month, day })
+}
+
+/// The day that a text begins with, if there is such a day.
+pub(crate) fn read(text: &str, order: Order) -> Option<Date> {
+    if text.len() > BYTES_MAX {
+        return None;
+    }
+    let mut parts = text.split(|c: char| !c.is_alphanumeric()).filter(|part| !part.is_empty());
+    let first = parts.next()?;
+    if first.len() >= 8 && first.bytes().take(8).all(|byte| byte.is_ascii_digit()) {
+        let is_date = matches!(first.find('T').unwrap_or(first.len()), 8 | 12 | 14);
+        return date(first.get(..4)?, first.get(4..6)?.parse().ok()?, first.get(6..8)?).filter(|_| is_date);
+    }
+    let (second, third) = (parts.next()?, parts.next()?.split(['T', 'Z']).next()?);
+    match (first.parse::<u8>(), second.parse::<u8>()) {
+        (_, Ok(month)) if first.len() == 4 && first.starts_with(['1', '2']) => date(first, month, third),
+        (Ok(month), Ok(_)) if order == Order::MonthFirst => date(third, month, second),
+        (Ok(_), Ok(month)) => date(third, month, first),
+        (Ok(_), Err(_)) => date(third, month(second)?, first),
+        (Err(_), _) => date(third, month(first)?, second),
+    }
+}
+
+/// Whether a text is a day in either order.
+pub(crate) fn is_date(text: &str) -> bool {
+    read(text, Order::DayFirst).or_else(|| read(text, Order::MonthFirst)).is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_day_is_read_however_it_is_written() {
+        let forms = "2026-03-04|2026-03-04T23:30:00-05:00|2026-03-04Z|2026/3/4|20260304|4.3.26|04.03.2026-14:30|\
+                     04-03-2026 09:12|4 Mar 2026|04-MAR-26|4. März 2026|March 4, 2026";
+        for text in forms.split('|') {
+            assert_eq!(read(text, Order::DayFirst), Some(Date { year: 2026, month: 3, day: 4 }), "{text}");
+        }
+        assert_eq!(read("3/4/26", Order::MonthFirst), Some(Date { year: 2026, month: 3, day: 4 }));
+        assert!(is_date("29.02.2028"));
+        for text in ["", "29.02.2026", "31.04.2026", "0.1.2026", "13.13.2026", "1.234,56", "2026030412", "1.1.202"] {
+            assert!(!is_date(text), "{text}");
+        }
+    }
+}
