@@ -5,8 +5,8 @@ mod xml;
 use self::xml::Element;
 use crate::amounts::{self, Millionths};
 use crate::dates::{self, Order};
-use crate::tally::{Entry, Payment, Reading, Tally, quoted};
-use crate::{Date, Error};
+use crate::tally::{Entry, Payment, Tally, quoted, too_many};
+use crate::{Date, ENTRIES_MAX, Error};
 
 const DAYS: [&str; 4] = ["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"];
 /// From version 07 on, a party's name is one level deeper.
@@ -19,9 +19,15 @@ const AMOUNTS: [&str; 4] = ["Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/CntrValAmt/Amt"
 const CHARGES: [&str; 2] = ["Chrgs/Amt", "Chrgs/Rcrd/Amt"];
 
 pub(crate) fn read(text: &str, currency: &str, tally: &mut Tally) -> Result<(), Error> {
-    xml::entries(text, |line, entry| match readings(entry, currency) {
-        Ok(readings) => readings.into_iter().try_for_each(|reading| tally.add(line, reading)),
-        Err(why) => tally.add(line, Err(why)),
+    xml::entries(text, |line, entry| {
+        let transfers = entry.all("NtryDtls/TxDtls");
+        if transfers.len() > ENTRIES_MAX {
+            return Err(too_many());
+        }
+        match meaning(entry, &transfers, currency) {
+            Ok(entries) => entries.into_iter().try_for_each(|entry| tally.add(line, Ok(entry))),
+            Err(why) => tally.add(line, Err(why)),
+        }
     })
 }
 
@@ -30,15 +36,25 @@ fn number(amount: &Element) -> Option<Millionths> {
     amounts::number(text, '.').filter(|_| !text.contains(','))
 }
 
+/// 1 for a credit and -1 for a debit.
+fn sign(element: &Element) -> Option<i128> {
+    match element.first(&["CdtDbtInd"]) {
+        "CRDT" => Some(1),
+        "DBIT" => Some(-1),
+        _ => None,
+    }
+}
+
 /// What an entry says of all its transfers.
 struct Booking {
     day: Date,
+    sign: i128,
     amount: Millionths,
     currency: String,
 }
 
 impl Booking {
-    fn of(entry: &Element, usual_currency: &str) -> Result<Self, String> {
+    fn of(entry: &Element, sign: i128, usual_currency: &str) -> Result<Self, String> {
         let day = match entry.first(&DAYS) {
             "" => return Err("This entry has no booking date.".to_owned()),
             day => dates::read(day, Order::DayFirst).ok_or_else(|| format!("{} is not a date.", quoted(day)))?,
@@ -48,14 +64,14 @@ impl Booking {
         let code = written.currency.as_deref().unwrap_or(usual_currency);
         let currency =
             amounts::currency(code, usual_currency).ok_or_else(|| format!("{} is not a currency.", quoted(code)))?;
-        Ok(Self { day, amount, currency })
+        Ok(Self { day, sign, amount: sign * amount, currency })
     }
 
     /// A transfer's share of the entry.
     fn share(&self, transfer: &Element) -> Option<Millionths> {
         let mut amounts = AMOUNTS.iter().flat_map(|path| transfer.all(path));
         let amount = amounts.find(|amount| amount.currency.as_deref().is_none_or(|code| code == self.currency))?;
-        number(amount).map(|size| if transfer.first(&["CdtDbtInd"]) == "DBIT" { -size } else { size })
+        Some(number(amount)? * sign(transfer).unwrap_or(self.sign))
     }
 
     /// One payment out of all that `transfers` and the bank's `remark` on them say.
@@ -84,27 +100,26 @@ impl Booking {
     }
 }
 
-/// One reading for each transfer of an entry.
-fn readings(entry: &Element, usual_currency: &str) -> Result<Vec<Reading>, String> {
-    let transfers = entry.all("NtryDtls/TxDtls");
-    let each = |kind: fn() -> Entry| Ok((0..transfers.len().max(1)).map(|_| Ok(kind())).collect());
+/// What each transfer of an entry is, or why the entry cannot be read.
+fn meaning(entry: &Element, transfers: &[&Element], usual_currency: &str) -> Result<Vec<Entry>, String> {
+    let each = |kind: fn() -> Entry| Ok(std::iter::repeat_with(kind).take(transfers.len().max(1)).collect());
     if !matches!(entry.first(&["Sts/Cd", "Sts/Prtry", "Sts"]), "BOOK" | "") {
         return each(|| Entry::Pending);
     }
-    match (entry.first(&["CdtDbtInd"]), entry.first(&["RvslInd"])) {
-        // A credit that is a reversal only undoes a debit.
-        ("DBIT", _) | ("CRDT", "true" | "1") => return each(|| Entry::Debit),
-        ("CRDT", _) => {}
-        _ => return Err("This entry does not say whether it is a credit or a debit.".to_owned()),
+    let sign = sign(entry).ok_or("This entry does not say whether it is a credit or a debit.")?;
+    // A credit that is a reversal only undoes a debit.
+    let is_reversal = matches!(entry.first(&["RvslInd"]), "true" | "1");
+    if is_reversal || sign < 0 && transfers.iter().all(|transfer| self::sign(transfer) != Some(1)) {
+        return each(|| Entry::Debit);
     }
-    let booking = Booking::of(entry, usual_currency)?;
+    let booking = Booking::of(entry, sign, usual_currency)?;
     let shares: Option<Vec<Millionths>> = transfers.iter().map(|transfer| booking.share(transfer)).collect();
     let Some(shares) = shares.filter(|shares| shares.len() > 1) else {
-        return Ok(vec![Ok(booking.payment(booking.amount, &transfers, entry.first(&["AddtlNtryInf"])))]);
+        return Ok(vec![booking.payment(booking.amount, transfers, entry.first(&["AddtlNtryInf"]))]);
     };
     let charges: Millionths = CHARGES.iter().flat_map(|path| entry.all(path)).filter_map(number).sum();
     if ![booking.amount, booking.amount + charges].contains(&shares.iter().sum()) {
         return Err(format!("The {} transfers of this batch do not add up to its amount.", shares.len()));
     }
-    Ok(shares.into_iter().zip(transfers).map(|(share, transfer)| Ok(booking.payment(share, &[transfer], ""))).collect())
+    Ok(shares.into_iter().zip(transfers).map(|(share, transfer)| booking.payment(share, &[transfer], "")).collect())
 }

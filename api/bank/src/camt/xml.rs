@@ -117,7 +117,10 @@ pub(super) fn entries(text: &str, mut each: impl FnMut(usize, &Element) -> Resul
             (Event::End(_), _) => {
                 depth = depth.saturating_sub(1);
                 match (open.pop(), open.last_mut()) {
-                    (Some(ended), Some(parent)) => parent.children.push(ended),
+                    (Some(mut ended), Some(parent)) => {
+                        ended.children.shrink_to_fit();
+                        parent.children.push(ended);
+                    }
                     (Some(entry), None) => each(line, &entry)?,
                     (None, _) => {}
                 }

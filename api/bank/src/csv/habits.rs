@@ -13,6 +13,8 @@ pub(super) struct Habits {
     /// None if no amount shows it, or if amounts disagree.
     pub(super) point: Option<char>,
     pub(super) direction: Option<usize>,
+    /// How many cells an entry has: as many as the header, unless none of them does.
+    pub(super) width: usize,
 }
 
 impl Habits {
@@ -35,11 +37,17 @@ impl Habits {
         };
         let named = header.at(Role::Direction).or_else(|| header.at(Role::TurkishDirection));
         let direction = named.or_else(|| header.others().filter(|_| !is_signed).find(is_direction));
-        Ok(Self { order: order(header, &entries, currency)?, point, direction })
+        let mut widths: Vec<usize> = entries.iter().map(|record| record.width()).collect();
+        widths.sort_unstable();
+        let width = match widths.get(widths.len() / 2) {
+            Some(median) if !widths.contains(&header.width) => *median,
+            _ => header.width,
+        };
+        Ok(Self { order: order(header, &entries, currency)?, point, direction, width })
     }
 }
 
-/// Where no date tells, the day comes first, as it does in every country that has IBANs. For dollars that would be a guess.
+/// Where no date tells, the day comes first, as European banks write it. For US dollars that would be a guess.
 fn order(header: &Header, entries: &[&Record], currency: &str) -> Result<Order, Error> {
     let (mut day_first, mut month_first, mut either) = (None, None, None);
     for record in entries {

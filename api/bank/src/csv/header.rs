@@ -44,7 +44,11 @@ impl Column {
             let known = words::role(name.trim_end_matches(|c: char| c.is_ascii_digit()))?;
             (known.0 == Role::Text).then(|| Self { is_numbered: true, ..Self::new(at, known) })
         };
-        with_currency().or_else(|| words::role(name).map(|known| Self::new(at, known))).or_else(numbered)
+        match words::role(name) {
+            // The last word of "Af Bij" is no currency.
+            Some(known @ (Role::Direction, _)) => Some(Self::new(at, known)),
+            known => with_currency().or_else(|| Some(Self::new(at, known?))).or_else(numbered),
+        }
     }
 }
 

@@ -22,6 +22,8 @@ struct Table<'a> {
     currency: &'a str,
     /// The last line that has a date.
     last_line: usize,
+    /// The last line of the file, if no line break ends it.
+    open_line: Option<usize>,
 }
 
 pub(crate) fn read(text: &str, usual_currency: &str, tally: &mut Tally) -> Result<(), Error> {
@@ -33,8 +35,9 @@ pub(crate) fn read(text: &str, usual_currency: &str, tally: &mut Tally) -> Resul
         |record: &Record| !is_dated(record) && Header::of(record, usual_currency).is_some_and(|other| other != header);
     let other_table = records.iter().position(is_other_table).and_then(|at| records.drain(at..).next());
     let last_line = records.iter().rfind(|record| is_dated(record)).map_or(0, |record| record.line);
+    let open_line = records.last().map(|record| record.line).filter(|_| !text.ends_with(['\r', '\n']));
     let habits = Habits::of(&header, &records, &currency)?;
-    let table = Table { header, habits, separator: splitter.separator, currency: &currency, last_line };
+    let table = Table { header, habits, separator: splitter.separator, currency: &currency, last_line, open_line };
     for lines in records.chunk_by(|_, next| table.is_share(next)) {
         let Some((record, shares)) = lines.split_first() else { continue };
         match table.reading(record) {
@@ -91,16 +94,20 @@ impl Table<'_> {
         if self.header.cell(record, Role::Payer).is_empty() && record.cells().any(words::is_balance) {
             return None;
         }
-        if record.cells().skip(self.header.width).any(|cell| !cell.is_empty()) {
+        // A separator in a text without quotes moves a debit into the column for credits.
+        let is_wide = record.width() > self.header.width.max(self.habits.width);
+        if is_wide || record.cells().skip(self.header.width).any(|cell| !cell.is_empty()) {
             return Some(Err("This line has more cells than the table has columns.".to_owned()));
+        }
+        if Some(record.line) == self.open_line && record.width() < self.habits.width {
+            return Some(Err("The file ends in the middle of this line.".to_owned()));
         }
         if words::is_not_booked(self.header.cell(record, Role::Status)) {
             return Some(Ok(Entry::Pending));
         }
         if self.amounts(record).next().is_none() {
-            // Tables with two columns for amounts leave both empty in a line that only gives the balance.
-            let is_note = self.header.at(Role::Credit).is_some_and(|at| at < record.width());
-            return (!is_note).then(|| Err("This line has no amount.".to_owned()));
+            // Tables with two columns for amounts leave both empty in a line that only gives the balance or a note.
+            return (!self.header.has(Role::Credit)).then(|| Err("This line has no amount.".to_owned()));
         }
         Some(self.entry(record, booked))
     }

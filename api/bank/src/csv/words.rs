@@ -92,13 +92,13 @@ const NAMES: [(Role, &str); 14] = [
         "Verwendungszweck|Vorgang/Verwendungszweck|VWZ|Zahlungsreferenz|Buchungs-Details|Buchungs-Info|Avisierungstext|\
          Beschreibung|Mitteilung|Mitteilungen|Umsatztext|Text|Description|Transaction description|Payment reference|Reference|\
          Details|Transaction details|Booking details|Notification text|Notifications|Narrative|Memo|Message|Purpose|Reason|\
-         Remittance information|Libellé|Libellé opération|Libellé de l'opération|Informations complémentaires|Référence|\
+         Booking text|Notes and #tags|Remittance information|Libellé|Libellé opération|Libellé de l'opération|Informations complémentaires|Référence|\
          Référence de paiement|Détail de l'écriture|Détails de comptabilisation|Texte de notification|Communication|\
          Communications|Motif|Omschrijving|Mededeling|Mededelingen|Vrije mededeling|Gestructureerde mededeling|\
          Betalingskenmerk|Descrizione|Descrizione della transazione|Testo di avviso|Testo d'avviso|Causale|Concepto|Açıklama|\
          İşlem açıklaması",
     ),
-    (Role::Kind, "Buchungstext|Booking text|Umsatzart|Label"),
+    (Role::Kind, "Buchungstext|Umsatzart|Label"),
     (Role::Status, "Status|State|Statut|État|Stato|Durum|Info"),
 ];
 

@@ -1,0 +1,100 @@
+//! Files that are too large, of the wrong kind, or damaged at random.
+
+use std::collections::HashSet;
+
+use bank::{BYTES_MAX, ENTRIES_MAX, PAYER_CHARS_MAX, TEXT_CHARS_MAX, reference, references_in};
+
+use crate::camt::{details, document, entry};
+use crate::samples::SAMPLES;
+use crate::{CODE, REFERENCE, read, read_in, refusal, sample};
+
+#[test]
+fn a_file_of_the_wrong_kind_is_named() {
+    let files: [(&[u8], &str); 13] = [
+        (b"PK\x03\x04 statement.xml", "ZIP archive: unpack it"),
+        (b"PK\x03\x04 xl/workbook.xml", "Excel file (xlsx)"),
+        (b"\xd0\xcf\x11\xe0", "Excel file (xls)"),
+        (b"%PDF-1.7", "PDF"),
+        (b"\r\n:20:STARTUMS\r\n:25:1/2\r\n", "MT940"),
+        (b"OFXHEADER:100", "OFX"),
+        (b"<!DOCTYPE html><html>", "web page"),
+        (b"<!DOCTYPE Document [<!ENTITY a 'b'>]><Document/>", "DTD"),
+        (b"<Document><CstmrCdtTrfInitn/></Document>", "payment order"),
+        (b"<plan/>", "not a statement"),
+        (b"\xef\xbb\xbf\n", "empty"),
+        (b"\x89PNG\x01\x02\x03", "not a text file"),
+        (b"row,seat\nA,1", "a date and an amount"),
+    ];
+    for (file, cause) in files {
+        let message = refusal(file);
+        assert!(message.contains(cause) && message.contains("CAMT.053"), "{message}");
+    }
+}
+
+#[test]
+fn the_most_entries_are_read_and_one_more_is_refused() {
+    let table = |entries| format!("Date;Text;Amount\n{}", "1.3.26;Tickets;1\n".repeat(entries));
+    let batch = |entries: usize| document(&[entry(&entries.to_string(), &details(&vec!["<Amt>1</Amt>"; entries]))]);
+    for file in [&table as &dyn Fn(usize) -> String, &batch] {
+        assert_eq!(read(file(ENTRIES_MAX)).credits.len(), ENTRIES_MAX);
+        assert!(refusal(file(ENTRIES_MAX + 1)).contains("more than 50,000 entries"));
+    }
+}
+
+#[test]
+fn size_depth_and_lines_are_bounded() {
+    assert!(refusal(vec![b' '; BYTES_MAX + 1]).contains("larger than 10 MB"));
+    assert!(refusal(document(&[entry("1", &"<a>".repeat(100_000))])).contains("too complex"));
+    assert!(refusal(format!("Date;Text;Amount\n1.3.26;\"{}", "a".repeat(100_000))).starts_with("Line 2 is too long"));
+}
+
+#[test]
+fn a_long_text_is_shortened_without_losing_its_references() {
+    for before in 230..300 {
+        let text = format!("{} {REFERENCE} {} {} end", "ü".repeat(before), "x".repeat(50), &reference(77)[2..]);
+        let credit = read(format!("Date;Name;Text;Amount\n1.3.26;{};{text};1", "é".repeat(200))).credits.remove(0);
+        assert_eq!(credit.payer.chars().count(), PAYER_CHARS_MAX);
+        assert!(credit.text.chars().count() <= TEXT_CHARS_MAX);
+        assert_eq!(references_in(&credit.text)[..2], [CODE, 77], "{}", credit.text);
+    }
+    let many: Vec<String> = (1..100).map(reference).collect();
+    let credit = read(format!("Date;Text;Amount\n1.3.26;{};1", many.join(", "))).credits.remove(0);
+    let kept = references_in(&credit.text);
+    assert!(credit.text.chars().count() <= TEXT_CHARS_MAX && (1..=21).all(|code| kept.contains(&code)));
+}
+
+#[test]
+fn no_damage_causes_a_panic_or_a_credit_out_of_bounds() {
+    let pieces: Vec<&str> =
+        "\" ; , . - \n \r \0 < > & &#0; </ é € \u{feff} 99999999999999999999 RF = '".split(' ').collect();
+    let mut seed = 0x2545_f491_4f6c_dd1d_u64;
+    let mut below = |bound: usize| {
+        seed ^= seed << 13;
+        seed ^= seed >> 7;
+        seed ^= seed << 17;
+        (seed % bound.max(1) as u64) as usize
+    };
+    for (name, ..) in SAMPLES {
+        let whole = sample(name);
+        for _ in 0..300 {
+            let mut file = whole.clone();
+            for _ in 0..=below(4) {
+                let at = below(file.len());
+                let end = file.len().min(at + below(12));
+                let new = match below(4) {
+                    0 => vec![below(256) as u8],
+                    1 => whole.iter().skip(below(whole.len())).take(below(80)).copied().collect(),
+                    2 => Vec::new(),
+                    _ => pieces[below(pieces.len())].as_bytes().to_vec(),
+                };
+                file.splice(at..end, new);
+            }
+            let Ok(statement) = read_in("EUR", &file) else { continue };
+            let mut identities = HashSet::new();
+            for credit in statement.credits {
+                assert!(credit.amount > 0 && credit.text.chars().count() <= TEXT_CHARS_MAX, "{name}");
+                assert!(identities.insert(credit.identity), "{name}");
+            }
+        }
+    }
+}

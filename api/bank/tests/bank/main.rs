@@ -1,0 +1,45 @@
+//! The crate as the API uses it. The files in `samples` are made up, in the layouts of the banks that they are named after.
+
+#![expect(clippy::unwrap_used, reason = "a test may stop where it stands")]
+
+mod camt;
+mod csv;
+mod limits;
+mod paying;
+mod samples;
+
+use bank::{Error, Statement};
+
+/// The code in the samples, and its reference.
+const CODE: u64 = 0x0a_1b2c_3d4e;
+const REFERENCE: &str = "RF0918DJRFAE";
+const IBAN: &str = "DE89370400440532013000";
+
+fn read_in(currency: &str, file: impl AsRef<[u8]>) -> Result<Statement, Error> {
+    bank::read(file.as_ref(), currency, |code| match code {
+        "EUR" | "CHF" | "GBP" | "TRY" | "USD" => Some(2),
+        "JPY" => Some(0),
+        "KWD" => Some(3),
+        _ => None,
+    })
+}
+
+fn read(file: impl AsRef<[u8]>) -> Statement {
+    read_in("EUR", file).unwrap()
+}
+
+fn refusal(file: impl AsRef<[u8]>) -> String {
+    read_in("EUR", file).unwrap_err().to_string()
+}
+
+fn amounts(statement: &Statement) -> Vec<u64> {
+    statement.credits.iter().map(|credit| credit.amount).collect()
+}
+
+fn unreadable(statement: &Statement) -> Vec<String> {
+    statement.unreadable.iter().map(|entry| format!("{}: {}", entry.line, entry.why)).collect()
+}
+
+fn sample(name: &str) -> Vec<u8> {
+    std::fs::read(format!("{}/tests/samples/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}

@@ -1,0 +1,74 @@
+//! Every sample tells the same story: 45.00 with a reference, 1,234.50 without one, a debit, and in some a pending credit.
+
+use bank::references_in;
+
+use crate::{CODE, IBAN, REFERENCE, amounts, read, read_in, sample};
+
+const PAYER: &str = "Jürgen Müßig";
+/// The file, its currency, the first payer and their IBAN, and how many entries are pending.
+pub(crate) const SAMPLES: [(&str, &str, &str, &str, usize); 21] = [
+    ("camt-053-02.xml", "EUR", PAYER, IBAN, 1),
+    ("camt-053-08.xml", "EUR", PAYER, IBAN, 1),
+    ("commerzbank.csv", "EUR", "", "", 0),
+    ("deutsche-bank.csv", "EUR", PAYER, IBAN, 0),
+    ("dkb.csv", "EUR", PAYER, IBAN, 1),
+    ("france.csv", "EUR", "", "", 0),
+    ("george.csv", "EUR", PAYER, IBAN, 0),
+    ("hsbc.csv", "GBP", "", "", 0),
+    ("ing-germany.csv", "EUR", PAYER, "", 0),
+    ("ing-netherlands.csv", "EUR", PAYER, IBAN, 0),
+    ("lloyds.csv", "GBP", "", "", 0),
+    ("n26.csv", "EUR", PAYER, IBAN, 0),
+    ("postfinance.csv", "CHF", "", "", 0),
+    ("raiffeisen-austria.csv", "EUR", "", "", 0),
+    ("revolut.csv", "EUR", PAYER, "", 1),
+    ("sparkasse.csv", "EUR", PAYER, IBAN, 1),
+    ("turkey.csv", "TRY", "Işıl Çağlar", "", 0),
+    ("ubs.csv", "CHF", "", "", 1),
+    ("volksbank.csv", "EUR", PAYER, IBAN, 0),
+    ("volksbank-marks.csv", "EUR", PAYER, IBAN, 0),
+    ("wise.csv", "EUR", PAYER, "", 0),
+];
+
+#[test]
+fn every_bank_is_read() {
+    for (name, currency, payer, iban, pending) in SAMPLES {
+        // Only the British files do not name their currency.
+        let statement = read_in("GBP", sample(name)).unwrap();
+        assert_eq!(amounts(&statement), [4_500, 123_450], "{name}");
+        assert_eq!((statement.debits, statement.pending, statement.unreadable), (1, pending, vec![]), "{name}");
+        let first = &statement.credits[0];
+        assert_eq!((&*first.payer, &*first.iban), (payer, iban), "{name}");
+        assert_eq!(references_in(&first.text).first(), Some(&CODE), "{name}");
+        assert_eq!(first.identity, format!("2026-03-16 4500 {currency} {REFERENCE} 1"), "{name}");
+    }
+}
+
+#[test]
+fn a_credit_without_a_reference_is_the_same_in_camt_and_csv() {
+    for name in ["camt-053-02.xml", "camt-053-08.xml", "sparkasse.csv", "volksbank.csv"] {
+        assert_eq!(read(sample(name)).credits[1].identity, "2026-03-17 123450 EUR ADAQUILL/SPENDEFUERDIEBUEHNE 1");
+    }
+}
+
+#[test]
+fn overlapping_exports_agree_and_identical_transfers_differ() {
+    let identities = |lines: &str| -> Vec<String> {
+        read(format!("Date;Text;Amount\n{lines}")).credits.into_iter().map(|credit| credit.identity).collect()
+    };
+    let twins = format!("17.03.2026;{REFERENCE};45,00\n").repeat(2);
+    let earlier = identities(&format!("16.03.2026;{REFERENCE};45,00\n{twins}"));
+    let later = identities(&format!("18.03.2026;{REFERENCE};45,00\n{twins}"));
+    assert_eq!(earlier[1..], later[1..]);
+    assert!(earlier[0] != later[0] && earlier[1] != earlier[2]);
+}
+
+#[test]
+fn utf_16_is_read_without_a_byte_order_mark() {
+    for name in ["n26.csv", "camt-053-08.xml"] {
+        let text = String::from_utf8(sample(name)).unwrap();
+        for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+            assert_eq!(read(text.encode_utf16().flat_map(bytes).collect::<Vec<_>>()), read(&text), "{name}");
+        }
+    }
+}
