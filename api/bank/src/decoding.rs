@@ -74,7 +74,8 @@ fn declared(head: &[u8]) -> Option<&'static Encoding> {
 
 fn guessed(head: &[u8], currency: &str) -> &'static Encoding {
     match currency {
-        _ if holds(head, "tarih") => WINDOWS_1254,
+        // The Turkish words for "date" and "amount".
+        _ if holds(head, "tarih") || holds(head, "tutar") => WINDOWS_1254,
         "TRY" => WINDOWS_1254,
         "CZK" | "HUF" | "PLN" | "RON" => WINDOWS_1250,
         _ => WINDOWS_1252,

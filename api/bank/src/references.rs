@@ -76,6 +76,9 @@ fn code(signs: &[Sign]) -> Option<u64> {
 
 /// Each code once, the surest first, and otherwise in the order of the text.
 pub(crate) fn find(text: &str) -> Vec<(Evidence, u64)> {
+    if text.len() < CHECKED {
+        return Vec::new();
+    }
     let signs = signs(text);
     let mut found: Vec<(Evidence, u64)> = Vec::new();
     let mut marked_until = 0;

@@ -5,7 +5,7 @@ use crate::identity::Identities;
 use crate::references::{self, Evidence, reference};
 use crate::{Credit, Date, ENTRIES_MAX, Error, Format, PAYER_CHARS_MAX, Statement, TEXT_CHARS_MAX, Unreadable};
 
-/// Bytes of a text in which references are looked for. A SEPA transfer carries 140 characters.
+/// Bytes of all fields of an entry in which references are looked for. A SEPA transfer carries 140 characters.
 const TEXT_BYTES_MAX: usize = 64 << 10;
 /// References that a shortened text keeps: as many as fit.
 const REFERENCES_KEPT: usize = 21;

@@ -13,7 +13,7 @@ pub(super) struct Habits {
     /// None if no amount shows it, or if amounts disagree.
     pub(super) point: Option<char>,
     pub(super) direction: Option<usize>,
-    /// How many cells an entry has: as many as the header, unless none of them does.
+    /// How many cells an entry has: as many as the header names, unless none of them does.
     pub(super) width: usize,
 }
 
@@ -39,9 +39,9 @@ impl Habits {
         let direction = named.or_else(|| header.others().filter(|_| !is_signed).find(is_direction));
         let mut widths: Vec<usize> = entries.iter().map(|record| record.width()).collect();
         widths.sort_unstable();
-        let width = match widths.get(widths.len() / 2) {
-            Some(median) if !widths.contains(&header.width) => *median,
-            _ => header.width,
+        let width = match widths.get(widths.len().saturating_sub(1) / 2) {
+            Some(median) if !widths.contains(&header.named_width) => *median,
+            _ => header.named_width,
         };
         Ok(Self { order: order(header, &entries, currency)?, point, direction, width })
     }

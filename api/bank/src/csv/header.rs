@@ -58,6 +58,8 @@ pub(super) struct Header {
     columns: Vec<Column>,
     /// Of all columns.
     pub(super) width: usize,
+    /// Up to the last column that has a name.
+    pub(super) named_width: usize,
 }
 
 impl Header {
@@ -65,7 +67,8 @@ impl Header {
     pub(super) fn of(record: &Record, usual_currency: &str) -> Option<Self> {
         let names = record.cells().take(COLUMNS_MAX).enumerate().filter(|(_, name)| !name.is_empty());
         let columns = names.filter_map(|(at, name)| Column::named(at, name, usual_currency)).collect();
-        let all = Self { columns, width: record.width() };
+        let named_width = (0..record.width()).rfind(|at| !record.cell(*at).is_empty())? + 1;
+        let all = Self { columns, width: record.width(), named_width };
         let is_used = |column: &&Column| {
             let is_series = |of: &Column| of.is_numbered && of.rank == column.rank;
             // Beside "Description 1", a plain "Description" is that of the account.
@@ -92,7 +95,7 @@ impl Header {
             _ => return None,
         };
         let columns = roles.iter().enumerate().map(|(at, role)| Column::new(at, (*role, 0))).collect();
-        Some(Self { columns, width: record.width() })
+        Some(Self { columns, width: record.width(), named_width: record.width() })
     }
 
     fn best(&self, role: Role) -> Option<&Column> {
@@ -148,14 +151,15 @@ fn titled_currency(line: &str, usual_currency: &str) -> Option<String> {
 
 /// Each line is tried on its own, so that a stray quote in a title does no harm.
 pub(super) fn find(text: &str, usual_currency: &str) -> Result<Start, Error> {
-    let mut splitters = SEPARATORS.map(Splitter::new);
+    let separators = SEPARATORS.into_iter().filter(|separator| text.as_bytes().contains(separator));
+    let mut splitters: Vec<Splitter> = separators.map(Splitter::new).collect();
     let lines = text.split_inclusive(['\r', '\n']).scan(0, |end, line| {
         *end += line.len();
         Some((*end, line))
     });
     let (mut currency, mut found) = (None, None);
     'lines: for (nth, (end, line)) in lines.filter(|(_, line)| !line.trim().is_empty()).take(TITLES_MAX).enumerate() {
-        for splitter in &mut splitters {
+        for (which, splitter) in splitters.iter_mut().enumerate() {
             let Some((record, _)) = splitter.first(line, 0) else { continue };
             let named = Header::of(&record, usual_currency).map(|header| (header, end));
             let implied = || Some((Header::implied(&record, usual_currency).filter(|_| nth == 0)?, 0));
@@ -163,7 +167,7 @@ pub(super) fn find(text: &str, usual_currency: &str) -> Result<Start, Error> {
             // A date and an amount alone may be a summary above the real table.
             let is_sure = position > 0 && [Role::Text, Role::Kind, Role::Payer].iter().any(|role| header.has(*role));
             if is_sure || found.is_none() {
-                found = Some((header, splitter.separator, position));
+                found = Some((header, which, position));
             }
             if is_sure {
                 break 'lines;
@@ -171,7 +175,7 @@ pub(super) fn find(text: &str, usual_currency: &str) -> Result<Start, Error> {
         }
         currency = currency.or_else(|| titled_currency(line, usual_currency));
     }
-    let (header, separator, position) = found
+    let (header, which, position) = found
         .ok_or_else(|| Error::new(format!("No line of this file names a date and an amount column: {ADVICE}.")))?;
-    Ok(Start { header, splitter: Splitter::new(separator as u8), position, currency })
+    Ok(Start { header, splitter: splitters.swap_remove(which), position, currency })
 }

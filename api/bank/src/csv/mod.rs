@@ -95,7 +95,7 @@ impl Table<'_> {
             return None;
         }
         // A separator in a text without quotes moves a debit into the column for credits.
-        let is_wide = record.width() > self.header.width.max(self.habits.width);
+        let is_wide = record.width() > self.header.named_width.max(self.habits.width);
         if is_wide || record.cells().skip(self.header.width).any(|cell| !cell.is_empty()) {
             return Some(Err("This line has more cells than the table has columns.".to_owned()));
         }
@@ -115,7 +115,7 @@ impl Table<'_> {
     /// Whether a cell of several lines holds the separators and the date of another entry.
     fn has_swallowed_lines(&self, cell: &str) -> bool {
         let Some((_, later)) = cell.split_once(['\r', '\n']) else { return false };
-        cell.matches(self.separator).count() + 1 >= self.header.width
+        cell.matches(self.separator).count() + 1 >= self.header.named_width
             && later.split([self.separator, '\r', '\n']).any(dates::is_date)
     }
 

@@ -55,7 +55,7 @@ fn a_bad_line_is_named_and_the_others_are_read() {
 fn what_a_payer_writes_cannot_become_an_amount() {
     let statement = read(table("1.3.26;a;500;0,01\n1.3.26;\"a;1\n2.3.26;b;500\";0,01"));
     assert_eq!((amounts(&statement), statement.unreadable.len()), (vec![], 2));
-    let slipped = read("Date;Text;Debit;Credit\n1.3.26;a;b;80;\n1.3.26;a;;80;\n1.3.26;c;;5\n");
+    let slipped = read("Date;Text;Debit;Credit;\n1.3.26;a;b;80;\n1.3.26;a;;80;\n1.3.26;c;;5\n");
     assert_eq!((amounts(&slipped), slipped.unreadable.len()), (vec![500], 2));
 }
 

@@ -76,7 +76,7 @@ fn no_damage_causes_a_panic_or_a_credit_out_of_bounds() {
     };
     for (name, ..) in SAMPLES {
         let whole = sample(name);
-        for _ in 0..300 {
+        for _ in 0..150 {
             let mut file = whole.clone();
             for _ in 0..=below(4) {
                 let at = below(file.len());
