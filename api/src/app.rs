@@ -193,6 +193,8 @@ pub(crate) struct Inner {
     proxy_hint: Once,
     /// Who asks for letters with the way to orders.
     pub(crate) lookups: Attempts,
+    /// Codes of gift vouchers that were tried.
+    pub(crate) gift_tries: Attempts,
     /// API keys that were used.
     pub(crate) used: Used,
     /// Guessing that is to be written down.
@@ -261,6 +263,7 @@ impl App {
             certificate,
             proxy_hint: Once::new(),
             lookups: Attempts::default(),
+            gift_tries: Attempts::default(),
             used: Used::default(),
             guesses: Guesses::default(),
             ring: Ring::default(),

@@ -19,7 +19,7 @@ fn first_half(hash: Sha256) -> u128 {
 }
 
 /// A hash over parts that cannot run into one another.
-fn hash_of(parts: &[&[u8]]) -> u128 {
+pub(crate) fn hash_of(parts: &[&[u8]]) -> u128 {
     let mut hash = Sha256::new();
     for part in parts {
         hash.update((part.len() as u64).to_le_bytes());

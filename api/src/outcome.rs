@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use booking::admission::Scanned;
+use booking::bank::credits::{Credit, Tally};
 use booking::blocks::Block;
 use booking::books::gifts::Gift;
 use booking::books::invoices::Invoice;
@@ -54,6 +55,8 @@ macro_rules! answers {
 answers! {
     block        Block        Arc<Block>,
     client       Client       Arc<Client>,
+    credit       Credit       Arc<Credit>,
+    credits      Credits      Tally,
     entry        Entry        Arc<Entry>,
     event        Event        Arc<Event>,
     gift         Gift         Arc<Gift>,

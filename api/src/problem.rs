@@ -425,6 +425,7 @@ fn name(thing: Thing) -> &'static str {
         Thing::Entry => "entry on a waitlist",
         Thing::Till => "till",
         Thing::Gift => "gift voucher",
+        Thing::Credit => "bank credit",
     }
 }
 

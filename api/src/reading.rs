@@ -155,6 +155,7 @@ from_path!(
     booking::ids::GrantId,
     booking::ids::TillId,
     booking::ids::GiftId,
+    booking::ids::CreditId,
     u32,
     u64,
     String

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::admission::Scanned;
+use crate::bank::credits::{Credit, Tally};
 use crate::blocks::Block;
 use crate::books::gifts::Gift;
 use crate::books::invoices::Invoice;
@@ -123,6 +124,10 @@ pub enum Reply {
     Gift(Arc<Gift>),
     /// The invoice that was issued.
     Invoice(Arc<Invoice>),
+    /// What became of the credits of a bank statement.
+    Credits(Tally),
+    /// The credit as it is now.
+    Credit(Arc<Credit>),
 }
 
 /// What happened, past tense.

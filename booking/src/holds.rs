@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::alerts;
+use crate::bank::{credits, reminders};
 use crate::blocks;
 use crate::books::{following, schedule};
 use crate::catalogue::{EventState, Showtime, ShowtimeState};
@@ -508,6 +509,8 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) -> Reply {
         reservations::tick(state, cx);
         following::go_on(state, cx);
         schedule::tick(state, cx);
+        reminders::tick(state, cx);
+        credits::tick(state, cx);
         let more = joining::tick(state, cx) || state.extra_dates.next().is_some() || following::is_opening(state);
         return Reply::Ticked { more };
     }

@@ -27,6 +27,11 @@ pub const fn compose(at_ms: u64, rest: u128) -> u128 {
     ((at_ms as u128) << RANDOM_BITS) | (rest & ((1 << RANDOM_BITS) - 1))
 }
 
+/// The time in an id, in ms.
+pub const fn time_of(id: u128) -> u64 {
+    (id >> RANDOM_BITS) as u64
+}
+
 fn write_digits(value: u128, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let mut text = [0_u8; DIGITS];
     for (i, slot) in text.iter_mut().enumerate() {
@@ -161,6 +166,8 @@ ids! {
     TillId = "til";
     /// A gift voucher (its name, not the code).
     GiftId = "gft";
+    /// Money that arrived in a bank account.
+    CreditId = "crd";
 }
 
 impl OrderId {

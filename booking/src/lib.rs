@@ -16,6 +16,7 @@
 //! | `reservations` | holds that are kept under a name |
 //! | `admission` | tickets at the door, and passed on |
 //! | `payments/` `refunds/` `tasks` | money that comes and goes; what is to be done about it in the outside world |
+//! | `bank/` | orders that wait for a bank transfer, and the credits that pay them |
 //! | `books/` | the ledger, tills, gift vouchers, invoices and reports |
 //! | `prices/` `vouchers/` | what places cost: types, fees, taxes, rounding; codes that lower it |
 //! | `best_available` `orphans` | which seats are best; which must not be left over |
@@ -42,6 +43,7 @@ pub mod accounts;
 pub mod admission;
 pub mod alerts;
 pub mod audit;
+pub mod bank;
 pub mod best_available;
 pub mod blocks;
 pub mod books;

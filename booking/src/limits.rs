@@ -376,3 +376,29 @@ pub const INVOICE_FOOTER_CHARS_MAX: usize = 1_000;
 pub const DUE_DAYS_MAX: u16 = 365;
 /// Addresses that a report is sent to.
 pub const REPORT_READERS_MAX: usize = 10;
+/// A day, in ms.
+pub const DAY_MS: u64 = 86_400_000;
+/// Gift vouchers that a buyer pays one order with.
+pub const GIFTS_PER_ORDER_MAX: usize = 5;
+/// Amounts that a gift shop suggests.
+pub const GIFT_AMOUNTS_MAX: usize = 6;
+/// Days to pay by bank transfer.
+pub const TRANSFER_DAYS_MAX: u8 = 60;
+/// Days that seats are kept after that.
+pub const GRACE_DAYS_MAX: u8 = 14;
+/// Orders of one e-mail address that wait for a transfer to one organization.
+pub const TRANSFERS_PER_BUYER_MAX: usize = 3;
+/// How long before a transfer is due its reminder is sent at most, in ms.
+pub const TRANSFER_NOTICE_MS: u64 = 2 * DAY_MS;
+/// How long an order whose transfer never arrived is kept for late money, in ms.
+pub const UNTRANSFERRED_KEPT_MS: u64 = 90 * DAY_MS;
+/// How long after an invoice was due its reminder is sent, in ms: money that was sent in time may still be on its way.
+pub const INVOICE_GRACE_MS: u64 = 3 * DAY_MS;
+/// Credits of a bank statement that one command takes in. Each may pay an order.
+pub const CREDITS_PER_IMPORT_MAX: usize = 50;
+/// Credits of an organization. They are kept for good, so that no file is ever imported twice.
+pub const CREDITS_MAX: usize = 1_000_000;
+/// References in the text of one credit.
+pub const ORDERS_PER_CREDIT_MAX: usize = 10;
+/// How long the name and account of a payer are kept, in ms; longer only while money has to go back.
+pub const PAYER_KEPT_MS: u64 = 180 * DAY_MS;

@@ -14,6 +14,10 @@ pub struct Currency([u8; 3]);
 #[error("expected a currency code of three capital letters, such as EUR")]
 pub struct ParseCurrencyError;
 
+impl Currency {
+    pub const EUR: Self = Self(*b"EUR");
+}
+
 impl FromStr for Currency {
     type Err = ParseCurrencyError;
     fn from_str(text: &str) -> Result<Self, ParseCurrencyError> {

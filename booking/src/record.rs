@@ -10,14 +10,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::digest::Digest;
 use crate::ids::{
-    BlockId, ClientId, EntryId, EventId, GiftId, GrantId, HoldId, ImageId, KeyId, LinkId, MailId, OrderId,
+    BlockId, ClientId, CreditId, EntryId, EventId, GiftId, GrantId, HoldId, ImageId, KeyId, LinkId, MailId, OrderId,
     OrganizationId, PlanId, RoundId, SessionId, ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId,
 };
 use crate::state::{Meta, State};
 use crate::stored::Loading;
 use crate::table::{Owner, Stored};
 use crate::{
-    accounts, alerts, audit, blocks, books, catalogue, contacts, example, holds, idempotency, images, inventory,
+    accounts, alerts, audit, bank, blocks, books, catalogue, contacts, example, holds, idempotency, images, inventory,
     issuer, keys, letters, moving, orders, organizations, plan, prices, privacy, reservations, rounds, tasks, vouchers,
     waitlist,
 };
@@ -204,4 +204,12 @@ records! {
     Invoicing(id: OrganizationId) => books.invoicing: books::invoices::Invoicing,
     /// Who is sent an organization's report.
     ReportSchedule(id: OrganizationId) => books.schedules: books::schedule::ReportSchedule,
+    /// Where an organization takes bank transfers.
+    BankAccount(id: OrganizationId) => bank.accounts: bank::BankAccount,
+    /// Money that arrived in a bank account.
+    Credit(id: CreditId) => bank.credits: bank::credits::Credit,
+    /// When the buyer of an order is reminded to pay.
+    PaymentReminder(at_ms: u64, order: OrderId) => bank.reminders: bank::Reminder,
+    /// Which gift vouchers an organization sells online.
+    GiftShop(id: OrganizationId) => books.shops: books::shop::GiftShop,
 }

@@ -57,6 +57,8 @@ pub enum Thing {
     Till,
     /// A gift voucher.
     Gift,
+    /// Money that arrived in a bank account.
+    Credit,
 }
 
 /// Why a rule refused a command. Append-only.

@@ -13,8 +13,9 @@ use crate::accounts::{factor, members, passkeys};
 use crate::admission;
 use crate::alerts;
 use crate::audit::{self, Deeds};
+use crate::bank::{self, Bank, credits};
 use crate::blocks;
-use crate::books::{self, Books, following, gifts, invoices, schedule, settling, tills};
+use crate::books::{self, Books, following, gifts, invoices, schedule, settling, shop, tills};
 use crate::catalogue::{briefings, deleting, events, intervals, notes, series, showtimes, venues, views};
 use crate::change::{Applied, Change, Reply};
 use crate::command::{AreaQuantity, Command, Proposal};
@@ -57,7 +58,7 @@ mod reading;
 use owners::{Accounts, Catalogue, Issuer, Messages, Sales, Seating, Tenants};
 
 /// The newest rules version that this program knows.
-pub const RULES_VERSION: u32 = 5;
+pub const RULES_VERSION: u32 = 6;
 /// From these rules on, what a voucher's bearer had out of a block goes back there when a ticket is given back.
 pub(crate) const BLOCKS_GET_BACK: u32 = 2;
 /// From these rules on there are waitlists.
@@ -131,6 +132,7 @@ pub struct State {
     pub(crate) seating: Seating,
     pub(crate) sales: Sales,
     pub(crate) books: Books,
+    pub(crate) bank: Bank,
     pub(crate) answers: Answers,
     pub(crate) tasks: Table<Task>,
     pub(crate) accounts: Accounts,
@@ -240,7 +242,7 @@ impl State {
             Command::DeleteVoucher(c) => vouchers::delete(self, cx, c),
             Command::CreateShowtimes(c) => series::create(self, cx, c),
             Command::CancelOrder(c) => reports::cancel(self, cx, actor, c),
-            Command::RefundOrder(c) => refunds::refund(self, cx, actor, c),
+            Command::RefundOrder(c) => refunds::refund(self, cx, actor, c, None),
             Command::ReportPayment(c) => reports::report(self, cx, actor, c),
             Command::ReportRefund(c) => refunds::reports::report(self, cx, actor, c),
             Command::ReportTrouble(c) => tasks::report_trouble(self, cx, c),
@@ -330,6 +332,13 @@ impl State {
             Command::SetInvoicing(c) => invoices::set(self, cx, c),
             Command::IssueInvoice(c) => invoices::issue(self, cx, c),
             Command::SetReportSchedule(c) => schedule::set(self, cx, c),
+            Command::SetBankAccount(c) => bank::set(self, cx, c),
+            Command::ImportCredits(c) => credits::import(self, cx, actor, c),
+            Command::RecordCredit(c) => credits::record(self, cx, actor, c),
+            Command::DecideCredit(c) => credits::decide(self, cx, actor, c),
+            Command::SetGiftShop(c) => shop::set(self, cx, c),
+            Command::OrderGift(c) => shop::order(self, cx, actor, c),
+            Command::RefundToGift(c) => refunds::refund(self, cx, actor, &c.refund, Some(&c.gift)),
         }
     }
 

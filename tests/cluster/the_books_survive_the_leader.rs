@@ -1,5 +1,6 @@
 //! An evening at the till during which the leader dies again and again: every request is repeated under its key, the
-//! closing is right to the cent, and every node gives the same report for the same log index.
+//! closing is right to the cent, and every node gives the same report for the same log index. A bank
+//! statement that is imported again under each new leader pays its order once.
 
 use serde_json::{Value, json};
 use tests::harness::{Cluster, PATIENCE, Setup, draw_key};
@@ -21,6 +22,21 @@ async fn ask(cluster: &mut Cluster, call: &Call) -> Value {
     answer.json()
 }
 
+/// Orders the last seat; returns the upload of the statement that pays for it, and what it costs.
+async fn order_by_transfer(cluster: &mut Cluster, stage: &Stage) -> (Call, i64) {
+    let key = cluster.key.clone();
+    let account = json!({ "offered": true, "holder": "House", "iban": "DE02100100100006820101", "bic": "",
+        "currency": "EUR", "days": 7, "grace_days": 3, "share": 25 });
+    ask(cluster, &Call::new("PUT", "/api/v1/bank-account").json(&account).bearer(&key)).await;
+    let held = ask(cluster, &hold(&stage.showtimes[0], &[stage.places.last().unwrap()], &draw_key())).await;
+    let order = json!({ "holds": [held["id"]], "buyer": { "name": "Ada", "email": "ada@example.org" },
+        "payment": { "method": "transfer" } });
+    let order = ask(cluster, &Call::post("/api/v1/orders", &order).bearer(&key).once(&draw_key())).await;
+    let (cents, reference) = (order["total"]["amount"].as_i64().unwrap(), text(&order["transfer"], "reference"));
+    let file = format!("Date,Name,Reference,Amount\n2026-12-21,Ada,{reference},{}.{:02}\n", cents / 100, cents % 100);
+    (Call { body: Some(file.into()), ..Call::new("POST", "/api/v1/bank-statements") }.bearer(&key), cents)
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_till_is_right_to_the_cent_and_reports_are_the_same_everywhere() {
     let mut cluster = Cluster::start(Setup::nodes(3)).await;
@@ -30,6 +46,7 @@ async fn a_till_is_right_to_the_cent_and_reports_are_the_same_everywhere() {
     let cash = json!([{ "method": "cash" }]);
     let till = ask(&mut cluster, &post("/tills", json!({ "desk": "Foyer", "currency": "EUR", "float": FLOAT }))).await;
     let (mut takings, mut reports) = (0, Vec::new());
+    let (statement, by_transfer) = order_by_transfer(&mut cluster, &stage).await;
 
     for (round, places) in stage.places.chunks(2).take(3).enumerate() {
         let held = ask(&mut cluster, &hold(&stage.showtimes[0], &[&places[0], &places[1]], &draw_key())).await;
@@ -46,12 +63,14 @@ async fn a_till_is_right_to_the_cent_and_reports_are_the_same_everywhere() {
         }
         let leader = cluster.leader().await;
         cluster.node(leader).kill();
+        assert_eq!(ask(&mut cluster, &statement).await["credits"], 1);
         for again in [&sale, &refund, &payout] {
             ask(&mut cluster, again).await;
         }
         takings += order["total"]["amount"].as_i64().unwrap() - refunded["amount"]["amount"].as_i64().unwrap();
         let report = ask(&mut cluster, &Call::get("/api/v1/reports?by=tier").bearer(&key)).await;
-        assert_eq!(report["sections"][0]["total"]["takings"], takings);
+        assert_eq!(report["sections"][0]["total"]["takings"], takings + by_transfer);
+        assert_eq!(report["sections"][0]["money"]["owed"]["refunds_due"], 0);
         reports.push(report);
         cluster.restart(leader).await;
     }

@@ -20,10 +20,12 @@ mod colours;
 mod convert;
 mod crop;
 mod paper;
+mod squares;
 
 pub use convert::to_webp;
 pub use crop::preview;
 pub use paper::{Colour, Paper, ink};
+pub use squares::squares;
 
 /// Widths made, in pixels: for a telephone's list, its whole width, a tablet and a large screen.
 const WIDTHS: [u32; 4] = [320, 640, 1_280, 1_920];

@@ -11,13 +11,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::tenders::{TenderBody, tendering};
-use super::{lister, reader};
+use super::{fresh_reader, lister};
 use crate::action::Action;
 use crate::app::App;
 use crate::lists::{Page, page};
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
-use crate::reading::{Consistency, Id, Reading};
+use crate::reading::{Id, Reading};
 use crate::reply::Reply;
 use crate::time::Time;
 use crate::{names, vouchers};
@@ -50,6 +50,8 @@ pub(crate) struct GiftJson<'a> {
     /// As issued.
     amount: i64,
     balance: i64,
+    /// The part of the balance that unpaid orders are waiting to use.
+    reserved: i64,
     note: &'a str,
     issued_at: Time,
     /// The last 200; not in lists.
@@ -68,10 +70,10 @@ struct UseJson {
     order: Option<OrderId>,
 }
 
-fn view(gift: &Gift) -> GiftJson<'_> {
+fn view(gift: &Gift, reserved: i64) -> GiftJson<'_> {
     let Gift { id, code, currency, amount, balance, note, issued_at_ms, organization: _ } = gift;
     let (id, currency, amount, balance) = (*id, *currency, *amount, *balance);
-    GiftJson { id, code, currency, amount, balance, note, issued_at: Time(*issued_at_ms), uses: None }
+    GiftJson { id, code, currency, amount, balance, reserved, note, issued_at: Time(*issued_at_ms), uses: None }
 }
 
 fn uses(state: &State, gift: GiftId) -> Vec<UseJson> {
@@ -85,7 +87,7 @@ fn uses(state: &State, gift: GiftId) -> Vec<UseJson> {
 }
 
 /// An id and a code for a new voucher: the code that was typed, or one that nobody can guess.
-pub(super) fn new(app: &App, typed: Option<&str>) -> NewGift {
+pub(crate) fn new(app: &App, typed: Option<&str>) -> NewGift {
     NewGift { id: app.mint(GiftId::mint), code: typed.map_or_else(|| vouchers::drawn(""), names::code) }
 }
 
@@ -97,7 +99,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let (gift, tendering) = (new(&app, code.as_deref()), tendering(tenders, Some(currency)));
     let sell = SellGift { organization, gift, value: Money { amount, currency }, note: note.into(), tendering };
     let answer = app.propose(&action, organization.0, Command::SellGift(Box::new(sell))).await?;
-    Ok(Reply::created(&view(answer.gift()?))?.answered(&answer))
+    Ok(Reply::created(&view(answer.gift()?, 0))?.answered(&answer))
 }
 
 #[utoipa::path(get, path = "/api/v1/gift-vouchers", tag = "Desk and books", summary = "List gift vouchers, newest first",
@@ -111,16 +113,16 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
         Some(code) => state.gift_by_code(organization, &names::code(code)).into_iter().collect(),
         None => state.gifts_before(organization, end).take(limit + 1).collect(),
     };
-    Ok(Reply::ok(&page(found.into_iter(), limit, |gift| gift.id, |gift| view(gift)))?.at(state.index()))
+    Ok(Reply::ok(&page(found.into_iter(), limit, |gift| gift.id, |gift| view(gift, state.reserved(gift.id))))?
+        .at(state.index()))
 }
 
 #[utoipa::path(get, path = "/api/v1/gift-vouchers/{gift}", tag = "Desk and books", summary = "Get a gift voucher",
     responses((status = 200, description = "The voucher", body = GiftJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<GiftId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
-    reading.fresh(&app, Consistency::Linearizable).await?;
+    let organization = fresh_reader(&app, &reading).await?;
     let state = app.cluster.state();
     let gift =
         state.gift(id).filter(|gift| gift.organization == organization).ok_or_else(|| Kind::NotFound.problem())?;
-    Ok(Reply::ok(&GiftJson { uses: Some(uses(&state, id)), ..view(gift) })?.at(state.index()))
+    Ok(Reply::ok(&GiftJson { uses: Some(uses(&state, id)), ..view(gift, state.reserved(id)) })?.at(state.index()))
 }

@@ -1,6 +1,7 @@
 //! An invoice or a credit note on A4, on as many pages as its lines need. The buyer's address stands where the window of
 //! an envelope is. Positions are in points from the upper left.
 
+use booking::bank::transfers;
 use booking::books::invoices::{Invoice, Party};
 use krilla::Document;
 use krilla::metadata::Metadata;
@@ -97,6 +98,8 @@ impl Writer<'_> {
         if let Some(due_ms) = invoice.due_at_ms() {
             let due = self.sum(&format!("{} {}", self.word(Word::DueBy), self.date(due_ms)), invoice.unpaid);
             rows.push(Row { is_bold: true, ..due });
+            let reference = bank::grouped(&bank::reference(transfers::code(invoice.order)));
+            rows.push(Row { lines: vec![format!("{}: {reference}", self.word(Word::Reference))], ..Row::default() });
         } else if invoice.corrects.is_none() {
             rows.push(Row { lines: vec![self.word(Word::PaidInFull)], is_bold: true, ..Row::default() });
         }
@@ -178,7 +181,7 @@ impl Writer<'_> {
 }
 
 /// The document as a file; none if it cannot be written.
-pub(super) fn write(fonts: &Fonts, invoice: &Invoice) -> Option<Vec<u8>> {
+pub(crate) fn write(fonts: &Fonts, invoice: &Invoice) -> Option<Vec<u8>> {
     let writer = Writer { fonts, invoice, locale: Locale::near(invoice.language.as_deref()) };
     let mut document = Document::new();
     let (seller, language) = (invoice.settings.seller.name.to_string(), writer.locale.language().to_owned());

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::tills::TaxJson;
-use super::{invoice_pdf, lister, names, reader};
+use super::{fresh_reader, invoice_pdf, lister, names, reader};
 use crate::action::Action;
 use crate::app::App;
 use crate::lists::{Page, page};
@@ -183,8 +183,7 @@ fn view(invoice: &Invoice) -> InvoiceJson<'_> {
 #[utoipa::path(get, path = "/api/v1/invoice-settings", tag = "Desk and books", summary = "Get the invoice settings",
     responses((status = 200, description = "The settings", body = SettingsJson)))]
 pub(crate) async fn settings(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
-    reading.fresh(&app, Consistency::Linearizable).await?;
+    let organization = fresh_reader(&app, &reading).await?;
     let state = app.cluster.state();
     Ok(Reply::ok(&SettingsJson::of(state.invoicing(organization).map(Arc::as_ref)))?.at(state.index()))
 }
@@ -219,8 +218,7 @@ pub(crate) async fn of_order(
     Id(id): Id<OrderId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
-    reading.fresh(&app, Consistency::Linearizable).await?;
+    let organization = fresh_reader(&app, &reading).await?;
     let state = app.cluster.state();
     state.order(id).filter(|order| order.organization == organization).ok_or_else(|| Kind::NotFound.problem())?;
     let items = state.invoices_of(id).map(|invoice| view(invoice)).collect();

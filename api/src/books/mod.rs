@@ -4,20 +4,22 @@
 //! |---|---|
 //! | `tenders` | ways to pay as JSON, and each currency's cash rounding |
 //! | `settling` | refunds to pay out, and orders on invoice |
-//! | `tills` `gifts` | tills and their closings; gift vouchers |
+//! | `tills` | tills and their closings |
+//! | `gifts` `shop` | gift vouchers at the desk; online |
 //! | `invoices` `invoice_pdf` | invoices and credit notes; the same on paper |
 //! | `period` `reports` `tables` | what a report covers; reports; reports and the journal as spreadsheets |
 //! | `schedule` | reports by e-mail |
 //! | `names` | what rows and columns are called, in each language |
 
 pub(crate) mod gifts;
-mod invoice_pdf;
+pub(crate) mod invoice_pdf;
 pub(crate) mod invoices;
 pub(crate) mod names;
 mod period;
 pub(crate) mod reports;
 pub(crate) mod schedule;
 pub(crate) mod settling;
+pub(crate) mod shop;
 mod tables;
 pub(crate) mod tenders;
 pub(crate) mod tills;
@@ -33,6 +35,13 @@ use crate::reading::{Consistency, Reading, fresh};
 /// The organization whose books the caller may read.
 pub(crate) fn reader(reading: &Reading) -> Result<OrganizationId, Problem> {
     Ok(reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization)
+}
+
+/// The same, once the state is fresh.
+pub(crate) async fn fresh_reader(app: &App, reading: &Reading) -> Result<OrganizationId, Problem> {
+    let organization = reader(reading)?;
+    reading.fresh(app, Consistency::Linearizable).await?;
+    Ok(organization)
 }
 
 /// The same for a list with these filters, once the state is fresh enough for it.

@@ -260,7 +260,7 @@ impl ReportQuery {
 
 #[utoipa::path(get, path = "/api/v1/reports", tag = "Desk and books", summary = "Get a report of sales and refunds",
     description = "Sums of the ledger. Ask again with the `index` of a report to get the same amounts, on any node.",
-    params(("by" = Option<ByJson>, Query, description = "What has a row"),
+    params(("by" = Option<ByJson>, Query, description = "What to group by"),
         ("from" = Option<String>, Query, format = Date, description = "First day"),
         ("until" = Option<String>, Query, format = Date, description = "Last day"),
         ("time_zone" = Option<String>, Query, description = "IANA name; UTC by default"),

@@ -15,12 +15,12 @@ use utoipa::ToSchema;
 
 use super::names::Word;
 use super::period::Period;
-use super::{reader, reports};
+use super::{fresh_reader, reports};
 use crate::action::Action;
 use crate::app::App;
 use crate::outcome::Outcome;
 use crate::problem::Problem;
-use crate::reading::{Consistency, Reading};
+use crate::reading::Reading;
 use crate::reply::Reply;
 use crate::spreadsheet::Locale;
 use crate::{people, time};
@@ -69,8 +69,7 @@ fn first_ms(now_ms: u64, every: Every, zone: &TimeZone) -> Option<u64> {
 #[utoipa::path(get, path = "/api/v1/report-schedule", tag = "Desk and books", summary = "Get who is sent reports",
     responses((status = 200, description = "The schedule", body = ScheduleJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
-    reading.fresh(&app, Consistency::Linearizable).await?;
+    let organization = fresh_reader(&app, &reading).await?;
     let state = app.cluster.state();
     Ok(Reply::ok(&view(state.report_schedule(organization).map(|of| &**of)))?.at(state.index()))
 }

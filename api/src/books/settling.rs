@@ -42,7 +42,7 @@ async fn find(app: &App, action: &Action, id: OrderId) -> Result<(OrganizationId
     Ok((organization, app.must_find(currency).await?))
 }
 
-#[utoipa::path(post, path = "/api/v1/orders/{order}/payouts", tag = "Desk and books", summary = "Pay a refund out",
+#[utoipa::path(post, path = "/api/v1/orders/{order}/payouts", tag = "Desk and books", summary = "Pay out a refund",
     description = "For a refund with `to_pay_out`. `gift` without a code issues a new voucher; `invoice` reduces what is unpaid.",
     request_body = PayoutBody, responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn pay_out(
@@ -70,7 +70,7 @@ pub(crate) async fn pay(Shared(app): Shared<App>, Id(order): Id<OrderId>, action
 }
 
 /// A page of the orders that `ids` finds from one on; it is asked for so many.
-async fn list(
+pub(crate) async fn list(
     app: &App,
     reading: &Reading,
     ids: impl Fn(&State, OrganizationId, OrderId, usize) -> Vec<OrderId>,

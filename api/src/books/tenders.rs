@@ -105,6 +105,10 @@ pub(crate) struct TenderJson {
 }
 
 impl TenderJson {
+    pub(crate) fn plain(method: Method, amount: i64) -> Self {
+        Self { method: method.into(), amount, reference: None }
+    }
+
     /// With a positive amount, whichever way it went. Of references, buyers see only the code of a voucher that they were paid with.
     pub(crate) fn of(tender: &Tender, reader: For) -> Self {
         let is_theirs = tender.method == Method::Gift && tender.amount < 0;

@@ -15,13 +15,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::tenders::{CASH_STEPS, MethodJson, cash_step};
-use super::{lister, reader};
+use super::{fresh_reader, lister};
 use crate::action::Action;
 use crate::app::App;
 use crate::lists::{Page, page};
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
-use crate::reading::{Consistency, Id, Reading};
+use crate::reading::{Id, Reading};
 use crate::reply::Reply;
 use crate::time::Time;
 
@@ -249,8 +249,7 @@ pub(crate) async fn close(Shared(app): Shared<App>, Id(till): Id<TillId>, action
 #[utoipa::path(get, path = "/api/v1/tills/current", tag = "Desk and books", summary = "Get your open till",
     responses((status = 200, description = "The till, if there is one", body = CurrentJson)))]
 pub(crate) async fn current(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
-    reading.fresh(&app, Consistency::Linearizable).await?;
+    let organization = fresh_reader(&app, &reading).await?;
     let state = app.cluster.state();
     let current = CurrentJson {
         till: state.till_of(organization, reading.caller.actor()).map(|till| view(till)),
@@ -263,8 +262,7 @@ pub(crate) async fn current(Shared(app): Shared<App>, reading: Reading) -> Resul
 #[utoipa::path(get, path = "/api/v1/tills/{till}", tag = "Desk and books", summary = "Get a till",
     responses((status = 200, description = "The till", body = TillJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<TillId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
-    reading.fresh(&app, Consistency::Linearizable).await?;
+    let organization = fresh_reader(&app, &reading).await?;
     let state = app.cluster.state();
     let till =
         state.till(id).filter(|till| till.organization == organization).ok_or_else(|| Kind::NotFound.problem())?;

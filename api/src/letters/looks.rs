@@ -5,11 +5,11 @@
 
 use std::fmt::Write as _;
 
-use super::LOGO_ID;
 use super::dress::{Dress, Logo};
 use super::linked;
 use super::sheet::Sheet;
 use super::templates::MARKS;
+use super::{LOGO_ID, QR_ID};
 use crate::programme::escape::markup;
 
 const FACE: &str = "font-family:system-ui,-apple-system,'Segoe UI',Roboto,'Helvetica Neue',Arial,sans-serif";
@@ -115,6 +115,14 @@ pub(super) fn shows(sheet: &Sheet) -> String {
             let _ = write!(out, "<br>{}", anchor(link, "", &markup(link)));
         }
         out.push_str("</td></tr></table>\n");
+    }
+    if let Some((what_to_do, _)) = &sheet.qr {
+        let _ = writeln!(
+            out,
+            "<p class=\"ink\" style=\"margin:0 0 16px;{FACE};font-size:16px;line-height:24px;{INK}\">{}<br><img src=\"cid:{QR_ID}\" \
+             width=\"200\" height=\"200\" alt=\"QR\" style=\"border:0;margin-top:8px\"></p>",
+            markup(what_to_do)
+        );
     }
     out
 }

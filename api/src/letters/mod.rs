@@ -52,12 +52,14 @@ use utoipa::ToSchema;
 use crate::action::Action;
 use crate::app::App;
 use crate::audit;
+use crate::books::invoice_pdf;
 use crate::lists::{ListQuery, Page, page};
 use crate::outcome::Outcome;
 use crate::people;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Id, Reading, fresh};
 use crate::reply::Reply;
+use crate::tickets::qr::Squares;
 use crate::time::Time;
 use dress::Dress;
 pub use night::held_until;
@@ -67,6 +69,8 @@ use words::{Words, fill};
 
 /// The `Content-ID` of an organization's mark within an e-mail.
 pub const LOGO_ID: &str = "logo@usher";
+/// That of a QR code for banking apps.
+pub const QR_ID: &str = "pay@usher";
 
 /// A letter in words, to be sent.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -83,6 +87,10 @@ pub struct Written {
     pub calendar: Option<String>,
     /// The picture that the page shows as [`LOGO_ID`]: the hash of its file, a JPEG.
     pub logo: Option<[u8; 32]>,
+    /// The picture that the page shows as [`QR_ID`], a PNG.
+    pub qr: Option<Vec<u8>>,
+    /// An invoice to attach: the name of its file, and the PDF.
+    pub invoice: Option<(String, Vec<u8>)>,
     /// Where one unsubscribes from such letters, if one can.
     pub unsubscribe: Option<String>,
 }
@@ -119,7 +127,14 @@ pub(crate) fn write(app: &App, mail: &Mail) -> Option<Written> {
     let logo = dress.logo.map(|logo| logo.file).filter(|_| html.contains(LOGO_ID));
     let unsubscribe = sheet.exit.as_ref().map(|exit| exit.link.clone());
     let (from, subject, calendar) = (sheet.from, said.subject, sheet.calendar);
-    Some(Written { from, subject, text, html, calendar, logo, unsubscribe })
+    // What follows takes its time.
+    drop(state);
+    let qr = sheet.qr.and_then(|(_, text)| Squares::of(&text)?.png());
+    let invoice = sheet.invoice.and_then(|invoice| {
+        let name: String = invoice.number().chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
+        Some((format!("{name}.pdf"), invoice_pdf::write(&app.fonts, &invoice)?))
+    });
+    Some(Written { from, subject, text, html, calendar, logo, qr, invoice, unsubscribe })
 }
 
 /// A letter as a text message to be sent now; none if what it is about is over.
@@ -196,7 +211,7 @@ pub(crate) struct LetterJson {
     way: WayJson,
     /// `tickets`, `refund`, `payment_failed`, `passed_on` (to a ticket's new holder), `void` (to the holder of a
     /// cancelled ticket), `reseated`, `moved`, `postponed`, `cancelled` (the showtime), `reminder`, `thanks`, `message`
-    /// (by staff), `orders` (links that the buyer requested) or `trial` (a test of a template).
+    /// (by staff), `transfer`, `gift_voucher`, `invoice`, `orders` (links that the buyer requested) or `trial` (a test of a template).
     about: &'static str,
     at: Time,
     #[serde(flatten)]
@@ -212,7 +227,10 @@ fn letter(mail: &Mail) -> LetterJson {
         | Letter::PasskeyAdded => "account",
         Letter::Waitlist(..) => "waitlist",
         Letter::Tickets(_) => "tickets",
-        Letter::Refund(..) => "refund",
+        Letter::Refund(..) | Letter::Repaid(..) => "refund",
+        Letter::Transfer(..) => "transfer",
+        Letter::Gift(_) => "gift_voucher",
+        Letter::Invoice(..) | Letter::InvoiceDue(..) => "invoice",
         Letter::PaymentFailed(_) => "payment_failed",
         Letter::PassedOn(..) => "passed_on",
         Letter::Showtime(news) => match news.turn {

@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use booking::bank::transfers;
 use booking::catalogue::{Showtime, ShowtimeState};
 use booking::ids::{OrderId, ShowtimeId};
 use booking::letters::showtime::Turn;
@@ -47,6 +48,9 @@ impl Matter {
             | Letter::Trial(..)
             | Letter::Orders(_)
             | Letter::Report(_)
+            | Letter::Gift(_)
+            | Letter::Invoice(..)
+            | Letter::Transfer(_, transfers::Told::Awaited | transfers::Told::Short | transfers::Told::Returning)
             // Staff know what time it is.
             | Letter::Message(_) => None,
             Letter::Reservation(message) if message.told == reservations::Told::Kept => None,
@@ -63,10 +67,13 @@ impl Matter {
                 Self::showtime(state, news.showtime, from_ms)
             }
             // Who asked for a refund waits for it, and who is refunded because nothing takes place does not.
-            Letter::Refund(order, _) => {
+            Letter::Refund(order, _) | Letter::Repaid(order, _) => {
                 Self::order(state, *order).filter(|of| of.showtime.details.state == ShowtimeState::Cancelled)
             }
-            Letter::Void(order, _) | Letter::Reseated(order, _) => Self::order(state, *order),
+            Letter::Void(order, _)
+            | Letter::Reseated(order, _)
+            | Letter::InvoiceDue(order, _)
+            | Letter::Transfer(order, transfers::Told::DueSoon | transfers::Told::Ended) => Self::order(state, *order),
             Letter::Waitlist(entry, told) => {
                 let entry = state.entry(*entry)?;
                 let offer = if let EntryState::Offered(hold) = entry.state { state.hold(hold) } else { None };

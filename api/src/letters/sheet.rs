@@ -1,10 +1,11 @@
 //! What each e-mail is about, before it is in words: dates, sums, one link to follow, and what templates can name.
 //! An e-mail about what is over meanwhile says nothing: newer ones tell how things are. `holders`: about tickets that were
-//! transferred; `rounds`: to everybody with tickets for a showtime; `visit`: what visitors should know of a house; `examples`: as one
+//! transferred; `money`: transfers, gift vouchers and invoices; `rounds`: to everybody with tickets for a showtime; `visit`: what visitors should know of a house; `examples`: as one
 //! could be, for whoever writes templates.
 
 mod examples;
 mod holders;
+mod money;
 pub(super) mod rounds;
 mod visit;
 
@@ -12,6 +13,7 @@ use std::sync::Arc;
 
 use booking::State;
 use booking::accounts::Purpose;
+use booking::books::invoices::Invoice;
 use booking::catalogue::ShowtimeState;
 use booking::ids::{RefundId, TicketId};
 use booking::inventory::PlaceState;
@@ -76,6 +78,10 @@ pub(super) struct Sheet {
     pub(super) after: Vec<String>,
     /// iCalendar.
     pub(super) calendar: Option<String>,
+    /// What to do with a QR code for banking apps, and its text.
+    pub(super) qr: Option<(&'static str, String)>,
+    /// Attached as a PDF.
+    pub(super) invoice: Option<Arc<Invoice>>,
     /// The way out of such letters, if one can do without them.
     pub(super) exit: Option<Exit>,
 }
@@ -115,6 +121,11 @@ impl Sheet {
             | Letter::Void(..)
             | Letter::Reminder(_)
             | Letter::Thanks(_)
+            | Letter::Transfer(..)
+            | Letter::Gift(_)
+            | Letter::Repaid(..)
+            | Letter::Invoice(..)
+            | Letter::InvoiceDue(..)
             | Letter::Message(_) => Self::of_order(app, state, mail, links),
         }?;
         let sheet = Self { exit: exit(app, state, mail, (sheet.language, links)), ..sheet };
@@ -140,6 +151,11 @@ impl Sheet {
                 Some(desk.passed_on(ticket))
             }
             Letter::Showtime(news) => desk.showtime(news, &mail.to),
+            Letter::Transfer(_, told) => desk.transfer(*told),
+            Letter::Gift(_) => desk.gift(),
+            Letter::Repaid(_, refund) => desk.repaid(*refund),
+            Letter::Invoice(_, sequence) => desk.invoice(*sequence, false),
+            Letter::InvoiceDue(_, sequence) => desk.invoice(*sequence, true),
             Letter::Orders(_) => desk.orders(&mail.to),
             Letter::Reseated(_, ticket) => desk.reseated(*ticket, &mail.to),
             Letter::Void(_, refund) => desk.void(*refund, &mail.to),
@@ -173,7 +189,7 @@ impl Desk<'_> {
     }
 
     fn link_to(&self, order: &Order) -> String {
-        let hold = order.parts.first().map(|part| part.hold).unwrap_or_default();
+        let hold = order.keys().next().unwrap_or_default();
         self.link(&format!("/o/{}", order.id), || self.app.tokens.hold(hold))
     }
 
@@ -447,6 +463,11 @@ fn account(app: &App, state: &State, mail: &Mail, links: Links) -> Option<Sheet>
         | Letter::Message(_)
         | Letter::Reservation(_)
         | Letter::Report(_)
+        | Letter::Transfer(..)
+        | Letter::Gift(_)
+        | Letter::Repaid(..)
+        | Letter::Invoice(..)
+        | Letter::InvoiceDue(..)
         | Letter::Orders(_) => return None,
     };
     Some(Sheet {

@@ -1,15 +1,19 @@
 //! `/api/v1/orders`: holds become sold places, at the box office or by a payment; and back again.
 //! `answers`: to what events ask. `costs`: what cannot be paid online. `csv`: orders as a table. `desk`: orders changed by staff and buyers. `refunds`: tickets given
 //! back. `reissuing`: new codes. `reseating`: tickets moved. `sales`: sums by day.
+//! `paying`, `options`: how a caller wants to pay, and can. `remote`: what orders say of gift vouchers and transfers.
 //! `search`: orders that staff look for. `sheet`: the table for people. `view`: what they look like.
 //! Deliberately not here: what the provider calls (see `payments`), what staff see to (see `tasks`).
 
 pub(crate) mod answers;
-mod costs;
+pub(crate) mod costs;
 pub(crate) mod csv;
 pub(crate) mod desk;
+pub(crate) mod options;
+pub(crate) mod paying;
 pub(crate) mod refunds;
 pub(crate) mod reissuing;
+mod remote;
 pub(crate) mod reseating;
 pub(crate) mod sales;
 mod search;
@@ -20,9 +24,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State as Shared;
-use booking::books::tenders::Method;
-use booking::command::{CancelOrder, Offered, Pay, PlaceOrder};
-use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, RefundId};
+use booking::command::{CancelOrder, Pay, PlaceOrder};
+use booking::ids::{HoldId, OrderId, OrganizationId, RefundId};
 use booking::keys::Scope;
 use booking::orders::Order;
 use booking::payments::OnlineState;
@@ -33,7 +36,7 @@ use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::{App, BEHIND};
-use crate::books::tenders::{TenderBody, tendering};
+use crate::books::shop;
 use crate::caller::Caller;
 use crate::contacts;
 use crate::holds::code;
@@ -46,34 +49,15 @@ use crate::reading::{Consistency, Id, Reading, fresh};
 use crate::reply::Reply;
 use crate::time::Time;
 use answers::AnswerBody;
+use paying::{PaymentBody, pay};
 use search::{Found, Wanted};
-use view::{BoxOfficeKind, BuyerJson, For, OrderJson, houses, view};
+use view::{BuyerJson, For, OrderJson, houses, view};
 
 /// An order to be paid is answered once the provider has said where, or after this.
 const PAGE_WITHIN: Duration = Duration::from_secs(2);
 /// How often that is looked at: at first, and at last.
 const PAGE_LOOKED_AT_FIRST: Duration = Duration::from_millis(4);
 const PAGE_LOOKED_AT_LAST: Duration = Duration::from_millis(64);
-
-/// `box_office` (staff only), `free` (for orders that cost nothing), or the name of the payment provider, such as
-/// `mock`.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct PaymentBody {
-    #[schema(value_type = String, examples("mock", "box_office"))]
-    method: Box<str>,
-    /// At the box office. `cash` is taken to the cent, without rounding.
-    kind: Option<BoxOfficeKind>,
-    /// At the box office, instead of `kind`.
-    tenders: Option<Vec<TenderBody>>,
-    /// For the provider: where to send the buyer afterwards; a page of this cluster.
-    #[schema(value_type = Option<String>, max_length = 2000)]
-    return_url: Option<Box<str>>,
-    /// For the provider: the payment token that the buyer's browser received, if any; otherwise the buyer pays on the
-    /// provider's page.
-    #[schema(value_type = Option<String>, max_length = 200)]
-    token: Option<Box<str>>,
-}
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -105,87 +89,15 @@ pub(crate) struct CancelBody {
     reason: Box<str>,
 }
 
-impl App {
-    /// What the payment provider is called; empty if there is none.
-    pub(crate) fn payment_method(&self) -> &str {
-        self.config.payments.as_ref().map_or("", |payments| &payments.method)
-    }
-
-    /// Whether an address is of the cluster's own pages: buyers are sent nowhere else.
-    fn is_ours(&self, url: &str) -> bool {
-        self.config.public_urls.iter().any(|ours| {
-            url.strip_prefix(ours.as_str()).is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
-        })
-    }
-}
-
-/// How it is paid, and the organization if it is staff who sell.
-async fn pay(
-    app: &App,
-    action: &Action,
-    body: PaymentBody,
-    hold: Option<HoldId>,
-) -> Result<(Pay, Option<OrganizationId>), Problem> {
-    let wrong = |pointer: &str, detail: String| Kind::RuleViolated.detail(detail).with("pointer", pointer);
-    if &*body.method == "box_office" {
-        let organization = action.caller.staff(Scope::Sell)?.organization;
-        if body.return_url.is_some() || body.token.is_some() {
-            return Err(wrong(
-                "/payment",
-                "an order paid at the box office cannot have a return_url or token".to_owned(),
-            ));
-        }
-        let pay = match (body.kind, body.tenders) {
-            (Some(BoxOfficeKind::Cash), None) => Pay::Cash,
-            (Some(BoxOfficeKind::Comp), None) => Pay::Comp,
-            (None, Some(tenders)) => {
-                // Without the hold, the rules refuse or repeat their answer, and the currency does not matter.
-                let currency = app.find(|state| Some(state.hold(hold?)?.places.currency)).await?;
-                let tendering = tendering(tenders, currency);
-                // While a cluster is being upgraded, the desk can still take cash, as it always could.
-                let is_cash = matches!(&*tendering.offered, [Offered { method: Method::Cash, amount: None, .. }]);
-                let is_upgraded = app.cluster.state().meta().rules_version >= booking::books::SINCE;
-                if is_cash && !is_upgraded { Pay::Cash } else { Pay::Desk(Box::new(tendering)) }
-            }
-            (None | Some(_), _) => {
-                return Err(Problem::malformed("body", "/payment/kind", "expected cash or comp, or tenders instead"));
-            }
-        };
-        return Ok((pay, Some(organization)));
-    }
-    let ours = app.payment_method();
-    if *body.method != *costs::FREE && (ours.is_empty() || *body.method != *ours) {
-        let only = "only box_office, or free for orders that cost nothing".to_owned();
-        let takes = if ours.is_empty() { only } else { format!("{ours} and box_office") };
-        return Err(wrong("/payment/method", format!("this cluster accepts the payment methods {takes}")));
-    }
-    if body.kind.is_some() || body.tenders.is_some() {
-        return Err(wrong(
-            "/payment/kind",
-            "only an order paid at the box office can have a kind or tenders".to_owned(),
-        ));
-    }
-    if let Some(url) = body.return_url.as_deref().filter(|url| !app.is_ours(url)) {
-        let ours = app.config.public_urls.join(", ");
-        return Err(wrong("/payment/return_url", format!("{url} is not a URL of this cluster: {ours}")));
-    }
-    let organization = action.caller.organization_with(&[Scope::Sell]);
-    if *body.method == *costs::FREE && app.cluster.state().meta().rules_version >= Pay::FREE_SINCE {
-        return Ok((Pay::Free, organization));
-    }
-    let id = app.mint(PaymentId::mint);
-    Ok((Pay::Online { id, return_url: body.return_url, token: body.token }, organization))
-}
-
 #[utoipa::path(post, path = "/api/v1/orders", tag = "Holds and orders", summary = "Create an order from holds",
     description = "Takes all holds or none, and needs the token of each. Orders that cost nothing and sales at the \
         box office (scope `sell`) are `paid` at once. Any other order is `pending`: it keeps its seats until \
-        `payments[0].pays_until`, and the buyer pays at `payments[0].page`. If the page is not there yet, get the \
+        `payments[0].pays_until`, and the buyer pays at `payments[0].page` or as `transfer` says. If the page is not there yet, get the \
         order again.", request_body = OrderBody,
     responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn place(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
     let body: OrderBody = action.json()?;
-    let is_free = *body.payment.method == *costs::FREE;
+    let is_free = *body.payment.method == *paying::FREE;
     let first = body.holds.first().copied();
     let (pay, organization) = pay(&app, &action, body.payment, first).await?;
     if organization.is_none() && !body.holds.iter().all(|hold| action.caller.opens(&app, *hold)) {
@@ -205,6 +117,9 @@ pub(crate) async fn place(Shared(app): Shared<App>, action: Action) -> Result<Re
         answers: answers::given(body.answers),
         beyond_limit: body.beyond_limit,
     };
+    if let Pay::Remote { gifts, .. } = &order.pay {
+        shop::admit(&app, &action, lane, gifts).await?;
+    }
     costs::check(&app, &action, &order, is_free).await?;
     let answer = app.propose(&action, lane.0, Command::PlaceOrder(Box::new(order))).await?;
     answer.accepted_or(|rejection| answers::refusal(&action, rejection))?;
@@ -218,7 +133,11 @@ pub(crate) async fn place(Shared(app): Shared<App>, action: Action) -> Result<Re
 }
 
 /// The order once the provider has said where it is paid, as it then is; or as it is after [`PAGE_WITHIN`].
-async fn once_payable(app: &App, index: u64, placed: Arc<Order>) -> Result<(Arc<Order>, Vec<House>), Problem> {
+pub(crate) async fn once_payable(
+    app: &App,
+    index: u64,
+    placed: Arc<Order>,
+) -> Result<(Arc<Order>, Vec<House>), Problem> {
     let began = tokio::time::Instant::now();
     let mut pause = PAGE_LOOKED_AT_FIRST;
     loop {
@@ -290,7 +209,7 @@ pub(crate) fn may_see(app: &App, caller: &Caller, order: &Order) -> bool {
 
 /// Whether the caller is the order's buyer: bears the token of one of its holds, or has an account with its address.
 pub(crate) fn bears(app: &App, caller: &Caller, order: &Order) -> bool {
-    caller.bought(order) || order.parts.iter().any(|part| caller.opens(app, part.hold))
+    caller.bought(order) || order.keys().any(|hold| caller.opens(app, hold))
 }
 
 #[utoipa::path(get, path = "/api/v1/orders/{order}", tag = "Holds and orders", summary = "Get an order",

@@ -2,7 +2,7 @@
 
 use axum::extract::State as Shared;
 use booking::Command;
-use booking::command::RefundOrder;
+use booking::command::{RefundOrder, RefundToGift};
 use booking::ids::{OrderId, OrganizationId, RefundId, TicketId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -11,6 +11,7 @@ use super::view::{For, OrderJson};
 use super::{acting, changed};
 use crate::action::Action;
 use crate::app::App;
+use crate::books::gifts;
 use crate::money::MoneyJson;
 use crate::problem::{Kind, Problem};
 use crate::reading::Id;
@@ -24,12 +25,14 @@ pub(crate) struct RefundBody {
     tickets: Vec<TicketId>,
     /// Whether the organization keeps the fees. For buyers, the event decides.
     keep_fees: bool,
+    /// Refund to a gift voucher instead of money: the one that paid, or a new one.
+    to_gift_voucher: bool,
     #[schema(value_type = String, max_length = 500)]
     reason: Box<str>,
 }
 
 fn command(app: &App, order: OrderId, organization: Option<OrganizationId>, body: RefundBody) -> RefundOrder {
-    let RefundBody { tickets, keep_fees, reason } = body;
+    let RefundBody { tickets, keep_fees, reason, to_gift_voucher: _ } = body;
     RefundOrder { id: app.mint(RefundId::mint), order, organization, tickets, keeps_fees: keep_fees, reason }
 }
 
@@ -40,8 +43,13 @@ fn command(app: &App, order: OrderId, organization: Option<OrganizationId>, body
 pub(crate) async fn create(Shared(app): Shared<App>, Id(id): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
     let (organization, lane) = acting(&app, &action, id).await?;
     let body: RefundBody = action.json()?;
+    let gift = body.to_gift_voucher.then(|| gifts::new(&app, None));
     let refund = command(&app, id, organization, body);
-    let answer = app.propose(&action, lane.0, Command::RefundOrder(Box::new(refund))).await?;
+    let refund = match gift {
+        Some(gift) => Command::RefundToGift(Box::new(RefundToGift { refund, gift })),
+        None => Command::RefundOrder(Box::new(refund)),
+    };
+    let answer = app.propose(&action, lane.0, refund).await?;
     changed(&app, &action, &answer, For::acting(organization), |order| Reply::created(order)).await
 }
 

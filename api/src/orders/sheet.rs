@@ -61,7 +61,7 @@ fn payment_name(order: &Order, locale: Locale) -> &'static str {
     match order.payment {
         Payment::Comp => locale.say(["Free of charge", "Freikarte", "Invitation", "Ücretsiz"]),
         Payment::Free => locale.say(["Nothing to pay", "Kostenlos", "Gratuit", "Bedelsiz"]),
-        Payment::Cash | Payment::Desk(_) | Payment::Imported(_) | Payment::Online(_) => {
+        Payment::Cash | Payment::Desk(_) | Payment::Imported(_) | Payment::Online(_) | Payment::Remote(_) => {
             paid_by(&order.paid_by()).1.of(locale)
         }
     }

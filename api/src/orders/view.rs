@@ -8,12 +8,14 @@ use booking::books::tenders::Method;
 use booking::command::Actor;
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, RefundId, ShowtimeId, TicketId};
 use booking::orders::{Order, OrderState, OrderStep, Payment};
-use booking::payments::OnlineState;
+use booking::payments::{Online, OnlineState};
 use booking::refunds::{Refund, RefundState};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::answers::{self, AskedJson};
+use super::paying::{FREE, TRANSFER};
+use super::remote::{self, CreditedJson, GiftJson};
 use crate::app::App;
 use crate::audit::actor_name;
 use crate::books::tenders::TenderJson;
@@ -22,6 +24,7 @@ use crate::places::{self, AreaJson, House, ReceiptJson, SeatJson};
 use crate::reasons::readable;
 use crate::tickets::{self, TicketJson};
 use crate::time::Time;
+use crate::transfers::Instructions;
 
 /// Who reads an order: some of it is for staff only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -153,13 +156,14 @@ struct PaymentJson<'a> {
     #[schema(value_type = Option<String>)]
     id: Option<PaymentId>,
     /// `box_office`, `free` (there was nothing to pay), `imported` (paid in another ticket system, where the order's number was
-    /// `reference`) or the payment provider's name.
+    /// `reference`), `transfer`, `gift` or the payment provider's name.
     method: &'a str,
-    /// For sales at the box office.
+    /// For sales at the box office, and gift vouchers.
     #[serde(skip_serializing_if = "Option::is_none")]
     kind: Option<KindJson>,
     /// `creating` (waiting for the provider), `awaiting_buyer`, `capturing` (authorized, seats are kept) or `captured`;
-    /// `lapsing`, `voiding` and `voided` if it will not be paid.
+    /// `lapsing`, `voiding` and `voided` if it will not be paid. Until its order is paid, a transfer is `awaiting_transfer` and a gift
+    /// voucher `reserved`.
     state: &'static str,
     amount: MoneyJson,
     captured: MoneyJson,
@@ -174,7 +178,7 @@ struct PaymentJson<'a> {
     declined: Option<&'a str>,
     /// The provider's ID of the payment, or the reference of a tender.
     #[serde(skip_serializing_if = "Option::is_none")]
-    reference: Option<&'a str>,
+    reference: Option<Cow<'a, str>>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -198,6 +202,9 @@ struct RefundJson<'a> {
     /// How staff paid it out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     paid_out: Vec<TenderJson>,
+    /// The part that went to gift vouchers at once. `state` is about the rest.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    credited: Vec<CreditedJson>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -225,6 +232,15 @@ pub(crate) struct OrderJson<'a> {
     /// What has been paid of it since.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     invoice_payments: Vec<TenderJson>,
+    /// How to pay, while a transfer is awaited or an invoice is unpaid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    transfer: Option<Instructions>,
+    /// What came by transfer too late, twice or in excess, and will be sent back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    to_return: Option<MoneyJson>,
+    /// The gift voucher that it is for. Such an order has no items and no tickets.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gift: Option<GiftJson<'a>>,
     refunds: Vec<RefundJson<'a>>,
     tickets: Vec<TicketJson<'a>>,
     /// The questions and the buyer's answers.
@@ -309,27 +325,50 @@ fn payments<'a>(order: &'a Order, method: &'a str, reader: For) -> Vec<PaymentJs
         declined: None,
         reference: None,
     };
-    let online = match &order.payment {
+    match &order.payment {
         Payment::Cash => return vec![on_the_spot("box_office", Some(KindJson::Cash))],
         Payment::Comp => return vec![on_the_spot("box_office", Some(KindJson::Comp))],
-        Payment::Free => return vec![on_the_spot("free", None)],
+        Payment::Free => return vec![on_the_spot(FREE, None)],
         Payment::Imported(number) => {
-            return vec![PaymentJson { reference: Some(number), ..on_the_spot("imported", None) }];
+            return vec![PaymentJson { reference: Some(Cow::Borrowed(number)), ..on_the_spot("imported", None) }];
         }
         Payment::Desk(paid) if paid.tenders.is_empty() => return vec![on_the_spot("box_office", None)],
         Payment::Desk(paid) => {
             let tenders = paid.tenders.iter().map(|tender| {
                 let amount = MoneyJson::new(tender.amount, order.total.currency);
-                let reference = Some(&*tender.reference).filter(|text| !text.is_empty() && reader == For::Staff);
+                let reference =
+                    Some(Cow::Borrowed(&*tender.reference)).filter(|text| !text.is_empty() && reader == For::Staff);
                 let kind = KindJson::of(tender.method);
                 PaymentJson { amount, captured: amount, reference, ..on_the_spot("box_office", kind) }
             });
             return tenders.collect();
         }
-        Payment::Online(online) => online,
+        Payment::Online(_) | Payment::Remote(_) => {}
+    }
+    let part = |method, kind, waits, amount| {
+        let (state, captured) = match order.state {
+            OrderState::Pending => (waits, 0),
+            OrderState::Cancelled | OrderState::Failed => ("voided", 0),
+            OrderState::Paid | OrderState::PartlyRefunded | OrderState::Refunded => ("captured", amount),
+        };
+        let [amount, captured] = [amount, captured].map(|amount| MoneyJson::new(amount, order.total.currency));
+        PaymentJson { state, amount, captured, ..on_the_spot(method, kind) }
     };
+    let transfer = order.transfer().map(|transfer| PaymentJson {
+        pays_until: Some(Time(transfer.kept_until_ms)),
+        reference: order.transfer_code().map(|code| bank::grouped(&bank::reference(code)).into()),
+        ..part(TRANSFER, None, "awaiting_transfer", order.due().amount)
+    });
+    let gifts = order.gifts().iter().map(|tender| PaymentJson {
+        reference: Some(Cow::Borrowed(&tender.reference)),
+        ..part("gift", Some(KindJson::Gift), "reserved", tender.amount)
+    });
+    order.online().map(|online| by_provider(order, online, method)).into_iter().chain(transfer).chain(gifts).collect()
+}
+
+fn by_provider<'a>(order: &Order, online: &'a Online, method: &'a str) -> PaymentJson<'a> {
     let pays = online.state().may_lapse();
-    vec![PaymentJson {
+    PaymentJson {
         id: Some(online.id),
         method,
         kind: None,
@@ -342,19 +381,24 @@ fn payments<'a>(order: &'a Order, method: &'a str, reader: For) -> Vec<PaymentJs
             OnlineState::Voiding => "voiding",
             OnlineState::Voided => "voided",
         },
-        amount,
-        captured,
+        amount: order.due().into(),
+        captured: MoneyJson::new(online.captured(), order.total.currency),
         page: online.page().filter(|_| pays),
         pays_until: Some(Time(online.pays_until_ms)),
         declined: online.declined(),
-        reference: online.intent(),
-    }]
+        reference: online.intent().map(Cow::Borrowed),
+    }
 }
 
 fn invoice_payments(state: &State, order: &Order, reader: For) -> Vec<TenderJson> {
     let paid = state.postings_of(order.id).filter(|(_, posting)| posting.matter == Matter::InvoicePaid(order.id));
-    let tenders = paid.flat_map(|(_, posting)| &posting.tenders).filter(|tender| tender.method != Method::Invoice);
-    tenders.map(|tender| TenderJson::of(tender, reader)).collect()
+    let tenders = paid.flat_map(|(_, posting)| {
+        // What a bank credit paid was posted when it arrived.
+        let by_credit = (posting.owed != 0).then(|| TenderJson::plain(Method::Transfer, -posting.owed));
+        let at_desk = posting.tenders.iter().filter(|tender| tender.method != Method::Invoice);
+        at_desk.map(move |tender| TenderJson::of(tender, reader)).chain(by_credit)
+    });
+    tenders.collect()
 }
 
 fn refund<'a>(state: Option<&State>, order: &Order, refund: &'a Refund, reader: For) -> RefundJson<'a> {
@@ -377,14 +421,16 @@ fn refund<'a>(state: Option<&State>, order: &Order, refund: &'a Refund, reader: 
         asked_at: Time(refund.asked_at_ms),
         to_pay_out: (refund.state == RefundState::Due).then_some(true),
         paid_out: tenders.map(|tender| TenderJson::of(tender, reader)).collect(),
+        credited: state.map(|state| remote::credited(state, order, refund.id)).unwrap_or_default(),
     }
 }
 
 /// An order in the words of its showtimes. Whoever calls it must not hold the cluster's state: names are looked up in it.
 pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], reader: For) -> OrderJson<'a> {
     let staff = reader == For::Staff;
-    // Buyers who pay online need neither names nor the ledger.
-    let state = (staff || order.online().is_none()).then(|| app.cluster.state());
+    // Buyers who pay for tickets through the provider need neither names nor the ledger, until there is a refund.
+    let is_plain = matches!(order.payment, Payment::Online(_)) && order.refunds.is_empty();
+    let state = (staff || !is_plain).then(|| app.cluster.state());
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
     let buyer = &order.buyer;
@@ -423,6 +469,12 @@ pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], read
         rounding: if let Payment::Desk(paid) = &order.payment { unless_zero(paid.rounding) } else { None },
         unpaid: state.as_ref().and_then(|state| unless_zero(state.unpaid(order.organization, order.id))),
         invoice_payments: state.as_ref().map(|state| invoice_payments(state, order, reader)).unwrap_or_default(),
+        transfer: state.as_ref().and_then(|state| Instructions::of(state, order)),
+        to_return: state
+            .as_ref()
+            .filter(|_| !order.awaits_transfer())
+            .and_then(|state| unless_zero(state.unused_for(order.id))),
+        gift: state.as_ref().and_then(|state| remote::gift(state, order)),
         refunds: order
             .refunds
             .iter()

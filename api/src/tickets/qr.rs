@@ -1,4 +1,4 @@
-//! QR codes, as squares and as SVG. They have medium error correction (15 %) and 45 squares on each side, which a phone
+//! QR codes, as squares, as SVG and as PNG. They have medium error correction (15 %) and 45 squares on each side, which a phone
 //! can read from a creased sheet. Deliberately not here: PDF (see `pdf`).
 
 use std::fmt::Write as _;
@@ -33,6 +33,15 @@ impl Squares {
             });
             runs.filter(|(.., run)| run.first() == Some(&Color::Dark)).map(|(at, row, run)| (at, row, run.len()))
         })
+    }
+
+    /// For e-mails, where SVG is not shown.
+    pub(crate) fn png(&self) -> Option<Vec<u8>> {
+        let is_dark = |column: usize, row: usize| {
+            let within = |at: usize| at.checked_sub(QUIET).filter(|at| *at < self.side);
+            within(column).zip(within(row)).and_then(|(x, y)| self.dark.get(y * self.side + x)) == Some(&Color::Dark)
+        };
+        pictures::squares(self.side + 2 * QUIET, &is_dark)
     }
 
     /// As a picture of its own, a unit for a square.

@@ -18,7 +18,7 @@ use crate::problem::{Kind, Problem};
 /// Pages whose address is a word.
 const WORDS: [&str; 6] = ["account", "find", "help", "accessibility", "terms", "privacy"];
 /// Pages whose address names a thing: its letter, and the prefix of the thing's id.
-const OF_THINGS: [(&str, &str); 8] = [
+const OF_THINGS: [(&str, &str); 9] = [
     ("e", "evt_"),
     ("s", "sht_"),
     ("c", "hld_"),
@@ -26,6 +26,7 @@ const OF_THINGS: [(&str, &str); 8] = [
     ("t", "tkt_"),
     ("w", "sht_"),
     ("w", "wle_"),
+    ("gift", "org_"),
     // What it is about is in its token.
     ("unsubscribe", "uns_"),
 ];

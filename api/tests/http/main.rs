@@ -48,5 +48,6 @@ mod tables;
 mod templates;
 mod tickets;
 mod tls;
+mod transfers;
 mod vouchers;
 mod waitlist;

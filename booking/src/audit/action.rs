@@ -223,4 +223,12 @@ actions! {
     InvoicingChanged = "invoice_settings_changed",
     /// Changed who is sent reports.
     ReportScheduleChanged = "report_schedule_changed",
+    /// Changed the bank account, or the terms for transfers.
+    BankAccountChanged = "bank_account_changed",
+    /// Imported credits of a bank statement.
+    StatementImported = "bank_statement_imported",
+    /// Recorded a transfer, or said what one is for.
+    CreditDecided = "bank_credit_decided",
+    /// Changed which gift vouchers are sold online.
+    GiftShopChanged = "gift_shop_changed",
 }

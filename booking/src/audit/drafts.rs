@@ -5,7 +5,9 @@ use crate::accounts::{Purpose, Role};
 use crate::audit::{Action, CLUSTER};
 use crate::books;
 use crate::catalogue::ShowtimeState;
-use crate::command::{Actor, BeginSession, Command, FollowLink, Overrides, Pay, PlaceOrder, SetRole, UpdateShowtime};
+use crate::command::{
+    Actor, BeginSession, Command, FollowLink, Overrides, Pay, PlaceOrder, RefundOrder, SetRole, UpdateShowtime,
+};
 use crate::contacts::ContactId;
 use crate::holds::HoldState;
 use crate::ids::{BlockId, ClientId, EventId, GrantId, HoldId, OrderId, OrganizationId, ShowtimeId, UserId, VenueId};
@@ -121,9 +123,8 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
             ContactId::Entry(_) => return None,
         },
         Command::CancelOrder(c) => of(c.organization?, Action::OrderCancelled, c.order),
-        Command::RefundOrder(c) => {
-            of(c.organization?, Action::OrderRefunded, c.order).counting(c.tickets.len()).named(&c.reason)
-        }
+        Command::RefundOrder(c) => refund(c)?,
+        Command::RefundToGift(c) => refund(&c.refund)?,
         Command::RefundShowtime(c) => {
             of(c.organization, Action::ShowtimeRefunded, c.showtime).named(state.title_of(c.showtime))
         }
@@ -245,6 +246,15 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::SetInvoicing(c) => of(c.organization, Action::InvoicingChanged, c.organization),
         Command::IssueInvoice(c) => of(c.organization, Action::InvoiceIssued, c.order),
         Command::SetReportSchedule(c) => of(c.organization, Action::ReportScheduleChanged, c.organization),
+        Command::SetBankAccount(c) => {
+            of(c.organization, Action::BankAccountChanged, c.organization).named(&c.account.iban)
+        }
+        Command::ImportCredits(c) => {
+            of(c.organization, Action::StatementImported, c.organization).counting(c.credits.len())
+        }
+        Command::RecordCredit(c) => of(c.organization, Action::CreditDecided, c.id),
+        Command::DecideCredit(c) => of(c.organization, Action::CreditDecided, c.credit),
+        Command::SetGiftShop(c) => of(c.organization, Action::GiftShopChanged, c.organization),
         Command::ReportAction(c) => match c.user {
             Some(user) => about(state, user, c.action),
             None => of(CLUSTER, c.action, &c.object),
@@ -275,6 +285,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         | Command::Subscribe(_)
         | Command::DelayOffer(_)
         | Command::EraseBuyer(_)
+        | Command::OrderGift(_)
         | Command::SendImported(_)
         | Command::SetImageLook(_) => return None,
     })
@@ -302,10 +313,14 @@ fn sale(state: &State, c: &PlaceOrder) -> Option<Draft> {
     let action = match c.pay {
         Pay::Cash | Pay::Desk(_) => Action::OrderSold,
         Pay::Comp => Action::OrderGiven,
-        Pay::Online { .. } | Pay::Free => Action::OrderPlaced,
+        Pay::Online { .. } | Pay::Free | Pay::Remote { .. } => Action::OrderPlaced,
     };
     let overridden = if c.beyond_limit && state.follows(books::SINCE) { "beyond_limit" } else { "" };
     Some(of(c.organization?, action, c.id).named(overridden))
+}
+
+fn refund(c: &RefundOrder) -> Option<Draft> {
+    Some(of(c.organization?, Action::OrderRefunded, c.order).counting(c.tickets.len()).named(&c.reason))
 }
 
 /// What staff do to the hold of somebody else; whoever bears its token is its holder.

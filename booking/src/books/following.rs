@@ -2,18 +2,20 @@
 //! and what is missing is posted, so no rule that sells or refunds can forget to. Orders that are older than the ledger
 //! are posted in the same way, a few with each tick, under the times of their own history.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
 use crate::books::ledger::{Matter, Posting, post};
 use crate::books::tenders::{Method, Tender};
-use crate::books::{SINCE, invoices};
+use crate::books::{SINCE, invoices, shop};
 use crate::change::Change;
 use crate::command::{Actor, Command};
 use crate::ids::{OrderId, TillId};
 use crate::limits;
 use crate::orders::{Order, OrderStep, Payment};
+use crate::payments::Online;
 use crate::refunds::{Refund, RefundState};
 use crate::state::{Context, State};
 
@@ -57,8 +59,8 @@ pub(crate) fn changes(state: &mut State, cx: &mut Context, actor: Actor, command
         return;
     }
     let changed = |change: &Change| if let Change::OrderChanged(id) = change { Some(*id) } else { None };
-    let mut orders: Vec<OrderId> = cx.changes.iter().filter_map(changed).collect();
-    orders.dedup();
+    let mut seen = BTreeSet::new();
+    let orders: Vec<OrderId> = cx.changes.iter().filter_map(changed).filter(|id| seen.insert(*id)).collect();
     // Nobody takes money for the sales that an example comes with.
     let clerk = (!matches!(command, Command::MakeExample(_))).then_some(actor);
     for id in orders {
@@ -69,7 +71,7 @@ pub(crate) fn changes(state: &mut State, cx: &mut Context, actor: Actor, command
 /// Posts whatever has happened to an order's money and is not in the ledger yet. What the clerk did just now counts
 /// in the clerk's till.
 pub(crate) fn order(state: &mut State, cx: &mut Context, id: OrderId, clerk: Option<Actor>) {
-    let has_money = |order: &&Arc<Order>| !order.tickets.is_empty() || order.received() != 0;
+    let has_money = |order: &&Arc<Order>| order.was_paid() || order.received() != 0;
     let Some(order) = state.sales.orders.get(&id).filter(has_money).cloned() else { return };
     let posted: Vec<Matter> = state.postings_of(id).map(|(_, posting)| posting.matter).collect();
     let times = |matter: Matter| posted.iter().filter(|known| **known == matter).count();
@@ -80,15 +82,25 @@ pub(crate) fn order(state: &mut State, cx: &mut Context, id: OrderId, clerk: Opt
         receipt(state, cx, &order, till);
     }
     for refund in &order.refunds {
-        // Without tickets, the money has been owed since it arrived.
-        if !order.tickets.is_empty() && times(Matter::Refund(id, refund.id)) == 0 {
+        // If nothing was issued, the money has been owed since it arrived.
+        if order.was_paid() && times(Matter::Refund(id, refund.id)) == 0 {
             taken_back(state, cx, &order, refund, till);
         }
         let was_paid = times(Matter::Payout(id, refund.id)) > times(Matter::PayoutFailed(id, refund.id));
-        if refund.amount != 0 && was_paid != (refund.state == RefundState::Done) {
+        if was_paid != (refund.state == RefundState::Done) && state.in_money(id, refund) != 0 {
             payout(state, cx, &order, refund, posted.is_empty());
         }
     }
+}
+
+/// Posts the refund that an order has just got, and the part of it that goes to gift vouchers.
+pub(crate) fn credit(state: &mut State, cx: &mut Context, by: Actor, id: OrderId, tenders: Vec<Tender>) {
+    let Some(order) = state.sales.orders.get(&id).cloned() else { return };
+    let Some(refund) = order.refunds.last() else { return };
+    taken_back(state, cx, &order, refund, None);
+    let owed = tenders.iter().map(|tender| tender.amount).sum();
+    let posting = Posting::of(Matter::Credited(id, refund.id), by, order.total.currency);
+    post(state, cx, order.organization, cx.now_ms, Posting { tenders: tenders.into(), owed, ..posting });
 }
 
 /// When and by whom the last such step was taken, if the history still had room for it.
@@ -99,7 +111,7 @@ fn step(order: &Order, wanted: &OrderStep) -> Option<(u64, Actor)> {
 /// How an order was paid, unless it has tenders of its own.
 fn method(payment: &Payment) -> Method {
     match payment {
-        Payment::Online(_) => Method::Online,
+        Payment::Online(_) | Payment::Remote(_) => Method::Online,
         Payment::Imported(_) => Method::Elsewhere,
         Payment::Cash | Payment::Comp | Payment::Free | Payment::Desk(_) => Method::Cash,
     }
@@ -113,18 +125,34 @@ fn receipt(state: &mut State, cx: &mut Context, order: &Order, till: Option<Till
         Payment::Cash | Payment::Online(_) | Payment::Imported(_) => {
             (Tender::only(method(&order.payment), received), 0)
         }
+        Payment::Remote(remote) => (remote_tenders(state, order, &remote.gifts), 0),
     };
     // Whoever placed the order sold it, even if the provider reported the payment.
     let (placed_at_ms, by) = step(order, &OrderStep::Placed).unwrap_or((order.placed_at_ms, Actor::Node));
-    if order.tickets.is_empty() {
+    if !order.was_paid() {
         let at_ms = order.refunds.first().map_or(cx.now_ms, |refund| refund.asked_at_ms);
         let posting = Posting { tenders, owed: received, ..Posting::of(Matter::Surplus(order.id), by, currency) };
         return post(state, cx, order.organization, at_ms, posting);
     }
     let at_ms = step(order, &OrderStep::Paid).map_or(placed_at_ms, |(at_ms, _)| at_ms);
     let till = till.filter(|_| at_ms == cx.now_ms);
-    let posting = Posting { till, tenders, rounding, ..Posting::of(Matter::Sale(order.id), by, currency) };
-    post(state, cx, order.organization, at_ms, posting);
+    let matter = if order.buys().is_some() { Matter::GiftOrdered(order.id) } else { Matter::Sale(order.id) };
+    // A transfer was posted when it arrived, and has been owed to its payer until now.
+    let owed = order.transfer().map_or(0, |_| -order.due().amount);
+    post(
+        state,
+        cx,
+        order.organization,
+        at_ms,
+        Posting { till, tenders, rounding, owed, ..Posting::of(matter, by, currency) },
+    );
+}
+
+/// What the provider captured; and if the order was paid, the vouchers that paid it or the one that it bought.
+fn remote_tenders(state: &State, order: &Order, gifts: &[Tender]) -> Box<[Tender]> {
+    let captured = Tender::only(Method::Online, order.online().map_or(0, Online::captured));
+    let bought = order.buys().map(|ordered| shop::tender(state, ordered.gift.id, -order.total.amount));
+    captured.into_iter().chain(gifts.iter().cloned().chain(bought).filter(|_| order.was_paid())).collect()
 }
 
 fn taken_back(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, till: Option<TillId>) {
@@ -132,17 +160,20 @@ fn taken_back(state: &mut State, cx: &mut Context, order: &Order, refund: &Refun
     let posting = Posting::of(Matter::Refund(order.id, refund.id), by, order.total.currency);
     // A refund counts in the till that pays it out. One that is worth nothing is never paid out.
     let till = till.filter(|_| refund.amount == 0 && refund.asked_at_ms == cx.now_ms);
-    post(state, cx, order.organization, refund.asked_at_ms, Posting { till, owed: refund.amount, ..posting });
+    // A voucher that is given back is emptied.
+    let tenders = order.buys().map(|ordered| shop::tender(state, ordered.gift.id, refund.amount)).into_iter().collect();
+    post(state, cx, order.organization, refund.asked_at_ms, Posting { till, tenders, owed: refund.amount, ..posting });
     invoices::credit(state, cx, order, refund);
 }
 
 /// The provider has paid a refund, or has taken its word back. Before the ledger, refunds at the desk counted as paid
 /// at once; since then `settling` posts them.
 fn payout(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, is_old: bool) {
+    let amount = state.in_money(order.id, refund);
     let (matter, owed) = if refund.state == RefundState::Done {
-        (Matter::Payout(order.id, refund.id), -refund.amount)
+        (Matter::Payout(order.id, refund.id), -amount)
     } else {
-        (Matter::PayoutFailed(order.id, refund.id), refund.amount)
+        (Matter::PayoutFailed(order.id, refund.id), amount)
     };
     let (at_ms, by) = step(order, &OrderStep::Refunded(refund.id)).unwrap_or((refund.asked_at_ms, Actor::Node));
     let tenders = Tender::only(method(&order.payment), owed);

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::books::ledger::{Matter, Posting, post};
-use crate::books::must_exist;
-use crate::books::tenders::{Desk, Method, Purpose, Tender};
+use crate::books::tenders::{Desk, Purpose, Tender};
+use crate::books::{must_exist, shop};
 use crate::change::Reply;
 use crate::chunks::ChunkMap;
 use crate::command::{Actor, NewGift, SellGift};
@@ -79,18 +79,37 @@ pub(crate) fn issue(
     cx: &mut Context,
     organization: OrganizationId,
     new: &NewGift,
-    Money { amount, currency }: Money,
+    value: Money,
     note: &str,
 ) -> Result<Tender, Rejection> {
+    check_new(state, organization, new)?;
+    create(state, cx, organization, new, value, note);
+    Ok(shop::tender(state, new.id, -value.amount))
+}
+
+/// Checks that a voucher can have this id and code.
+pub(crate) fn check_new(state: &State, organization: OrganizationId, new: &NewGift) -> Result<(), Rejection> {
     let (min, max) = (limits::VOUCHER_CODE_CHARS_MIN, limits::VOUCHER_CODE_CHARS_MAX);
-    let code = Code::read(&new.code).ok_or(Violation::BadVoucherCode { min, max })?;
+    Code::read(&new.code).ok_or(Violation::BadVoucherCode { min, max })?;
     if state.books.gifts.contains(&new.id) || state.gift_by_code(organization, &new.code).is_some() {
         return Err(Conflict::GiftCodeTaken.into());
     }
+    Ok(())
+}
+
+/// Creates an empty voucher whose id and code were checked.
+pub(crate) fn create(
+    state: &mut State,
+    cx: &mut Context,
+    organization: OrganizationId,
+    new: &NewGift,
+    Money { amount, currency }: Money,
+    note: &str,
+) {
+    let code = Code::read(&new.code).map(|code| code.text().into()).unwrap_or_default();
     let (id, note, issued_at_ms) = (new.id, note.into(), cx.now_ms);
-    let gift = Gift { id, organization, code: code.text().into(), currency, amount, balance: 0, note, issued_at_ms };
+    let gift = Gift { id, organization, code, currency, amount, balance: 0, note, issued_at_ms };
     state.books.gifts.insert(&mut cx.journal, id, Arc::new(gift));
-    Ok(Tender { method: Method::Gift, amount: -amount, reference: code.text().into(), gift: Some(id) })
 }
 
 /// Counts a posting in the balances of its vouchers; with a sign of −1, takes it out again.
@@ -110,6 +129,11 @@ impl State {
     /// The gift voucher with a code, as people type it.
     pub fn gift_by_code(&self, organization: OrganizationId, code: &str) -> Option<&Arc<Gift>> {
         self.gift(*self.books.gifts.index().by_code.get(&(organization, Code::read(code)?))?)
+    }
+
+    /// Whether an organization has ever issued one.
+    pub fn has_gifts(&self, organization: OrganizationId) -> bool {
+        self.gifts_before(organization, GiftId(u128::MAX)).next().is_some()
     }
 
     /// The gift vouchers of an organization before one, newest first.

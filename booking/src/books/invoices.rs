@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::bank::reminders;
 use crate::books::items::{Item, TaxSum};
 use crate::books::ledger::Matter;
 use crate::books::{following, must_exist};
@@ -12,17 +13,17 @@ use crate::change::Reply;
 use crate::chunks::ChunkMap;
 use crate::command::{IssueInvoice, SetInvoicing};
 use crate::ids::{OrderId, OrganizationId};
-use crate::limits;
+use crate::letters::{self, Letter};
+use crate::limits::{self, DAY_MS};
 use crate::money::Currency;
 use crate::orders::Order;
+use crate::payments::remote;
 use crate::prices::reckoning::contained;
-use crate::refunds::{Refund, find};
+use crate::refunds::{Refund, RefundState, find};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::text;
-
-const DAY_MS: u64 = 86_400_000;
 
 /// A seller or a buyer, as an invoice names them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -123,6 +124,11 @@ impl Invoice {
     /// When it is to be paid by, in ms; none if it is paid.
     pub fn due_at_ms(&self) -> Option<u64> {
         (self.unpaid > 0).then(|| self.issued_at_ms + u64::from(self.settings.due_days) * DAY_MS)
+    }
+
+    /// When its buyer is reminded, in ms, unless it has been paid by then.
+    pub(crate) fn remind_at_ms(&self) -> Option<u64> {
+        self.due_at_ms().map(|due_at_ms| due_at_ms + limits::INVOICE_GRACE_MS)
     }
 
     /// A credit note for it, with nothing on it yet.
@@ -278,13 +284,19 @@ fn standing(state: &State, order: OrderId) -> Option<Invoice> {
     standing
 }
 
-/// Gives a document the next number and today's date, and keeps it.
+/// Gives a document the next number and today's date, keeps it, and sends it to the buyer.
 fn file(state: &mut State, cx: &mut Context, document: Invoice) -> Arc<Invoice> {
     let organization = document.id.organization;
     let sequence = state.invoices_before(organization, u32::MAX).next().map_or(1, |last| last.id.sequence + 1);
     let id = InvoiceId { organization, sequence };
     let document = Arc::new(Invoice { id, issued_at_ms: cx.now_ms, ..document });
     state.books.invoices.insert(&mut cx.journal, id, document.clone());
+    if state.follows(remote::SINCE) {
+        letters::orders::tell(state, cx, document.order, Letter::Invoice(document.order, sequence));
+        if let Some(at_ms) = document.remind_at_ms() {
+            reminders::set(state, cx, at_ms, document.order);
+        }
+    }
     document
 }
 
@@ -293,6 +305,13 @@ impl State {
     /// What an organization puts on its invoices; none before it has said.
     pub fn invoicing(&self, organization: OrganizationId) -> Option<&Arc<Invoicing>> {
         self.books.invoicing.get(&organization)
+    }
+
+    /// What the buyer of an order on invoice still has to pay, in minor units. Refunds that staff have not set off against
+    /// it yet are taken into account.
+    pub fn still_to_pay(&self, order: &Order) -> i64 {
+        let due = order.refunds.iter().filter(|refund| refund.state == RefundState::Due).map(|refund| refund.amount);
+        (self.unpaid(order.organization, order.id) - due.sum::<i64>()).max(0)
     }
 
     /// An invoice or a credit note.

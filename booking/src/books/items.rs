@@ -95,7 +95,9 @@ impl Collector<'_> {
 impl State {
     /// The items of a sale or a refund. Other postings have none.
     pub fn items(&self, matter: Matter) -> Vec<Item> {
-        let Some(order) = matter.order().and_then(|id| self.order(id)) else { return Vec::new() };
+        let Some(order) = matter.order().and_then(|id| self.order(id)).filter(|order| order.buys().is_none()) else {
+            return Vec::new();
+        };
         if let Matter::Refund(_, id) = matter {
             let refund = order.refunds.iter().find(|refund| refund.id == id);
             return refund.map(|refund| self.refunded(order, refund)).unwrap_or_default();

@@ -10,7 +10,7 @@ use crate::books::tenders::{Method, Tender};
 use crate::books::{gifts, tills};
 use crate::chunks::ChunkMap;
 use crate::command::Actor;
-use crate::ids::{GiftId, OrderId, OrganizationId, RefundId, TillId};
+use crate::ids::{CreditId, GiftId, OrderId, OrganizationId, RefundId, TillId};
 use crate::money::Currency;
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
@@ -57,6 +57,14 @@ pub enum Matter {
     Movement,
     /// A till had more or less cash than expected when it was closed.
     Difference,
+    /// What was owed for a refund, or part of it, went to gift vouchers.
+    Credited(OrderId, RefundId),
+    /// A gift voucher was bought online.
+    GiftOrdered(OrderId),
+    /// A bank transfer arrived for an order. It is owed to its payer until it pays for something.
+    CreditReceived(CreditId),
+    /// What was left of it went back.
+    CreditReturned(CreditId),
 }
 
 impl Matter {
@@ -68,8 +76,14 @@ impl Matter {
             | Self::Refund(order, _)
             | Self::Payout(order, _)
             | Self::PayoutFailed(order, _)
-            | Self::InvoicePaid(order) => Some(order),
-            Self::GiftSold(_) | Self::Movement | Self::Difference => None,
+            | Self::InvoicePaid(order)
+            | Self::Credited(order, _)
+            | Self::GiftOrdered(order) => Some(order),
+            Self::CreditReceived(_)
+            | Self::CreditReturned(_)
+            | Self::GiftSold(_)
+            | Self::Movement
+            | Self::Difference => None,
         }
     }
 }

@@ -7,7 +7,7 @@
 //! | `tenders` | ways to pay, and cash rounding |
 //! | `settling` | refunds paid out and invoices paid at the desk |
 //! | `tills` | a person's session at a desk, and its closing |
-//! | `gifts` | gift vouchers |
+//! | `gifts` `shop` | gift vouchers; buying and spending them online |
 //! | `invoices` | invoices and credit notes |
 //! | `items` `report` | what a posting sold or took back; sums of postings |
 //! | `schedule` | reports by e-mail |
@@ -23,6 +23,7 @@ pub mod ledger;
 pub mod report;
 pub mod schedule;
 pub(crate) mod settling;
+pub mod shop;
 pub mod tenders;
 pub mod tills;
 
@@ -46,9 +47,10 @@ pub(crate) struct Books {
     pub(crate) invoices: invoices::Invoices,
     pub(crate) invoicing: Table<invoices::Invoicing>,
     pub(crate) schedules: Table<schedule::ReportSchedule>,
+    pub(crate) shops: Table<shop::GiftShop>,
 }
 
-fn must_exist(state: &State, organization: OrganizationId) -> Result<(), Rejection> {
+pub(crate) fn must_exist(state: &State, organization: OrganizationId) -> Result<(), Rejection> {
     if state.tenants.organizations.contains(&organization) {
         Ok(())
     } else {

@@ -13,6 +13,7 @@ use crate::command::Actor;
 use crate::ids::{EventId, OrganizationId, ShowtimeId, VoucherId};
 use crate::money::Currency;
 use crate::orders::{Order, OrderPart, Payment};
+use crate::payments::remote::Rest;
 use crate::state::State;
 
 /// What a report has a row for.
@@ -176,7 +177,7 @@ impl Order {
     /// Where it was sold.
     pub fn channel(&self) -> Channel {
         match self.payment {
-            Payment::Online(_) | Payment::Free => Channel::Online,
+            Payment::Online(_) | Payment::Free | Payment::Remote(_) => Channel::Online,
             Payment::Cash | Payment::Comp | Payment::Desk(_) => Channel::Desk,
             Payment::Imported(_) => Channel::Elsewhere,
         }
@@ -189,6 +190,12 @@ impl Order {
             Payment::Comp | Payment::Free => Key::None,
             Payment::Online(_) => Key::Method(Method::Online),
             Payment::Imported(_) => Key::Method(Method::Elsewhere),
+            Payment::Remote(remote) => match (&remote.rest, remote.gifts.is_empty()) {
+                (Rest::Nothing, _) => Key::Method(Method::Gift),
+                (Rest::Online(_), true) => Key::Method(Method::Online),
+                (Rest::Transfer(_), true) => Key::Method(Method::Transfer),
+                (Rest::Online(_) | Rest::Transfer(_), false) => Key::Mixed,
+            },
             Payment::Desk(paid) => match paid.tenders.split_first() {
                 None => Key::None,
                 Some((first, rest)) if rest.iter().all(|other| other.method == first.method) => {

@@ -11,12 +11,10 @@ use crate::change::Reply;
 use crate::command::SetReportSchedule;
 use crate::ids::OrganizationId;
 use crate::letters::{self, Letter};
-use crate::limits;
+use crate::limits::{self, DAY_MS};
 use crate::rejection::Rejection;
 use crate::state::{Context, State};
 use crate::text;
-
-const DAY_MS: u64 = 86_400_000;
 
 /// Who is sent an organization's report, and when.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -19,8 +19,10 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
     if refund.state != RefundState::Due {
         return Err(Conflict::NothingToPayOut.into());
     }
-    let (desk, due) =
-        (Desk { organization: c.organization, clerk: actor }, Money { amount: refund.amount, ..order.total });
+    let (desk, due) = (
+        Desk { organization: c.organization, clerk: actor },
+        Money { amount: state.in_money(c.order, refund), ..order.total },
+    );
     let mut paid = desk.take(state, &c.tendering, due, Purpose::Payout)?;
     let of_invoice = paid.tenders.iter().filter(|tender| tender.method == Method::Invoice);
     let credited: i64 = of_invoice.map(|tender| -tender.amount).sum();

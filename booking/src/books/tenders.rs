@@ -68,6 +68,11 @@ impl Tendered {
         self.tenders.iter().map(|tender| tender.amount).sum::<i64>() - self.rounding
     }
 
+    /// Whether some of it is to be paid later.
+    pub fn is_on_invoice(&self) -> bool {
+        self.tenders.iter().any(|tender| tender.method == Method::Invoice)
+    }
+
     /// Puts them into a posting, with one more for the other side of the deal.
     pub(crate) fn onto(self, other: impl IntoIterator<Item = Tender>, mut posting: Posting) -> Posting {
         posting.tenders = self.tenders.into_iter().chain(other).collect();
@@ -160,7 +165,7 @@ impl Desk {
         if gift.currency != money.currency {
             return Err(Violation::GiftInOtherCurrency.into());
         }
-        if purpose != Purpose::Payout && gift.balance < money.amount {
+        if purpose != Purpose::Payout && state.available(gift.id) < money.amount {
             return Err(Conflict::GiftBalanceTooLow.into());
         }
         Ok(Tender { reference: gift.code.clone(), gift: Some(gift.id), ..tender })

@@ -266,7 +266,12 @@ pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &Close
 pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign: i64) {
     let Some(id) = posting.till.filter(|id| state.till(*id).is_some_and(|till| till.closing.is_none())) else { return };
     let (items, is_sale, gift) = match posting.matter {
-        Matter::Movement | Matter::Difference => return,
+        Matter::Movement
+        | Matter::Difference
+        | Matter::Credited(..)
+        | Matter::GiftOrdered(_)
+        | Matter::CreditReceived(_)
+        | Matter::CreditReturned(_) => return,
         Matter::Payout(order, refund) => (state.items(Matter::Refund(order, refund)), false, 0),
         Matter::GiftSold(_) => (Vec::new(), false, -posting.by_method(Method::Gift)),
         Matter::Sale(_) => (state.items(posting.matter), true, 0),

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::alerts;
+use crate::bank::transfers;
 use crate::catalogue::moving::{self, Moving};
 use crate::catalogue::venues::{check_plan, take_in, zone};
 use crate::catalogue::{Moved, Showtime, ShowtimeDetails, ShowtimeState};
@@ -240,6 +241,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     joining::follow(state, cx, c.id);
     alerts::follow(state, c.id);
     reservations::follow(state, cx, &showtime);
+    transfers::follow(state, cx, &showtime);
     if let Some(turn) = letters::showtime::turn(&showtime, &c.details, cx.now_ms) {
         letters::showtime::begin(state, cx, c.id, turn);
     }

@@ -4,12 +4,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::books::invoices::{Invoicing, Party};
 use crate::books::schedule::ReportSchedule;
+use crate::books::shop::GiftShop;
 use crate::books::tenders::Method;
 use crate::books::tills::Counted;
-use crate::command::PlaceHold;
+use crate::command::{PayRest, PlaceHold, RefundOrder};
 use crate::ids::{GiftId, HoldId, OrderId, OrganizationId, RefundId, TicketId, TillId};
 use crate::money::Money;
 use crate::orders::Buyer;
+use crate::payments::remote::Ordered;
 use crate::reservations::Until;
 
 /// A way to pay, as staff enter it.
@@ -31,7 +33,7 @@ pub struct Tendering {
 }
 
 /// The id and code to give a gift voucher.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct NewGift {
     pub id: GiftId,
     pub code: Box<str>,
@@ -159,4 +161,32 @@ pub struct IssueInvoice {
 pub struct SetReportSchedule {
     pub organization: OrganizationId,
     pub schedule: ReportSchedule,
+}
+
+/// See [`super::Command::SetGiftShop`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetGiftShop {
+    pub organization: OrganizationId,
+    pub shop: GiftShop,
+}
+
+/// See [`super::Command::OrderGift`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OrderGift {
+    pub id: OrderId,
+    /// Whose voucher it is.
+    pub organization: OrganizationId,
+    /// In the currency of its shop.
+    pub amount: i64,
+    pub ordered: Ordered,
+    pub buyer: Buyer,
+    pub pay: PayRest,
+}
+
+/// See [`super::Command::RefundToGift`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RefundToGift {
+    pub refund: RefundOrder,
+    /// Used unless a gift voucher paid for the order.
+    pub gift: NewGift,
 }

@@ -44,6 +44,7 @@ impl Command {
             | Self::UpdateShowtime(_)
             | Self::CreateVouchers(_)
             | Self::ImportOrders(_)
+            | Self::ImportCredits(_)
             | Self::MakeExample(_)
             | Self::RemoveExample(_)
             | Self::DeleteShowtime(_) => (Errand::Begins, ENTRY_WEIGHT_MAX),
@@ -58,6 +59,9 @@ impl Command {
             | Self::Reserve(_)
             | Self::PayOut(_)
             | Self::PayInvoice(_)
+            | Self::RecordCredit(_)
+            | Self::DecideCredit(_)
+            | Self::RefundToGift(_)
             | Self::ReissueTickets(_) => (Errand::GoesOn, 4),
             Self::JoinWaitlist(_) | Self::ConfirmEntry(_) => (Errand::Begins, 4),
             // Searched for once more if the pick was taken meanwhile; and a voucher may open a block of many places.
@@ -154,6 +158,9 @@ impl Command {
             | Self::CloseTill(_)
             | Self::SellGift(_)
             | Self::SetInvoicing(_)
+            | Self::SetBankAccount(_)
+            | Self::SetGiftShop(_)
+            | Self::OrderGift(_)
             | Self::SetReportSchedule(_) => (Errand::Begins, 1),
         }
     }

@@ -14,6 +14,7 @@ use crate::organizations::Brand;
 use crate::plan::Plan;
 
 mod accounts;
+mod bank;
 mod books;
 mod catalogue;
 mod contacts;
@@ -35,9 +36,11 @@ pub use accounts::{
     AddPasskey, AskLink, BeginSession, DeleteUser, EndSessions, FollowLink, Invite, RemovePasskey, RemoveSecondFactor,
     ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole, SetSecondFactor, TransferOwnership, UpdateUser,
 };
+pub use bank::{Booked, DecideCredit, Decision, ImportCredits, RecordCredit, SetBankAccount};
 pub use books::{
-    CloseTill, IssueInvoice, MoveCash, NewGift, Offered, OpenTill, Overrides, PayInvoice, PayOut, PlaceStaffHold,
-    ReissueTickets, Reserve, SellGift, SetInvoicing, SetReportSchedule, Tendering,
+    CloseTill, IssueInvoice, MoveCash, NewGift, Offered, OpenTill, OrderGift, Overrides, PayInvoice, PayOut,
+    PlaceStaffHold, RefundToGift, ReissueTickets, Reserve, SellGift, SetGiftShop, SetInvoicing, SetReportSchedule,
+    Tendering,
 };
 pub use catalogue::{
     CreateEvent, CreateShowtime, CreateShowtimes, CreateVenue, DeleteEvent, DeletePlan, DeleteShowtime, DeleteVenue,
@@ -56,7 +59,7 @@ pub use letters::{
 };
 pub use moving::{ImportOrders, OldOrder, OldShowtime, OldTicket, SendImported};
 pub use orders::{
-    CancelOrder, Fact, GivenAnswer, Pay, PlaceOrder, RefundFact, RefundOrder, RefundShowtime, ReportPayment,
+    CancelOrder, Fact, GivenAnswer, Pay, PayRest, PlaceOrder, RefundFact, RefundOrder, RefundShowtime, ReportPayment,
     ReportRefund, ReportTrouble, Reseat, ResolveTask, RetryTask, ScanTicket, TransferHeldTicket, TransferTicket,
     UpdateOrder,
 };
@@ -364,6 +367,20 @@ pub enum Command {
     IssueInvoice(Box<IssueInvoice>),
     /// Changes who is sent an organization's report.
     SetReportSchedule(Box<SetReportSchedule>),
+    /// Changes where an organization takes bank transfers, and on which terms.
+    SetBankAccount(Box<SetBankAccount>),
+    /// Takes in credits of a bank statement, and pays the orders that they name.
+    ImportCredits(ImportCredits),
+    /// Takes in a transfer that staff have seen in the account.
+    RecordCredit(Box<RecordCredit>),
+    /// Says what a credit is for, or that it was sent back.
+    DecideCredit(Box<DecideCredit>),
+    /// Changes which gift vouchers an organization sells online.
+    SetGiftShop(Box<SetGiftShop>),
+    /// Places an order for a gift voucher.
+    OrderGift(Box<OrderGift>),
+    /// Gives tickets back for a gift voucher instead of money.
+    RefundToGift(Box<RefundToGift>),
 }
 
 /// See [`Command::AddImage`].

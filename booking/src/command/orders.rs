@@ -28,6 +28,23 @@ pub enum Pay {
     Free,
     /// At the box office, in one way or several.
     Desk(Box<Tendering>),
+    /// From home, with gift vouchers or by bank transfer; nothing to do with either if the total is 0.
+    Remote {
+        /// The codes of gift vouchers, which pay what they can in this order.
+        gifts: Vec<Box<str>>,
+        rest: PayRest,
+    },
+}
+
+/// How what gift vouchers do not cover is to be paid.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PayRest {
+    /// There is no such rest, says the buyer: refused if there is.
+    Nothing,
+    /// As [`Pay::Online`].
+    Online { id: PaymentId, return_url: Option<Box<str>>, token: Option<Box<str>> },
+    /// By bank transfer.
+    Transfer,
 }
 
 impl Pay {

@@ -4,6 +4,7 @@ use crate::admission::HOLDERS_ACT;
 use crate::books;
 use crate::catalogue::{briefings, intervals};
 use crate::command::{Command, Pay};
+use crate::payments::remote;
 use crate::state::{FIRST_RULES_VERSION, MESSAGES, WAITLISTS};
 
 impl Command {
@@ -59,6 +60,14 @@ impl Command {
             | Self::SetInvoicing(_)
             | Self::IssueInvoice(_)
             | Self::SetReportSchedule(_) => books::SINCE,
+            Self::PlaceOrder(order) if matches!(order.pay, Pay::Remote { .. }) => remote::SINCE,
+            Self::SetBankAccount(_)
+            | Self::ImportCredits(_)
+            | Self::RecordCredit(_)
+            | Self::DecideCredit(_)
+            | Self::SetGiftShop(_)
+            | Self::OrderGift(_)
+            | Self::RefundToGift(_) => remote::SINCE,
             Self::TransferHeldTicket(_) => HOLDERS_ACT,
             Self::Tick
             | Self::RaiseRulesVersion(_)

@@ -135,6 +135,11 @@ fn beside(letter: &Letter) -> Option<(ContactId, [bool; 2])> {
         | Letter::SaleOpens(..)
         | Letter::Reservation(_)
         | Letter::Report(_)
+        | Letter::Transfer(..)
+        | Letter::Gift(_)
+        | Letter::Repaid(..)
+        | Letter::Invoice(..)
+        | Letter::InvoiceDue(..)
         | Letter::Trial(..) => None,
     }
 }

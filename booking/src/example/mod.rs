@@ -127,6 +127,13 @@ impl State {
         self.tenants.examples.get(&ExampleId(organization)).map(|example| &**example)
     }
 
+    /// Whether a showtime belongs to an example. Its orders vanish from the books when it is removed, so neither transfers
+    /// nor gift vouchers pay for it.
+    pub(crate) fn is_example(&self, showtime: ShowtimeId) -> bool {
+        let Some(of) = self.showtime(showtime) else { return false };
+        self.example(of.organization).is_some_and(|example| example.events.contains(&of.event))
+    }
+
     /// How much there is of an example.
     pub fn extent_of(&self, example: &Example) -> Extent {
         let events = example.events.iter().filter(|event| self.catalogue.events.contains(event));

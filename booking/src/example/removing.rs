@@ -198,7 +198,7 @@ fn give_back(state: &mut State, cx: &mut Context, by: Actor, order: &Arc<Order>)
         let tickets: Vec<Ticket> = order.tickets.iter().filter(|ticket| ticket.is_valid()).cloned().collect();
         let refund = RefundId(nth(cx.now_ms, cx.at, cx.refunds_made));
         cx.refunds_made += 1;
-        refunds::carry_out(state, cx, by, (order, &tickets), (refund, false, WHY));
+        refunds::carry_out(state, cx, by, (order, &tickets), (refund, false, WHY), None);
     } else if order.received() > order.given_back() {
         // Fees that were kept.
         refunds::all_back(state, cx, by, order.id, WHY);

@@ -37,6 +37,16 @@ pub(super) fn check(state: &State) -> Vec<String> {
         if gift.balance != -spent {
             broken.push(format!("the balance of {id} is not that of its postings"));
         }
+        if state.reserved(*id) > gift.balance.max(0) {
+            broken.push(format!("unpaid orders wait for more of {id} than is left on it"));
+        }
+    }
+    // All that is owed is owed for a refund, or to somebody whose transfer has paid for nothing.
+    let owed: i64 = state.books.ledger.iter().map(|(_, posting)| posting.owed).sum();
+    let rests: i64 = state.bank.credits.iter().map(|(_, credit)| credit.rest).sum();
+    let refunds: i64 = state.sales.orders.iter().map(|(_, order)| open_refunds(state, order)).sum();
+    if state.books_since().is_some() && owed != rests + refunds {
+        broken.push(format!("the ledger owes {owed}, credits have {rests} left, and refunds {refunds}"));
     }
     for (id, _) in state.tenants.organizations.iter().filter(|(id, _)| !is_numbered(state, **id)) {
         broken.push(format!("the closings or invoices of {id} have a gap in their numbers"));
@@ -58,16 +68,26 @@ fn balances(state: &State, posting: &Posting) -> bool {
     has_order && (is_cash_only || tendered == sold + posting.rounding + posting.owed)
 }
 
+/// What refunds of an order still have to bring back as money.
+fn open_refunds(state: &State, order: &Order) -> i64 {
+    let open = order.refunds.iter().filter(|refund| refund.state != RefundState::Done);
+    open.map(|refund| state.in_money(order.id, refund)).sum()
+}
+
 fn is_posted(state: &State, order: &Order) -> bool {
     let postings = || state.postings_of(order.id).map(|(_, posting)| posting);
     let items = || postings().flat_map(|posting| state.items(posting.matter));
-    let open = order.refunds.iter().filter(|refund| refund.state != RefundState::Done);
+    // What credits paid was owed to their payers before.
+    let by_transfer = order.transfer().filter(|_| order.was_paid()).map_or(0, |_| order.due().amount);
+    let owed = postings().filter(|posting| posting.matter != Matter::InvoicePaid(order.id)).map(|posting| posting.owed);
+    let in_money: i64 = order.refunds.iter().map(|refund| state.in_money(order.id, refund)).sum();
     let valid = order.tickets.iter().filter(|ticket| ticket.is_valid()).count();
     let invoiced: i64 = state.invoices_of(order.id).map(|invoice| invoice.total()).sum();
     let kept = order.received() - order.given_back();
-    items().map(|item| item.gross).sum::<i64>() == kept
+    items().map(|item| item.gross).sum::<i64>() == order.buys().map_or(kept, |_| 0)
         && usize::try_from(items().map(|item| item.tickets()).sum::<i64>()) == Ok(valid)
-        && postings().map(|posting| posting.owed).sum::<i64>() == open.map(|refund| refund.amount).sum::<i64>()
+        && owed.sum::<i64>() + by_transfer == open_refunds(state, order)
+        && (order.gifts().is_empty() || !order.was_paid() || in_money <= order.due().amount)
         && state.unpaid(order.organization, order.id) >= 0
         && (state.invoices_of(order.id).next().is_none() || invoiced == kept)
 }

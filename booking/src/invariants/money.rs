@@ -50,7 +50,7 @@ fn tickets(state: &State, order: &Order) -> Option<&'static str> {
 }
 
 fn sums(order: &Order) -> Option<&'static str> {
-    let total: i64 = order.parts.iter().map(|p| p.places.total()).sum();
+    let total: i64 = order.parts.iter().map(|p| p.places.total()).chain(order.buys().map(|_| order.total.amount)).sum();
     if total != order.total.amount {
         return Some("its total is not the sum of its parts");
     }
@@ -79,7 +79,9 @@ fn saga(order: &Order) -> Option<&'static str> {
         (Creating | Awaiting | Capturing, state) => state == OrderState::Pending,
         (Lapsing, state) => state == OrderState::Failed,
         (Voiding | Voided, state) => matches!(state, OrderState::Failed | OrderState::Cancelled),
-        (Captured, state) => state != OrderState::Pending,
+        (Captured, state) => {
+            state != OrderState::Pending && (!order.was_paid() || online.captured() == order.due().amount)
+        }
     };
     (!agree || (online.captured() != 0) != (online.state() == Captured)).then_some("it and its payment do not agree")
 }

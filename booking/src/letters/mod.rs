@@ -25,6 +25,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::Purpose;
+use crate::bank::transfers;
 use crate::books::schedule::ScheduledReport;
 use crate::change::{Change, Reply};
 use crate::command::{ReportLetter, RetryLetter};
@@ -89,9 +90,24 @@ pub enum Letter {
     Reservation(Box<reservations::Message>),
     /// The takings of a day or a week, for staff.
     Report(Box<ScheduledReport>),
+    /// News of an order that is paid by bank transfer.
+    Transfer(OrderId, transfers::Told),
+    /// An order is paid: here is its gift voucher.
+    Gift(OrderId),
+    /// Here is the invoice or credit note with this number.
+    Invoice(OrderId, u32),
+    /// That invoice has not been paid.
+    InvoiceDue(OrderId, u32),
+    /// As [`Self::Refund`], where a gift voucher or a bank transfer is involved: no template has words for these.
+    Repaid(OrderId, RefundId),
 }
 
 impl Letter {
+    /// The one that has what a paid order was for.
+    pub(crate) fn bought(order: &Order) -> Self {
+        if order.buys().is_some() { Self::Gift(order.id) } else { Self::Tickets(order.id) }
+    }
+
     /// The order that it is about.
     pub fn order(&self) -> Option<OrderId> {
         match self {
@@ -111,6 +127,11 @@ impl Letter {
             | Self::PassedOn(order, ..)
             | Self::Reseated(order, _)
             | Self::Void(order, _)
+            | Self::Transfer(order, _)
+            | Self::Gift(order)
+            | Self::Repaid(order, _)
+            | Self::Invoice(order, _)
+            | Self::InvoiceDue(order, _)
             | Self::Orders(order) => Some(*order),
             Self::Showtime(news) => Some(news.order),
             Self::Reminder(notice) | Self::Thanks(notice) | Self::Message(notice) => Some(notice.order),
@@ -142,6 +163,11 @@ impl Letter {
             | Self::Void(..)
             | Self::Reminder(_)
             | Self::Thanks(_)
+            | Self::Transfer(..)
+            | Self::Gift(_)
+            | Self::Repaid(..)
+            | Self::Invoice(..)
+            | Self::InvoiceDue(..)
             | Self::Message(_) => {
                 self.order().and_then(|order| state.sales.orders.get(&order)).map(|order| order.organization)
             }
@@ -182,6 +208,11 @@ impl Letter {
             | Self::Message(_)
             | Self::Reservation(_)
             | Self::Report(_)
+            | Self::Transfer(..)
+            | Self::Gift(_)
+            | Self::Repaid(..)
+            | Self::Invoice(..)
+            | Self::InvoiceDue(..)
             | Self::Orders(_) => return None,
         })
     }
@@ -192,6 +223,7 @@ impl Letter {
             self,
             Self::Showtime(_)
                 | Self::Refund(..)
+                | Self::Repaid(..)
                 | Self::Void(..)
                 | Self::SaleOpens(..)
                 | Self::Waitlist(_, Told::Invited)
@@ -221,6 +253,11 @@ impl Letter {
             | Self::Reminder(_)
             | Self::Reservation(_)
             | Self::Report(_)
+            | Self::Transfer(..)
+            | Self::Gift(_)
+            | Self::Repaid(..)
+            | Self::Invoice(..)
+            | Self::InvoiceDue(..)
             | Self::Message(_) => false,
         }
     }

@@ -85,7 +85,7 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendTickets) -> Resu
     if order.buyer.email.trim_ascii().is_empty() {
         return Err(Conflict::NoEmailAddress.into());
     }
-    let same = Letter::Tickets(c.order);
+    let same = Letter::bought(&order);
     let waits = |state: &State| state.mails_of(c.order).any(|mail| mail.waits() && mail.letter == same);
     if waits(state) {
         return Err(Conflict::TicketsBeingSent.into());

@@ -1,10 +1,12 @@
 //! What orders wait for, counted and sorted so that nobody looks through all of them. Part of their index.
 
+use std::sync::Arc;
+
 use crate::chunks::ChunkMap;
 use crate::contacts::{ContactId, changing as contacts};
-use crate::ids::{OrderId, OrganizationId};
+use crate::ids::{GiftId, OrderId, OrganizationId, ShowtimeId};
 use crate::limits;
-use crate::orders::Order;
+use crate::orders::{Order, OrderState};
 use crate::payments::{Online, OnlineState};
 use crate::refunds::RefundState;
 use crate::state::{Context, State};
@@ -18,6 +20,13 @@ pub(crate) struct Awaited {
     payouts: ChunkMap<(OrganizationId, OrderId), ()>,
     /// Orders that nobody ever paid, and nobody will, by when they are forgotten, in ms.
     unpaid: ChunkMap<(u64, OrderId), ()>,
+    /// Orders that await a bank transfer, and how many places of each showtime they keep; none is no entry.
+    transfers: ChunkMap<(OrganizationId, OrderId), ()>,
+    transfers_at: ChunkMap<(ShowtimeId, OrderId), ()>,
+    transfer_places: ChunkMap<ShowtimeId, u32>,
+    by_transfer_code: ChunkMap<(OrganizationId, u64, OrderId), ()>,
+    /// What unpaid orders are waiting to take from gift vouchers, in minor units; 0 is no entry.
+    reserved: ChunkMap<GiftId, i64>,
 }
 
 fn refunds(order: Option<&Order>) -> u32 {
@@ -28,7 +37,16 @@ fn refunds(order: Option<&Order>) -> u32 {
 fn unpaid(order: Option<&Order>) -> impl Iterator<Item = ((u64, OrderId), ())> + Clone {
     let voided = |online: &&Online| online.state() == OnlineState::Voided && online.captured() == 0;
     let at_ms = |online: &Online| online.pays_until_ms.saturating_add(limits::UNPAID_KEPT_MS);
-    order.and_then(|order| Some(((at_ms(order.online().filter(voided)?), order.id), ()))).into_iter()
+    let forgotten_at_ms = |order: &Order| {
+        let transfer = order.transfer().filter(|_| matches!(order.state, OrderState::Failed | OrderState::Cancelled));
+        let transfer = transfer.map(|transfer| transfer.kept_until_ms + limits::UNTRANSFERRED_KEPT_MS);
+        order.online().filter(voided).map(at_ms).or(transfer)
+    };
+    order.and_then(|order| Some(((forgotten_at_ms(order)?, order.id), ()))).into_iter()
+}
+
+fn code(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, u64, OrderId), ())> + Clone {
+    order.and_then(|order| Some(((order.organization, order.transfer_code()?, order.id), ()))).into_iter()
 }
 
 fn payouts(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, OrderId), ())> + Clone {
@@ -45,6 +63,29 @@ impl Awaited {
         }
         self.payouts.turn(payouts(before), payouts(after));
         self.unpaid.turn(unpaid(before), unpaid(after));
+        self.by_transfer_code.turn(code(before), code(after));
+        for (order, is_there) in [(before, false), (after, true)] {
+            if let Some(order) = order.filter(|order| order.state == OrderState::Pending) {
+                self.set_pending(order, is_there);
+            }
+        }
+    }
+
+    fn set_pending(&mut self, order: &Order, is_there: bool) {
+        for (id, amount) in order.gifts().iter().filter_map(|tender| Some((tender.gift?, tender.amount))) {
+            let sum = self.reserved.get(&id).copied().unwrap_or(0) + if is_there { amount } else { -amount };
+            self.reserved.set(id, sum, sum != 0);
+        }
+        if order.transfer().is_none() {
+            return;
+        }
+        self.transfers.set((order.organization, order.id), (), is_there);
+        for part in &order.parts {
+            self.transfers_at.set((part.showtime, order.id), (), is_there);
+            let (was, count) = (self.transfer_places.get(&part.showtime).copied().unwrap_or(0), part.places.count());
+            let sum = if is_there { was + count } else { was.saturating_sub(count) };
+            self.transfer_places.set(part.showtime, sum, sum != 0);
+        }
     }
 
     fn refunds(&self, organization: OrganizationId) -> u32 {
@@ -63,6 +104,33 @@ impl State {
     pub fn orders_to_pay_out(&self, organization: OrganizationId, from: OrderId) -> impl Iterator<Item = OrderId> {
         let ids = (organization, from)..=(organization, OrderId(u128::MAX));
         self.sales.orders.index().awaited.payouts.range(ids).map(|((_, id), ())| *id)
+    }
+
+    /// The orders that await a bank transfer, from one on, oldest first.
+    pub fn awaiting_transfers(&self, organization: OrganizationId, from: OrderId) -> impl Iterator<Item = OrderId> {
+        let ids = (organization, from)..=(organization, OrderId(u128::MAX));
+        self.sales.orders.index().awaited.transfers.range(ids).map(|((_, id), ())| *id)
+    }
+
+    pub(crate) fn awaiting_transfers_at(&self, showtime: ShowtimeId) -> impl Iterator<Item = OrderId> {
+        let ids = (showtime, OrderId(0))..=(showtime, OrderId(u128::MAX));
+        self.sales.orders.index().awaited.transfers_at.range(ids).map(|((_, id), ())| *id)
+    }
+
+    pub(crate) fn places_awaiting_transfers(&self, showtime: ShowtimeId) -> u32 {
+        self.sales.orders.index().awaited.transfer_places.get(&showtime).copied().unwrap_or(0)
+    }
+
+    /// The order that a transfer's reference names.
+    pub(crate) fn order_by_transfer_code(&self, organization: OrganizationId, code: u64) -> Option<&Arc<Order>> {
+        let ids = (organization, code, OrderId(0))..=(organization, code, OrderId(u128::MAX));
+        let ((.., id), ()) = self.sales.orders.index().awaited.by_transfer_code.range(ids).next_back()?;
+        self.order(*id)
+    }
+
+    /// What unpaid orders are waiting to take from a gift voucher, in minor units.
+    pub fn reserved(&self, gift: GiftId) -> i64 {
+        self.sales.orders.index().awaited.reserved.get(&gift).copied().unwrap_or(0)
     }
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use crate::accounts::User;
 use crate::admission::Holder;
+use crate::bank::credits;
 use crate::change::Reply;
 use crate::command::{Actor, UpdateOrder};
 use crate::letters;
@@ -103,6 +104,10 @@ pub(crate) fn blank(
     let mut after = before.clone();
     if buyer {
         letters::erase(state, cx, before);
+        credits::erase(state, cx, before.id);
+        if let Some(ordered) = after.remote_mut().and_then(|remote| remote.buys.as_mut()) {
+            ordered.message = Box::default();
+        }
         (after.buyer, after.account) = (nobody(&before.buyer), None);
         (after.note, after.asked) = (Box::default(), Box::default());
     }
@@ -119,9 +124,9 @@ pub(crate) fn blank(
     if after == *before {
         return;
     }
-    let tickets = after.tickets.clone();
+    let (tickets, payment) = (after.tickets.clone(), after.payment.clone());
     rewrite(state, cx, after, |order, now_ms| {
-        order.tickets = tickets;
+        (order.tickets, order.payment) = (tickets, payment);
         tell(order, now_ms, actor, OrderStep::BuyerErased);
     });
 }

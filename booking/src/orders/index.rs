@@ -96,7 +96,11 @@ fn tickets(order: Option<&Order>) -> impl Iterator<Item = (TicketId, OrderId)> +
 
 fn deadlines(order: Option<&Order>) -> impl Iterator<Item = Due<OrderId>> + Clone {
     let timed = order.and_then(|order| Some((order.lapses_at_ms()?, order)));
-    timed.into_iter().flat_map(|(at_ms, order)| order.parts.iter().map(move |part| (at_ms, part.showtime, order.id)))
+    timed.into_iter().flat_map(|(at_ms, order)| {
+        // An order for a gift voucher is for no showtime.
+        let showtimes = order.parts.iter().map(|part| part.showtime).chain(order.buys().map(|_| ShowtimeId(0)));
+        showtimes.map(move |showtime| (at_ms, showtime, order.id))
+    })
 }
 
 /// Where a deadline stands among all: to go on from there.

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `mod` | what an order is |
 //! | `index` | all of them, and what they are found by |
-//! | `placing` | how it is made of holds |
+//! | `placing` `draft` | how it is made of holds; how it is going to be paid |
 //! | `owning` | its places: held while it is paid, sold, given back, taken again |
 //! | `tickets` | what is issued for them |
 //! | `desk` | what is changed about it afterwards |
@@ -13,7 +13,7 @@
 //! | `reseating` | tickets moved to other places |
 //! | `reissuing` | new codes for tickets that were lost |
 //! | `takings` | what was paid for the tickets of each showtime |
-//! | `awaits` | what orders wait for, and when those that nobody paid are forgotten |
+//! | `awaits` | what orders wait for, what they reserve of gift vouchers, and when those that nobody paid are forgotten |
 //!
 //! Deliberately not here: how money comes and goes (see `payments`, `refunds`).
 
@@ -26,6 +26,7 @@ use crate::ids::{HoldId, OrderId, OrganizationId, RefundId, ShowtimeId, TicketId
 use crate::inventory::PlaceState;
 use crate::money::Money;
 use crate::payments::Online;
+use crate::payments::remote::{Remote, Rest};
 use crate::prices::places::PricedPlaces;
 use crate::refunds::Refund;
 
@@ -33,6 +34,7 @@ pub mod answers;
 pub(crate) mod awaits;
 mod buyers;
 pub(crate) mod desk;
+pub(crate) mod draft;
 mod index;
 pub(crate) mod owning;
 pub(crate) mod placing;
@@ -44,6 +46,7 @@ pub mod tickets;
 pub use answers::Asked;
 pub use index::Deadline;
 pub(crate) use index::Orders;
+pub use placing::Quote;
 pub use tickets::{Ticket, TicketPlace, TicketState};
 
 /// Who buys.
@@ -74,6 +77,8 @@ pub enum Payment {
     Imported(Box<str>),
     /// At the box office, in these ways.
     Desk(Box<Tendered>),
+    /// From home, by bank transfer or with gift vouchers; or for a gift voucher.
+    Remote(Box<Remote>),
 }
 
 impl Payment {
@@ -230,6 +235,13 @@ impl Order {
     pub fn online(&self) -> Option<&Online> {
         match &self.payment {
             Payment::Online(online) => Some(online),
+            Payment::Remote(remote) => {
+                if let Rest::Online(online) = &remote.rest {
+                    Some(online)
+                } else {
+                    None
+                }
+            }
             Payment::Cash | Payment::Comp | Payment::Free | Payment::Imported(_) | Payment::Desk(_) => None,
         }
     }
@@ -237,17 +249,20 @@ impl Order {
     pub(crate) fn online_mut(&mut self) -> Option<&mut Online> {
         match &mut self.payment {
             Payment::Online(online) => Some(online),
+            Payment::Remote(remote) => {
+                if let Rest::Online(online) = &mut remote.rest {
+                    Some(online)
+                } else {
+                    None
+                }
+            }
             Payment::Cash | Payment::Comp | Payment::Free | Payment::Imported(_) | Payment::Desk(_) => None,
         }
     }
 
     /// What came in, in minor units. An order on invoice counts as paid; the ledger knows what is still open.
     pub fn received(&self) -> i64 {
-        match self.online() {
-            Some(online) => online.captured(),
-            None if self.tickets.is_empty() => 0,
-            None => self.total.amount,
-        }
+        if self.was_paid() { self.total.amount } else { self.online().map_or(0, Online::captured) }
     }
 
     /// What went back or is about to, in minor units.
@@ -262,6 +277,7 @@ impl Order {
 
     /// When it ceases to keep its places unless it is paid, in ms; none if nothing ends by itself.
     pub fn lapses_at_ms(&self) -> Option<u64> {
-        self.online().filter(|online| online.state().may_lapse()).map(|online| online.pays_until_ms)
+        let online = self.online().filter(|online| online.state().may_lapse()).map(|online| online.pays_until_ms);
+        online.or_else(|| self.transfer().filter(|_| self.awaits_transfer()).map(|transfer| transfer.kept_until_ms))
     }
 }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::blocks;
+use crate::books::shop;
 use crate::catalogue::ShowtimeState;
 use crate::holds::{move_places, own};
 use crate::ids::ShowtimeId;
@@ -41,9 +42,11 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, order: &Order, serials: 
 }
 
 /// Whether all places that the order gave back are free, numbered as they were, at showtimes that take place; and staff
-/// have not removed a voucher of it meanwhile.
+/// have not removed a voucher of it meanwhile, and its gift vouchers have not been spent.
 pub(crate) fn can_be_taken_again(state: &State, order: &Order) -> bool {
-    if !redemption::uses(&order.parts).iter().all(|id| state.sales.vouchers.contains(id)) {
+    if !redemption::uses(&order.parts).iter().all(|id| state.sales.vouchers.contains(id))
+        || !shop::can_pay_again(state, order)
+    {
         return false;
     }
     let mut areas: BTreeMap<(ShowtimeId, u16), u32> = BTreeMap::new();
@@ -72,7 +75,7 @@ pub(crate) fn can_be_taken_again(state: &State, order: &Order) -> bool {
 /// Whether all showtimes of the order were cancelled.
 pub(crate) fn is_called_off(state: &State, order: &Order) -> bool {
     let mut of = order.parts.iter().filter_map(|part| state.catalogue.showtimes.get(&part.showtime));
-    of.all(|showtime| showtime.details.state == ShowtimeState::Cancelled)
+    order.buys().is_none() && of.all(|showtime| showtime.details.state == ShowtimeState::Cancelled)
 }
 
 /// Takes the places again, without a deadline; returns the parts' new serial numbers.

@@ -3,21 +3,20 @@
 
 use std::sync::Arc;
 
+use crate::bank::transfers;
 use crate::books;
-use crate::books::tenders::{Desk, Purpose};
 use crate::catalogue::ShowtimeState;
 use crate::change::{Change, Reply};
-use crate::command::{Actor, Pay, PlaceOrder};
+use crate::command::{Actor, Pay, PayRest, PlaceOrder};
 use crate::holds::{self, Hold, HoldState};
-use crate::ids::{ShowtimeId, UserId};
+use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::money::Money;
-use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment, answers, owning, tickets};
-use crate::payments::{IntentRequest, Online};
+use crate::orders::draft::Draft;
+use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, answers, owning, tickets};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{BLOCKS_GET_BACK, Context, State};
-use crate::tasks::{self, Duty};
 use crate::text;
 use crate::vouchers::redemption;
 use crate::waitlist::inviting;
@@ -37,7 +36,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     if state.sales.orders.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
     }
-    let taken = check_holds(state, c)?;
+    let taken = check_holds(state, &c.holds, c.organization)?;
     check_showtimes(state, &taken, c.beyond_limit && c.organization.is_some() && state.follows(books::SINCE))?;
     let Some((currency, organization)) = taken.first().map(|h| (h.places.currency, h.organization)) else {
         return Err(Rejection::NotFound(Thing::Hold));
@@ -61,32 +60,16 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     }
     let total = Money { amount: parts.iter().map(|p| p.places.total()).sum(), currency };
     check_free(c, total)?;
-    let payment = payment(state, cx, c, (Desk { organization, clerk: actor }, total), &parts)?;
-    let is_paid = !matches!(payment, Payment::Online(_));
+    let draft = Draft { id: c.id, organization, buyer: &c.buyer, total, parts };
+    let payment = draft.payment(state, cx, &c.pay, actor)?;
     for hold in &taken {
         holds::end(state, cx, hold.id, HoldState::Confirmed(c.id));
     }
     for voucher in uses {
         state.count_use(cx, voucher, |voucher| voucher.ordered = voucher.ordered.saturating_add(1));
     }
-    let mut order = Order {
-        id: c.id,
-        organization,
-        state: OrderState::Pending,
-        buyer: c.buyer.clone(),
-        parts,
-        total,
-        payment,
-        tickets: Box::default(),
-        refunds: Vec::new(),
-        placed_at_ms: cx.now_ms,
-        history: vec![(cx.now_ms, actor, OrderStep::Placed)],
-        version: cx.at.index,
-        note: Box::default(),
-        asked,
-        account,
-    };
-    if is_paid {
+    let mut order = Order { asked, account, ..draft.order(cx, actor, payment) };
+    if order.online().is_none() && order.transfer().is_none() {
         owning::sell(state, cx, &order, None);
         order.state = OrderState::Paid;
         if !state.follows(BLOCKS_GET_BACK) {
@@ -95,86 +78,76 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         order.tickets = tickets::issue(cx, &order.parts);
         order.history.push((cx.now_ms, actor, OrderStep::Paid));
     }
-    let order = Arc::new(order);
-    state.sales.orders.insert(&mut cx.journal, c.id, order.clone());
-    cx.changes.push(Change::OrderChanged(c.id));
-    if is_paid {
-        cx.changes.push(Change::OrderPaid(c.id));
-        inviting::bought(state, cx, c.id);
-        letters::orders::tell(state, cx, c.id, Letter::Tickets(c.id));
+    Ok(keep(state, cx, order))
+}
+
+/// Keeps a new order, and tells its buyer what there is to tell.
+pub(crate) fn keep(state: &mut State, cx: &mut Context, order: Order) -> Reply {
+    let (id, order) = (order.id, Arc::new(order));
+    state.sales.orders.insert(&mut cx.journal, id, order.clone());
+    cx.changes.push(Change::OrderChanged(id));
+    if order.state == OrderState::Paid {
+        cx.changes.push(Change::OrderPaid(id));
+        inviting::bought(state, cx, id);
+        letters::orders::tell(state, cx, id, Letter::Tickets(id));
+    } else if let Some(transfer) = order.transfer() {
+        transfers::begin(state, cx, id, *transfer);
     }
-    Ok(Reply::Order(order))
+    Reply::Order(order)
+}
+
+/// What holds would cost as one order.
+#[derive(Debug, Clone)]
+pub struct Quote {
+    pub organization: OrganizationId,
+    pub total: Money,
+    pub parts: Box<[OrderPart]>,
 }
 
 impl State {
     /// What an order would cost now, or why it would be refused as far as its holds and its voucher are concerned. For whoever
     /// has to know before it is placed; nothing depends on it here.
-    pub fn cost(&self, c: &PlaceOrder) -> Result<Money, Rejection> {
-        if c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
+    pub fn quote(
+        &self,
+        holds: &[HoldId],
+        staff: Option<OrganizationId>,
+        voucher: Option<&str>,
+    ) -> Result<Quote, Rejection> {
+        if holds.len() > limits::HOLDS_PER_ORDER_MAX {
             return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
         }
-        let taken = check_holds(self, c)?;
+        let taken = check_holds(self, holds, staff)?;
         let first = taken.first().ok_or(Rejection::NotFound(Thing::Hold))?;
         let (currency, organization) = (first.places.currency, first.organization);
         let mut parts: Box<[OrderPart]> = taken.iter().map(|hold| part(hold)).collect();
-        redemption::for_order(self, c.voucher.as_deref(), (organization, &taken, self.now_ms()), &mut parts)?;
+        redemption::for_order(self, voucher, (organization, &taken, self.now_ms()), &mut parts)?;
         pay_once(self, &mut parts);
-        Ok(Money { amount: parts.iter().map(|part| part.places.total()).sum(), currency })
+        let total = Money { amount: parts.iter().map(|part| part.places.total()).sum(), currency };
+        Ok(Quote { organization, total, parts })
     }
-}
-
-/// How the order is paid; the provider is asked for an intent if there is anything to pay.
-fn payment(
-    state: &mut State,
-    cx: &mut Context,
-    c: &PlaceOrder,
-    (desk, total): (Desk, Money),
-    parts: &[OrderPart],
-) -> Result<Payment, Rejection> {
-    let (id, return_url, token) = match &c.pay {
-        Pay::Cash => return Ok(Payment::Cash),
-        Pay::Comp => return Ok(Payment::Comp),
-        Pay::Desk(tendering) => {
-            return Ok(Payment::Desk(Box::new(desk.take(state, tendering, total, Purpose::Sale)?)));
-        }
-        Pay::Free => return Ok(Payment::Free),
-        Pay::Online { .. } if total.amount == 0 => return Ok(Payment::Free),
-        Pay::Online { id, return_url, token } => (*id, return_url.clone(), token.clone()),
-    };
-    // The strictest of its showtimes says how long.
-    let times = parts
-        .iter()
-        .filter_map(|part| state.catalogue.showtimes.get(&part.showtime))
-        .map(|s| s.details.payment_time_ms);
-    let time_ms = times.min().unwrap_or(limits::PAYMENT_TIME_MS);
-    let task = tasks::add(state, cx, (desk.organization, c.id), Duty::CreateIntent);
-    let request = IntentRequest { return_url, token, description: description(state, parts) };
-    Ok(Payment::Online(Box::new(Online::new(id, cx.now_ms + time_ms, request, task))))
-}
-
-/// The titles of what is paid for, each once.
-fn description(state: &State, parts: &[OrderPart]) -> Box<str> {
-    let event =
-        |part: &OrderPart| state.catalogue.events.get(&state.catalogue.showtimes.get(&part.showtime)?.event).cloned();
-    let events: Vec<_> = parts.iter().filter_map(event).collect();
-    let mut titles: Vec<&str> = events.iter().map(|event| &*event.details.title).collect();
-    titles.dedup();
-    titles.join(", ").chars().take(limits::PAYMENT_DESCRIPTION_CHARS_MAX).collect()
 }
 
 /// What the provider and letters need is there, and fits.
 fn check_pay(c: &PlaceOrder) -> Result<(), Rejection> {
     match &c.pay {
-        Pay::Cash | Pay::Comp | Pay::Desk(_) => return Ok(()),
-        Pay::Free => {}
-        Pay::Online { return_url, token, .. } => {
-            let most = limits::PROVIDER_TEXT_CHARS_MAX;
-            text::at_most("payment.return_url", return_url.as_deref().unwrap_or_default(), most)?;
-            text::at_most("payment.token", token.as_deref().unwrap_or_default(), limits::NAME_CHARS_MAX)?;
+        Pay::Cash | Pay::Comp | Pay::Desk(_) => Ok(()),
+        Pay::Free => check_remote(&c.buyer, &PayRest::Nothing),
+        Pay::Online { id, return_url, token } => {
+            check_remote(&c.buyer, &PayRest::Online { id: *id, return_url: return_url.clone(), token: token.clone() })
         }
+        Pay::Remote { rest, .. } => check_remote(&c.buyer, rest),
     }
-    text::name("buyer.name", &c.buyer.name)?;
-    text::name("buyer.email", &c.buyer.email)
+}
+
+/// The same for whatever is not sold at the desk.
+pub(crate) fn check_remote(buyer: &Buyer, pay: &PayRest) -> Result<(), Rejection> {
+    if let PayRest::Online { return_url, token, .. } = pay {
+        let most = limits::PROVIDER_TEXT_CHARS_MAX;
+        text::at_most("payment.return_url", return_url.as_deref().unwrap_or_default(), most)?;
+        text::at_most("payment.token", token.as_deref().unwrap_or_default(), limits::NAME_CHARS_MAX)?;
+    }
+    text::name("buyer.name", &buyer.name)?;
+    text::name("buyer.email", &buyer.email)
 }
 
 /// Its voucher may have changed since the buyer saw that there is nothing to pay.
@@ -186,10 +159,10 @@ fn check_free(c: &PlaceOrder, total: Money) -> Result<(), Rejection> {
 }
 
 /// All holds are there, the caller's, active, and named once.
-fn check_holds(state: &State, c: &PlaceOrder) -> Result<Vec<Arc<Hold>>, Rejection> {
-    let mut taken: Vec<Arc<Hold>> = Vec::with_capacity(c.holds.len());
-    for id in &c.holds {
-        let mine = taken.first().map(|h| h.organization).or(c.organization);
+fn check_holds(state: &State, holds: &[HoldId], staff: Option<OrganizationId>) -> Result<Vec<Arc<Hold>>, Rejection> {
+    let mut taken: Vec<Arc<Hold>> = Vec::with_capacity(holds.len());
+    for id in holds {
+        let mine = taken.first().map(|h| h.organization).or(staff);
         let hold = state.seating.holds.get(id).filter(|h| mine.is_none_or(|mine| h.organization == mine));
         let hold = hold.ok_or(Rejection::NotFound(Thing::Hold))?;
         hold.must_be_active()?;

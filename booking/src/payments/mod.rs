@@ -20,6 +20,7 @@
 //! |---|---|
 //! | `mod` | the table |
 //! | `online` | a payment, and the data of each of its states |
+//! | `remote` | payments with gift vouchers or by bank transfer, and orders for a gift voucher |
 //! | `reports` | what the provider says, carried out |
 //!
 //! Deliberately not here: calls to the provider (`effects`), what is given back after the sale (see `refunds`).
@@ -27,6 +28,7 @@
 use crate::orders::OrderState;
 
 mod online;
+pub mod remote;
 pub(crate) mod reports;
 
 pub use online::{IntentRequest, Online, OnlineState};

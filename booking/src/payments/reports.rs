@@ -1,8 +1,8 @@
 //! What happens to a payment, carried out: places, tickets, tasks and the order's record together, in one command.
 //! Deliberately not here: what follows from what (the table in `mod`).
 
-use std::sync::Arc;
-
+use crate::bank::transfers;
+use crate::books::{following, shop};
 use crate::change::{Change, Reply};
 use crate::command::{Actor, CancelOrder, Command, Fact, RefundFact, ReportPayment};
 use crate::holds;
@@ -49,7 +49,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &Repo
 
 /// What a report means for the payment of its order, and why it says so.
 fn input_of<'a>(order: &Order, c: &'a ReportPayment) -> (Input, Option<&'a str>) {
-    let as_asked = |amount| if amount == order.total { None } else { Some(()) };
+    let as_asked = |amount| if amount == order.due() { None } else { Some(()) };
     match &c.fact {
         Fact::Created { .. } => (Input::Created, None),
         Fact::Declined { why, .. } => (Input::Declined, Some(why)),
@@ -163,7 +163,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, with: imp
 
 /// Something happens to an order's payment that is no report of the provider.
 pub(crate) fn take(state: &mut State, cx: &mut Context, actor: Actor, id: OrderId, input: Input, why: Option<&str>) {
-    let total = state.sales.orders.get(&id).map(|order| order.total.amount);
+    let total = state.sales.orders.get(&id).map(|order| order.due().amount);
     let captured = total.filter(|_| input == Input::Captured);
     take_as(state, cx, actor, id, (input, captured), why);
 }
@@ -196,37 +196,15 @@ fn take_as(
         OnlineState::Voiding => Phase::Voiding(task(Duty::Void)),
         OnlineState::Voided => Phase::Voided,
     };
-    let serials = move_places(state, cx, &order, step.places);
     let after = step.order_after(order.state);
-    let issued = (after == OrderState::Paid).then(|| tickets::issue(cx, &order.parts));
-    let stays_known = after == OrderState::Paid && state.follows(BLOCKS_GET_BACK);
-    change(state, cx, id, |order, now_ms| {
-        order.state = after;
+    turn(state, cx, &order, (step.places, after), |order, now_ms| {
         if let Some(online) = order.online_mut() {
             online.enter(phase);
-        }
-        for (part, serial) in order.parts.iter_mut().zip(serials.into_iter().flatten()) {
-            part.serial = serial;
-        }
-        if after != OrderState::Pending && !stays_known {
-            // Back where it came from, or sold under the first rules.
-            order.parts.iter_mut().for_each(|part| part.from_block = None);
-        }
-        if let Some(tickets) = issued {
-            order.tickets = tickets;
         }
         for said in steps(input, step, why) {
             tell(order, now_ms, actor, said);
         }
     });
-    if after == OrderState::Paid
-        && let Some(order) = state.sales.orders.get(&id).cloned()
-    {
-        cx.changes.push(Change::OrderPaid(id));
-        inviting::bought(state, cx, id);
-        letters::orders::tell(state, cx, id, Letter::Tickets(id));
-        refunds::showtime::paid_after_its_turn(state, cx, &order);
-    }
     if step.refund {
         let why = if matches!(input, Input::WrongAmount { .. }) {
             "another amount was paid than was asked for"
@@ -241,8 +219,46 @@ fn take_as(
     }
 }
 
+/// Moves the places of an order and puts it into another state. If that is paid, the buyer gets what was ordered.
+pub(crate) fn turn(
+    state: &mut State,
+    cx: &mut Context,
+    order: &Order,
+    (places, after): (Places, OrderState),
+    with: impl FnOnce(&mut Order, u64),
+) {
+    let id = order.id;
+    let serials = move_places(state, cx, order, places);
+    let issued = (after == OrderState::Paid).then(|| tickets::issue(cx, &order.parts));
+    let stays_known = after == OrderState::Paid && state.follows(BLOCKS_GET_BACK);
+    change(state, cx, id, |order, now_ms| {
+        order.state = after;
+        for (part, serial) in order.parts.iter_mut().zip(serials.into_iter().flatten()) {
+            part.serial = serial;
+        }
+        if after != OrderState::Pending && !stays_known {
+            // Back where it came from, or sold under the first rules.
+            order.parts.iter_mut().for_each(|part| part.from_block = None);
+        }
+        if let Some(tickets) = issued {
+            order.tickets = tickets;
+        }
+        with(order, now_ms);
+    });
+    let Some(order) = state.sales.orders.get(&id).filter(|_| after == OrderState::Paid).cloned() else { return };
+    cx.changes.push(Change::OrderPaid(id));
+    inviting::bought(state, cx, id);
+    shop::deliver(state, cx, &order);
+    letters::orders::tell(state, cx, id, Letter::bought(&order));
+    refunds::showtime::paid_after_its_turn(state, cx, &order);
+    if !order.gifts().is_empty() {
+        // Its vouchers are no longer reserved, and this command may go on to pay another order with them.
+        following::order(state, cx, id, None);
+    }
+}
+
 /// Returns the parts' new serial numbers if they were taken again.
-fn move_places(state: &mut State, cx: &mut Context, order: &Arc<Order>, places: Places) -> Option<Vec<u64>> {
+fn move_places(state: &mut State, cx: &mut Context, order: &Order, places: Places) -> Option<Vec<u64>> {
     match places {
         // Whether they have a deadline is what the payment's state says.
         Places::Stay | Places::Pin => {}
@@ -281,7 +297,10 @@ fn steps(input: Input, step: Step, why: Option<&str>) -> Vec<OrderStep> {
 
 /// The time for paying ran out.
 pub(crate) fn lapse(state: &mut State, cx: &mut Context, id: OrderId) {
-    take(state, cx, Actor::Node, id, Input::Lapsed, None);
+    match state.sales.orders.get(&id).filter(|order| order.awaits_transfer()).cloned() {
+        Some(order) => transfers::end(state, cx, Actor::Node, &order, true),
+        None => take(state, cx, Actor::Node, id, Input::Lapsed, None),
+    }
 }
 
 /// Gives an order up: one that is not paid yet ends, one that is paid is refunded.
@@ -295,6 +314,7 @@ pub(crate) fn cancel(state: &mut State, cx: &mut Context, actor: Actor, c: &Canc
         OrderState::Pending if order.lapses_at_ms().is_none() => {
             return Err(Conflict::OrderBeingPaid.into());
         }
+        OrderState::Pending if order.awaits_transfer() => transfers::end(state, cx, actor, &order, false),
         OrderState::Pending => take(state, cx, actor, c.order, Input::GivenUp, None),
         OrderState::Paid | OrderState::PartlyRefunded => return refunds::cancel(state, cx, actor, c),
         // Ended already: that is what was asked for.

@@ -19,9 +19,9 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::blocks;
-use crate::books;
+use crate::books::{self, following, shop};
 use crate::change::Reply;
-use crate::command::{Actor, CancelOrder, RefundOrder};
+use crate::command::{Actor, CancelOrder, NewGift, RefundOrder};
 use crate::holds;
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId, TicketId};
 use crate::inventory::PlaceState;
@@ -93,13 +93,23 @@ pub(crate) fn find(state: &State, id: OrderId, organization: Option<Organization
     order.cloned().ok_or(Rejection::NotFound(Thing::Order))
 }
 
-pub(crate) fn refund(state: &mut State, cx: &mut Context, actor: Actor, c: &RefundOrder) -> Result<Reply, Rejection> {
+/// `wish`: the buyer wants all of it as a gift voucher, which gets this id and code if it has to be a new one.
+pub(crate) fn refund(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &RefundOrder,
+    wish: Option<&NewGift>,
+) -> Result<Reply, Rejection> {
     let order = find(state, c.order, c.organization)?;
     for part in &order.parts {
         holds::expire_due(state, cx, part.showtime);
     }
     let (order, tickets, keeps_fees) = asked(state, cx.now_ms, c)?;
-    carry_out(state, cx, actor, (&order, &tickets), (c.id, keeps_fees, &c.reason));
+    if let Some(new) = wish {
+        shop::check_wish(state, &order, new)?;
+    }
+    carry_out(state, cx, actor, (&order, &tickets), (c.id, keeps_fees, &c.reason), wish);
     find(state, c.order, c.organization).map(Reply::Order)
 }
 
@@ -114,7 +124,14 @@ fn asked(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, Vec
         return Err(Conflict::TooManyRefunds.into());
     }
     let tickets = tickets(&order, &c.tickets)?;
-    let mut keeps_fees = c.keeps_fees;
+    let mut keeps_fees = c.keeps_fees && order.buys().is_none();
+    if let Some(ordered) = order.buys() {
+        // It may have been given away, so the buyer cannot take it back alone.
+        c.organization.ok_or(Violation::NotRefundable)?;
+        if state.available(ordered.gift.id) < order.total.amount {
+            return Err(Conflict::GiftInUse.into());
+        }
+    }
     if c.organization.is_none() {
         keeps_fees = rule_for_buyer(state, now_ms, &order, &tickets)?;
     }
@@ -137,7 +154,7 @@ pub(crate) fn cancel(state: &mut State, cx: &mut Context, actor: Actor, c: &Canc
     let (id, tickets, keeps_fees) = (c.refund, Vec::new(), false);
     let refund_order =
         RefundOrder { id, order: c.order, organization: c.organization, tickets, keeps_fees, reason: c.reason.clone() };
-    refund(state, cx, actor, &refund_order)
+    refund(state, cx, actor, &refund_order, None)
 }
 
 /// The tickets that are named, each valid and named once; all that are valid if none is named.
@@ -186,7 +203,7 @@ fn rule_for_buyer(state: &State, now_ms: u64, order: &Order, tickets: &[Ticket])
 
 /// What tickets are worth, in minor units.
 fn worth(state: &State, order: &Order, tickets: &[Ticket], keeps_fees: bool) -> i64 {
-    let mut sum: i64 = 0;
+    let mut sum = order.buys().map_or(0, |_| order.total.amount);
     for ticket in tickets {
         let Some((part, line)) = order.parts.get(usize::from(ticket.part)).zip(ticket.line(order)) else { continue };
         let each = if keeps_fees {
@@ -211,8 +228,15 @@ pub(crate) fn carry_out(
     actor: Actor,
     (order, tickets): (&Order, &[Ticket]),
     (id, keeps_fees, reason): (RefundId, bool, &str),
+    wish: Option<&NewGift>,
 ) {
     let amount = worth(state, order, tickets, keeps_fees);
+    let credits = shop::credits(state, cx, order, amount, wish);
+    let in_money = amount + credits.iter().map(|tender| tender.amount).sum::<i64>();
+    if !credits.is_empty() {
+        // An order from before the ledger has to be in it first.
+        following::order(state, cx, order.id, None);
+    }
     let mut parts = order.parts.clone();
     for ticket in tickets {
         free(state, cx, &mut parts, ticket);
@@ -221,9 +245,9 @@ pub(crate) fn carry_out(
     if all {
         owning::give_uses_back(state, cx, order);
     }
-    let by_provider = order.online().is_some() && amount > 0;
+    let by_provider = order.online().is_some() && in_money > 0;
     let task = by_provider.then(|| tasks::add(state, cx, (order.organization, order.id), Duty::Refund(id)));
-    let first = match amount {
+    let first = match in_money {
         _ if by_provider => RefundState::Pending,
         1.. if state.follows(books::SINCE) => RefundState::Due,
         _ => RefundState::Done,
@@ -253,7 +277,12 @@ pub(crate) fn carry_out(
             tell(order, now_ms, actor, OrderStep::Refunded(id));
         }
     });
-    letters::orders::tell(state, cx, order.id, Letter::Refund(order.id, id));
+    let is_plain = credits.is_empty() && order.buys().is_none() && order.transfer().is_none();
+    if !credits.is_empty() {
+        following::credit(state, cx, actor, order.id, credits);
+    }
+    let letter = if is_plain { Letter::Refund(order.id, id) } else { Letter::Repaid(order.id, id) };
+    letters::orders::tell(state, cx, order.id, letter);
     letters::orders::void(state, cx, order.id, id);
 }
 

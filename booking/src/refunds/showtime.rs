@@ -152,6 +152,6 @@ fn give_back(state: &mut State, cx: &mut Context, showtime: ShowtimeId, id: Orde
     }
     let refund = RefundId(nth(cx.now_ms, cx.at, cx.refunds_made));
     cx.refunds_made += 1;
-    carry_out(state, cx, of.by, (&order, &tickets), (refund, of.keeps_fees, &of.reason));
+    carry_out(state, cx, of.by, (&order, &tickets), (refund, of.keeps_fees, &of.reason), None);
     tickets.len() as u32
 }

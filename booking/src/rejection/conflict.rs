@@ -172,4 +172,10 @@ reasons! {
     NothingToInvoice => "this order is unpaid, free or fully refunded, so there is nothing to invoice",
     HoldIsOffer => "these seats have been offered to somebody on the waitlist",
     TooManyCodes => "this ticket has had too many new codes",
+    TransferNotOffered => "this order cannot be paid by bank transfer: choose another way to pay",
+    TooManyUnpaid => "earlier orders with this e-mail address are still waiting for their transfers: pay or cancel those first",
+    OrderAwaitsNoTransfer => "this order is not paid by bank transfer or on invoice, or it is in another currency",
+    CreditSettled => "this credit has already been dealt with",
+    GiftsNotOffered => "gift vouchers are not sold online here",
+    GiftInUse => "this gift voucher has been used, so it cannot be given back",
 }

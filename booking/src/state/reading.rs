@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::{Meta, State};
 use crate::alerts;
+use crate::bank::{credits, reminders};
 use crate::books::{following, schedule};
 use crate::catalogue::{Event, Venue};
 use crate::example;
@@ -63,6 +64,8 @@ impl State {
             .chain(example::removing::next_ms(self))
             .chain(reservations::next_ms(self))
             .chain(schedule::next_ms(self))
+            .chain(reminders::next_ms(self))
+            .chain(credits::next_ms(self))
             .min()
     }
     /// An organization.

@@ -37,6 +37,7 @@ use super::house::{AreaOf, RowOf, event_details, plan, showtime_details, venue_d
 
 mod accounts;
 mod audit;
+mod bank;
 mod books;
 mod contacts;
 mod example;
@@ -55,6 +56,7 @@ mod waitlist;
 
 use accounts::{LINK, SESSION, USER, account_commands, account_records};
 use audit::{audit_commands, audit_records};
+use bank::{bank_commands, bank_records, bank_replies};
 use books::{book_commands, book_records, book_replies};
 use contacts::{contact_commands, contact_records};
 use example::{example_commands, example_record};
@@ -468,7 +470,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(letter_commands()).chain([update_organization()]).chain(audit_commands());
     let more = more.chain(waitlist_commands()).chain(contact_commands()).chain(image_commands());
     let more = more.chain(extra_commands()).chain(round_commands()).chain(privacy_commands()).chain(example_commands());
-    let more = more.chain(moving_commands()).chain(book_commands());
+    let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands());
     for command in commands().into_iter().chain(more) {
         pinned.pin("Command", &command);
     }
@@ -479,13 +481,13 @@ fn bytes_that_reach_the_disk_never_change() {
     for thing in things() {
         pinned.pin("Thing", &thing);
     }
-    for reply in replies().into_iter().chain(book_replies()) {
+    for reply in replies().into_iter().chain(book_replies()).chain(bank_replies()) {
         pinned.pin("Reply", &reply);
     }
     let more = account_records().into_iter().chain(issuer_records()).chain(letter_records()).chain(audit_records());
     let more = more.chain(waitlist_records()).chain(contact_records()).chain(image_records());
     let more = more.chain(extra_records()).chain(round_records()).chain(privacy_records()).chain([example_record()]);
-    let more = more.chain(moving_records()).chain(book_records());
+    let more = more.chain(moving_records()).chain(book_records()).chain(bank_records());
     for (key, record) in records().into_iter().chain(more) {
         pinned.pin("RecordKey", &key);
         pinned.pin("Record", &record);

@@ -207,7 +207,7 @@ fn an_order_that_is_no_longer_free_is_refused_and_its_hold_stays() {
         answers: Vec::new(),
         beyond_limit: false,
     };
-    assert_eq!(house.state.cost(&order).unwrap().amount, 0);
+    assert_eq!(house.state.quote(&order.holds, None, order.voucher.as_deref()).unwrap().total.amount, 0);
     let change = |house: &mut House, share| {
         let expected = house.state.voucher(VoucherId(1)).unwrap().version;
         let details = voucher(Discount::Share(share));

@@ -496,6 +496,8 @@ impl Stage {
             | Reply::Till(_)
             | Reply::Gift(_)
             | Reply::Invoice(_)
+            | Reply::Credits(_)
+            | Reply::Credit(_)
             | Reply::Waitlist(_) => "done".to_owned(),
             Reply::Scanned(scanned) => format!("{:?}", scanned.verdict),
             Reply::Task(task) => format!("task {:?}", task.duty),

@@ -62,7 +62,7 @@ fn new_intent(order: &Order, online: &Online) -> NewIntent {
         organization: order.organization,
         order: order.id,
         payment: online.id,
-        amount: order.total,
+        amount: order.due(),
         return_url: request.return_url,
         token: request.token,
         description: request.description,
@@ -130,7 +130,7 @@ async fn refund(cluster: &Cluster, provider: &impl Provider, order: &Order, id: 
         refund: id,
         attempt: refund.attempt,
         intent,
-        amount: Money { amount: refund.amount, ..order.total },
+        amount: Money { amount: cluster.state().in_money(order.id, refund), ..order.total },
     };
     let asked = match &refund.reference {
         Some(known) => provider.read_refund(known).await,

@@ -193,7 +193,9 @@ fn of_order(order: &Value) -> Money {
     let by_provider = items(order, "payments").iter().filter(|payment| payment["id"].is_string());
     let captured: i64 = by_provider.clone().map(|payment| amount(&payment["captured"])).sum();
     let done = items(order, "refunds").iter().filter(|refund| refund["state"] == "done");
-    let refunded = if by_provider.count() > 0 { done.map(|refund| amount(&refund["amount"])).sum() } else { 0 };
+    let to_vouchers = |refund: &Value| items(refund, "credited").iter().map(|one| amount(&one["amount"])).sum::<i64>();
+    let in_money = done.map(|refund| amount(&refund["amount"]) - to_vouchers(refund));
+    let refunded = if by_provider.count() > 0 { in_money.sum() } else { 0 };
     Money { captured, refunded }
 }
 

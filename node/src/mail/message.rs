@@ -1,9 +1,9 @@
-//! A letter as MIME: text and a page of the same, and a calendar beside them. The same letter is the same message, whoever
+//! A letter as MIME: text and a page of the same, and a calendar or an invoice beside them. The same letter is the same message, whoever
 //! sends it, and however often.
 
 use std::time::{Duration, SystemTime};
 
-use api::{LOGO_ID, Written};
+use api::{LOGO_ID, QR_ID, Written};
 use booking::letters::Mail;
 use bytes::Bytes;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
@@ -44,22 +44,29 @@ pub(super) fn of(
     if let Some(reply_to) = reply_to {
         message = message.raw_header(name::header("Reply-To", reply_to));
     }
-    let said = match logo {
-        None => MultiPart::alternative_plain_html(written.text, written.html),
-        Some(logo) => {
-            let jpeg = ContentType::parse("image/jpeg").map_err(|why| why.to_string())?;
-            let logo = Attachment::new_inline(LOGO_ID.to_owned()).body(logo.to_vec(), jpeg);
-            let page = MultiPart::related().singlepart(SinglePart::html(written.html)).singlepart(logo);
-            MultiPart::alternative().singlepart(SinglePart::plain(written.text)).multipart(page)
-        }
+    let part = |attachment: Attachment, bytes: Vec<u8>, kind: &str| {
+        ContentType::parse(kind).map(|kind| attachment.body(bytes, kind)).map_err(|why| why.to_string())
     };
-    let all = match written.calendar {
-        None => said,
-        Some(calendar) => {
-            let kind = ContentType::parse("text/calendar; charset=utf-8").map_err(|why| why.to_string())?;
-            let file = Attachment::new("tickets.ics".to_owned()).body(calendar, kind);
-            MultiPart::mixed().multipart(said).singlepart(file)
-        }
+    let logo = logo.map(|logo| part(Attachment::new_inline(LOGO_ID.to_owned()), logo.to_vec(), "image/jpeg"));
+    let qr = written.qr.map(|qr| part(Attachment::new_inline(QR_ID.to_owned()), qr, "image/png"));
+    let pictures: Vec<SinglePart> = logo.into_iter().chain(qr).collect::<Result<_, _>>()?;
+    let said = if pictures.is_empty() {
+        MultiPart::alternative_plain_html(written.text, written.html)
+    } else {
+        let page = MultiPart::related().singlepart(SinglePart::html(written.html));
+        let page = pictures.into_iter().fold(page, MultiPart::singlepart);
+        MultiPart::alternative().singlepart(SinglePart::plain(written.text)).multipart(page)
+    };
+    let calendar = written.calendar.map(|calendar| {
+        let kind = ContentType::parse("text/calendar; charset=utf-8").map_err(|why| why.to_string())?;
+        Ok(Attachment::new("tickets.ics".to_owned()).body(calendar, kind))
+    });
+    let invoice = written.invoice.map(|(name, pdf)| part(Attachment::new(name), pdf, "application/pdf"));
+    let files: Vec<SinglePart> = calendar.into_iter().chain(invoice).collect::<Result<_, _>>()?;
+    let all = if files.is_empty() {
+        said
+    } else {
+        files.into_iter().fold(MultiPart::mixed().multipart(said), MultiPart::singlepart)
     };
     message.multipart(all).map_err(|why| why.to_string())
 }
@@ -88,6 +95,8 @@ mod tests {
             html: "<p>Zürich</p>".to_owned(),
             calendar: Some("BEGIN:VCALENDAR\r\n".to_owned()),
             logo: None,
+            qr: None,
+            invoice: None,
             unsubscribe: None,
         };
         let sender = "Tickets <tickets@example.org>".parse().unwrap();
@@ -126,6 +135,8 @@ mod tests {
                 html: "<p>Soon</p>".to_owned(),
                 calendar: None,
                 logo: None,
+                qr: None,
+                invoice: None,
                 unsubscribe: Some(link.to_owned()),
             };
             let sender = "Tickets <tickets@example.org>".parse().unwrap();

@@ -265,6 +265,8 @@ mod tests {
             html: "<p>Here</p>".to_owned(),
             calendar: None,
             logo: None,
+            qr: None,
+            invoice: None,
             unsubscribe: None,
         };
         let mailer = set_up(&config).unwrap().unwrap();

@@ -233,7 +233,9 @@ impl Oracle {
                 | Reply::Reservation(..)
                 | Reply::Till(_)
                 | Reply::Gift(_)
-                | Reply::Invoice(_),
+                | Reply::Invoice(_)
+                | Reply::Credits(_)
+                | Reply::Credit(_),
             )
             | Err(_) => {}
         }

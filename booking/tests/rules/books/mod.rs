@@ -1,9 +1,12 @@
 //! The desk and the books, and a box office to try them in.
 
+mod delays;
 mod evening;
 mod invoices;
 mod random;
 mod reservations;
+mod shop;
+mod transfers;
 mod upgrade;
 
 use std::ops::Range;

@@ -9,20 +9,22 @@ use booking::books::report::{By, Section};
 use booking::books::tenders::Method::{Card, Cash, Gift, Invoice, Transfer};
 use booking::books::tills::Till;
 use booking::command::{
-    CancelOrder, Fact, MoveCash, Pay, PayInvoice, RefundFact, ReportPayment, ReportRefund, Reseat, Tendering,
+    CancelOrder, Decision, MoveCash, Pay, PayInvoice, PayRest, RefundFact, ReportRefund, Reseat, Tendering,
 };
-use booking::ids::{GiftId, KeyId, OrderId, PaymentId, RefundId, ShowtimeId};
-use booking::orders::{Order, TicketPlace};
+use booking::ids::{CreditId, GiftId, KeyId, OrderId, PaymentId, RefundId, ShowtimeId};
+use booking::limits::DAY_MS;
+use booking::orders::{Order, OrderState, TicketPlace};
 use booking::prices::{Fee, FeeAmount, Per, Tax};
 use booking::refunds::RefundState;
 use booking::reservations::Until;
 use booking::{Actor, Command, Loader, Rejection, invariants};
 
+use super::transfers::booked;
 use super::{ALWAYS, Office, PLAN, paying};
 use crate::house::SHOP;
 use crate::random::{Dice, setting};
 
-const STEPS: u32 = 240;
+const STEPS: u32 = 320;
 const ALL: [By; 11] = [
     By::Event,
     By::Showtime,
@@ -87,13 +89,45 @@ impl Evening {
         if self.dice.one_in(5) {
             self.office.reserve(holds[0], Until::BeforeStart(60))?;
         }
-        let pay = match self.dice.below(10) {
+        let pay = match self.dice.below(14) {
             0 => Pay::Cash,
             1 => Pay::Comp,
             2..=4 => Pay::Online { id: PaymentId(self.office.id()), return_url: None, token: None },
-            _ => Pay::Desk(self.tendering().into()),
+            5..=9 => Pay::Desk(self.tendering().into()),
+            _ => {
+                let gifts =
+                    ["GIFT0", "GIFT1", "GIFT2"].into_iter().filter(|_| self.dice.one_in(4)).map(Box::from).collect();
+                Pay::Remote { gifts, rest: self.rest() }
+            }
         };
         let order = self.office.place(holds, pay)?;
+        self.pay(&order)
+    }
+
+    fn rest(&mut self) -> PayRest {
+        if self.dice.one_in(2) { PayRest::Transfer } else { self.office.by_card() }
+    }
+
+    /// Money arrives for an order, or staff decide about some that has.
+    fn bank(&mut self) -> Option<Result<(), Rejection>> {
+        let order = self.some_order(|order| order.transfer_code().is_some() && order.state != OrderState::Refunded)?;
+        let state = &self.office.house.state;
+        let order =
+            state.awaiting_transfers(SHOP, OrderId(0)).next().and_then(|id| state.order(id).cloned()).unwrap_or(order);
+        let open = state.credits_before(SHOP, CreditId(u128::MAX), true).next().map(|credit| credit.id);
+        if let Some(credit) = open.filter(|_| self.dice.one_in(3)) {
+            let decision = self.dice.of(&[Decision::Assign(order.id), Decision::Ignore, Decision::Returned]);
+            return Some(self.office.decide(credit, decision).map(drop));
+        }
+        let amount = (order.due().amount + self.dice.of(&[0, 0, -100, 100])).max(1);
+        let named = if self.dice.one_in(5) { Vec::new() } else { vec![order.id] };
+        let id = self.office.id();
+        self.office.import(vec![booked(id, amount, &named)]);
+        Some(Ok(()))
+    }
+
+    /// The provider captures what it was asked for, if anything.
+    fn pay(&mut self, order: &Order) -> Result<(), Rejection> {
         if order.online().is_none() {
             return Ok(());
         }
@@ -107,10 +141,7 @@ impl Evening {
             };
             self.office.ask(Command::CancelOrder(cancel))?;
         }
-        let (intent, fact) = (Some("pi".into()), Fact::Captured { amount: order.total });
-        self.office
-            .ask(Command::ReportPayment(ReportPayment { organization: SHOP, order: order.id, intent, fact }.into()))
-            .map(drop)
+        self.office.capture(order.id, order.due().amount).map(drop)
     }
 
     /// The provider or the desk settles a refund; the provider may take that back later.
@@ -123,6 +154,8 @@ impl Evening {
             let tendering = self.tendering();
             return Some(self.office.pay_out(order.id, refund.id, tendering).map(drop));
         }
+        // The provider knows nothing of what went to a voucher.
+        (self.office.house.state.in_money(order.id, refund) > 0).then_some(())?;
         let fact = if refund.state == RefundState::Done {
             RefundFact::Failed { why: "closed".into() }
         } else {
@@ -161,8 +194,8 @@ impl Evening {
     /// Does something; returns its name, and whether it was done.
     fn step(&mut self) -> Option<(&'static str, Result<(), Rejection>)> {
         self.office.clerk = Actor::Key(KeyId(self.dice.of(&[1, 2])));
-        Some(match self.dice.below(20) {
-            0..=4 => ("sale", self.sell()),
+        Some(match self.dice.below(28) {
+            0..=4 | 19 => ("sale", self.sell()),
             5..=7 => {
                 let order = self.some_order(|order| order.tickets.iter().any(booking::orders::Ticket::is_valid))?;
                 let tickets: Vec<usize> = (0..order.tickets.len())
@@ -199,9 +232,24 @@ impl Evening {
                 ("invoice", self.office.invoice(order.id, "Firm").map(drop))
             }
             17 | 18 => ("till", self.till()),
+            20..=22 => ("bank", self.bank()?),
+            23 => {
+                let (code, amount, rest) = (format!("WEB{}", self.office.id()), 500 + self.amount(9_000), self.rest());
+                ("gift order", self.office.order_gift(&code, amount, rest).and_then(|order| self.pay(&order)))
+            }
+            24 => {
+                let (order, code) =
+                    (self.some_order(|order| order.state == OrderState::Paid)?, format!("BACK{}", self.office.id()));
+                ("refund to gift", self.office.refund_to_gift(&order, &code).map(drop))
+            }
+            25 => {
+                let order = self.some_order(|order| order.buys().is_some() || order.awaits_transfer())?;
+                ("cancel", self.office.cancel(order.id).map(drop))
+            }
             _ => {
                 self.reprice();
-                self.office.pass(self.dice.below(200_000));
+                let most_ms = self.dice.of(&[200_000, 200_000, 5 * DAY_MS]);
+                self.office.pass(self.dice.below(most_ms));
                 return None;
             }
         })
@@ -217,9 +265,12 @@ impl Evening {
                 order.tickets.iter().filter(|ticket| ticket.is_valid()).map(|ticket| ticket.line(order).unwrap().each())
             })
         };
-        let kept: i64 = orders().map(|order| order.received() - order.given_back()).sum();
-        let open = orders().flat_map(|order| &order.refunds).filter(|refund| refund.state != RefundState::Done);
-        let refunds: i64 = open.map(|refund| refund.amount).sum();
+        let for_tickets = orders().filter(|order| order.buys().is_none());
+        let kept: i64 = for_tickets.map(|order| order.received() - order.given_back()).sum();
+        let all = orders().flat_map(|order| order.refunds.iter().map(|refund| (order.id, refund)));
+        let open = all.filter(|(_, refund)| refund.state != RefundState::Done);
+        let rests = state.credits_before(SHOP, CreditId(u128::MAX), true).map(|credit| credit.rest);
+        let refunds: i64 = open.map(|(order, refund)| state.in_money(order, refund)).chain(rests).sum();
         let gifts: i64 = state.gifts_before(SHOP, GiftId(u128::MAX)).map(|gift| gift.balance).sum();
         let unpaid: i64 = orders().map(|order| state.unpaid(SHOP, order.id)).sum();
         assert!(state.gifts_before(SHOP, GiftId(u128::MAX)).all(|gift| gift.balance >= 0) && kept >= valid().sum());
@@ -254,6 +305,8 @@ fn the_books_balance_and_no_report_ever_changes() {
         let mut evening = Evening { office: Office::new(), dice: Dice(seed), closed: Vec::new() };
         evening.office.is_strict = false;
         evening.office.set_invoicing(evening.dice.of(&[TaxRounding::PerTicket, TaxRounding::PerRate]));
+        evening.office.take_transfers(25);
+        evening.office.open_shop();
         let mut reports = Vec::new();
         for step in 1..=STEPS {
             if let Some((what, Ok(()))) = evening.step() {
@@ -278,5 +331,5 @@ fn the_books_balance_and_no_report_ever_changes() {
             assert_eq!(evening.office.house.state.till(till.id), Some(till), "seed {seed}");
         }
     }
-    assert!(done.len() == 8 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");
+    assert!(done.len() == 12 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");
 }

@@ -9,6 +9,7 @@ use booking::command::{
 use booking::holds::HoldState;
 use booking::ids::{HoldId, MailId, OrderId, OrganizationId};
 use booking::letters::Letter;
+use booking::limits::DAY_MS;
 use booking::orders::Buyer;
 use booking::rejection::Violation;
 use booking::reservations::{Told, Until};
@@ -18,7 +19,6 @@ use super::{Office, PLAN, SHOW, TICKET, all_by};
 use crate::house::{CURTAIN_MS, SHOP, hold_of};
 
 const HOUR_MS: u64 = 3_600_000;
-const DAY_MS: u64 = 24 * HOUR_MS;
 
 impl Office {
     pub(super) fn reserve(&mut self, hold: HoldId, until: Until) -> Result<Reply, Rejection> {

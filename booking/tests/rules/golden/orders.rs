@@ -116,7 +116,7 @@ fn given() -> GivenAnswer {
 }
 
 /// Every field is set, which no payment that the rules make has: so it is built from its stored form.
-fn online() -> Online {
+pub(super) fn online() -> Online {
     let texts = ["https://s", "t", "e", "pi_1", "https://p", "no"].map(Some);
     let stored = (PaymentId(0x1b), OnlineState::Voided, 4_u64, texts, 3_i64, Some(TASK));
     let online: Online = bincode::deserialize(&bincode::serialize(&stored).unwrap()).unwrap();

@@ -97,5 +97,6 @@ pub(super) fn things() -> Vec<Thing> {
         Thing::Entry,
         Thing::Till,
         Thing::Gift,
+        Thing::Credit,
     ]
 }

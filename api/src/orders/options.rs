@@ -1,0 +1,89 @@
+//! `POST /api/v1/payment-options`: how holds can be paid, and what is due after gift vouchers.
+
+use axum::extract::State as Shared;
+use booking::State;
+use booking::ids::HoldId;
+use booking::keys::Scope;
+use booking::orders::Quote;
+use booking::payments::remote;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::paying::OfferedTransfer;
+use crate::action::Action;
+use crate::app::App;
+use crate::books::shop;
+use crate::holds::code;
+use crate::money::MoneyJson;
+use crate::names;
+use crate::problem::{Kind, Problem};
+use crate::reply::Reply;
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PaymentOptionsBody {
+    #[schema(value_type = Vec<String>, min_items = 1, max_items = 20)]
+    holds: Vec<HoldId>,
+    /// As for an order.
+    #[schema(value_type = Option<String>, max_length = 32)]
+    voucher: Option<Box<str>>,
+    /// Up to five codes.
+    #[serde(default)]
+    gift_vouchers: Vec<String>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = GiftShare)]
+struct ShareJson<'a> {
+    code: &'a str,
+    /// What it pays.
+    amount: MoneyJson,
+    /// Its balance afterwards.
+    left: MoneyJson,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = PaymentOptions)]
+pub(crate) struct OptionsJson<'a> {
+    total: MoneyJson,
+    /// Those that are needed.
+    gifts: Vec<ShareJson<'a>>,
+    due: MoneyJson,
+    /// Whether the organization has issued gift vouchers.
+    takes_gifts: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    transfer: Option<OfferedTransfer>,
+}
+
+#[utoipa::path(post, path = "/api/v1/payment-options", tag = "Holds and orders", summary = "Ask how holds can be paid",
+    description = "Changes nothing, and needs the token of each hold.", request_body = PaymentOptionsBody,
+    responses((status = 200, description = "What is due, and how it can be paid", body = OptionsJson)))]
+pub(crate) async fn read(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
+    let PaymentOptionsBody { holds, voucher, gift_vouchers } = action.json()?;
+    let staff = action.caller.organization_with(&[Scope::Sell]);
+    if staff.is_none() && !holds.iter().all(|hold| action.caller.opens(&app, *hold)) {
+        return Err(Kind::NotFound.detail("there is no such hold, or its token is missing"));
+    }
+    app.find(|state: &State| holds.iter().all(|id| state.hold(*id).is_some()).then_some(())).await?;
+    let refused = |rejection| Problem::rejected(&rejection, None);
+    let quote = app.cluster.state().quote(&holds, staff, code(voucher)?.as_deref());
+    let Quote { organization, total, parts } = quote.map_err(refused)?;
+    let codes: Vec<Box<str>> = gift_vouchers.iter().map(|typed| names::code(typed)).collect();
+    shop::admit(&app, &action, organization, &codes).await?;
+    let now_ms = app.now_ms();
+    let state = app.cluster.state();
+    let tenders = state.gifts_for(organization, &codes, (total, &parts)).map_err(refused)?;
+    let money = |amount| MoneyJson::new(amount, total.currency);
+    let gifts = tenders.iter().map(|tender| {
+        let left = tender.gift.map_or(0, |gift| state.available(gift)) - tender.amount;
+        ShareJson { code: &tender.reference, amount: money(tender.amount), left: money(left) }
+    });
+    let options = OptionsJson {
+        total: total.into(),
+        gifts: gifts.collect(),
+        due: money(total.amount - tenders.iter().map(|tender| tender.amount).sum::<i64>()),
+        takes_gifts: state.meta().rules_version >= remote::SINCE && state.has_gifts(organization),
+        transfer: state.transfer_for(organization, total.currency, &parts, now_ms).map(OfferedTransfer::from),
+    };
+    Ok(Reply::ok(&options)?.at(state.index()))
+}

@@ -1,0 +1,148 @@
+//! Samples of what is stored of bank transfers and of gift vouchers online.
+
+use std::sync::Arc;
+
+use booking::bank::credits::{Credit, Payer, Standing, Tally};
+use booking::bank::transfers::{Told, Transfer};
+use booking::bank::{BankAccount, Reminder};
+use booking::books::ledger::{Matter, Posting, PostingId};
+use booking::books::shop::GiftShop;
+use booking::books::tenders::{Method, Tender};
+use booking::command::{
+    Booked, DecideCredit, Decision, ImportCredits, NewGift, OrderGift, Pay, PayRest, PlaceOrder, RecordCredit,
+    RefundOrder, RefundToGift, SetBankAccount, SetGiftShop,
+};
+use booking::ids::{CreditId, GiftId, MailId, PaymentId, RefundId};
+use booking::letters::{Delivery, Letter, Mail};
+use booking::money::{Currency, Money};
+use booking::orders::{Order, Payment};
+use booking::payments::remote::{Ordered, Remote, Rest};
+use booking::{Actor, Command, Record, RecordKey, Reply};
+
+use super::{HOLD, ORDER, ORG, buyer, order};
+
+const CREDIT: CreditId = CreditId(0x71);
+const REFUND: RefundId = RefundId(0x72);
+const MONEY: Money = Money { amount: 7, currency: Currency::EUR };
+
+fn account() -> BankAccount {
+    let (holder, iban, bic) = ("h".into(), "i".into(), "b".into());
+    BankAccount { is_offered: true, holder, iban, bic, currency: Currency::EUR, days: 1, grace_days: 2, share: 3 }
+}
+
+fn shop() -> GiftShop {
+    GiftShop { is_offered: true, currency: Currency::EUR, amounts: vec![2], min: 1, max: 3 }
+}
+
+fn payer() -> Payer {
+    Payer { name: "n".into(), iban: "i".into(), text: "t".into() }
+}
+
+fn ordered() -> Ordered {
+    Ordered { gift: NewGift { id: GiftId(0x73), code: "ABC".into() }, message: "m".into() }
+}
+
+fn credit(standing: Standing) -> Arc<Credit> {
+    Arc::new(Credit {
+        id: CREDIT,
+        organization: ORG,
+        amount: MONEY,
+        payer: Some(payer()),
+        is_by_hand: true,
+        standing,
+        orders: vec![ORDER],
+        rest: 1,
+        recorded_at_ms: 2,
+    })
+}
+
+pub(super) fn bank_commands() -> Vec<Command> {
+    let (organization, order) = (ORG, ORDER);
+    let online = PayRest::Online { id: PaymentId(1), return_url: Some("u".into()), token: Some("t".into()) };
+    let place = [PayRest::Nothing, online, PayRest::Transfer].map(|rest| {
+        let order = PlaceOrder {
+            id: ORDER,
+            organization: None,
+            holds: vec![HOLD],
+            buyer: buyer(),
+            pay: Pay::Remote { gifts: vec!["ABC".into()], rest },
+            voucher: None,
+            answers: Vec::new(),
+            beyond_limit: false,
+        };
+        Command::PlaceOrder(order.into())
+    });
+    let decide = [Decision::Assign(ORDER), Decision::Ignore, Decision::Returned]
+        .map(|decision| Command::DecideCredit(DecideCredit { organization, credit: CREDIT, decision }.into()));
+    let credits = vec![Booked { id: CREDIT, amount: MONEY, payer: payer(), codes: vec![1] }];
+    let refund = RefundOrder {
+        id: REFUND,
+        order,
+        organization: None,
+        tickets: Vec::new(),
+        keeps_fees: true,
+        reason: "r".into(),
+    };
+    let gift =
+        OrderGift { id: ORDER, organization, amount: 1, ordered: ordered(), buyer: buyer(), pay: PayRest::Transfer };
+    let others = [
+        Command::SetBankAccount(SetBankAccount { organization, account: account() }.into()),
+        Command::ImportCredits(ImportCredits { organization, credits }),
+        Command::RecordCredit(RecordCredit { id: CREDIT, organization, order, amount: 1 }.into()),
+        Command::SetGiftShop(SetGiftShop { organization, shop: shop() }.into()),
+        Command::OrderGift(gift.into()),
+        Command::RefundToGift(RefundToGift { refund, gift: ordered().gift }.into()),
+    ];
+    place.into_iter().chain(decide).chain(others).collect()
+}
+
+pub(super) fn bank_replies() -> Vec<Reply> {
+    let tally = Tally { known: 1, paid: 2, short: 3, to_return: 4, unmatched: 5 };
+    vec![Reply::Credits(tally), Reply::Credit(credit(Standing::Assigned))]
+}
+
+fn orders() -> impl Iterator<Item = (RecordKey, Record)> {
+    let online = super::orders::online();
+    let rests = [Rest::Nothing, Rest::Online(online), Rest::Transfer(Transfer { pay_by_ms: 1, kept_until_ms: 2 })];
+    rests.into_iter().map(|rest| {
+        let gifts = [Tender { method: Method::Gift, amount: 1, reference: "ABC".into(), gift: Some(GiftId(1)) }].into();
+        let payment = Payment::Remote(Remote { gifts, rest, buys: Some(ordered()) }.into());
+        (RecordKey::Order(ORDER), Record::Order(Order { payment, ..order() }.into()))
+    })
+}
+
+pub(super) fn bank_records() -> Vec<(RecordKey, Record)> {
+    use Standing::{Assigned, Ignored, Repeated, Returned, Unmatched};
+    let credits = [Unmatched, Ignored, Assigned, Returned, Repeated]
+        .map(|standing| (RecordKey::Credit(CREDIT), Record::Credit(credit(standing))));
+    let matters = [
+        Matter::Credited(ORDER, REFUND),
+        Matter::GiftOrdered(ORDER),
+        Matter::CreditReceived(CREDIT),
+        Matter::CreditReturned(CREDIT),
+    ];
+    let postings = matters.map(|matter| {
+        let (by, currency, tenders) = (Actor::Node, Currency::EUR, Box::default());
+        let id = PostingId { organization: ORG, at_ms: 1, index: 2, nth: (3, 0) };
+        let posting = Posting { matter, by, till: None, currency, tenders, rounding: 0, owed: 1 };
+        (RecordKey::Posting(id), Record::Posting(posting.into()))
+    });
+    let told = [Told::Awaited, Told::DueSoon, Told::Short, Told::Ended, Told::Returning];
+    let letters = told.map(|told| Letter::Transfer(ORDER, told)).into_iter().chain([
+        Letter::Gift(ORDER),
+        Letter::Invoice(ORDER, 1),
+        Letter::InvoiceDue(ORDER, 1),
+        Letter::Repaid(ORDER, REFUND),
+    ]);
+    let mails = letters.map(|letter| {
+        let (id, to, delivery) = (MailId(0x60), "a@b.cd".into(), Delivery::Waiting);
+        let mail = Mail { id, organization: Some(ORG), to, letter, at_ms: 1, since_ms: 2, delivery };
+        (RecordKey::Mail(id), Record::Mail(mail.into()))
+    });
+    let others = [
+        (RecordKey::BankAccount(ORG), Record::BankAccount(account().into())),
+        (RecordKey::PaymentReminder(1, ORDER), Record::PaymentReminder(Reminder.into())),
+        (RecordKey::GiftShop(ORG), Record::GiftShop(shop().into())),
+    ];
+    orders().chain(credits).chain(postings).chain(mails).chain(others).collect()
+}
