@@ -68,6 +68,9 @@ pub(crate) struct BrandJson {
     id: OrganizationId,
     #[serde(flatten)]
     body: BrandBody,
+    /// Its gift shop is open. Read only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sells_gifts: Option<bool>,
 }
 
 /// Red, green and blue from `#rrggbb`.
@@ -110,9 +113,11 @@ impl BrandBody {
 fn view(state: &State, id: OrganizationId) -> Option<Result<Reply, Problem>> {
     let organization = state.organization(id)?;
     let Brand { logo, poster, .. } = &organization.brand;
+    let sells_gifts = state.gift_shop(id).is_some_and(|shop| shop.is_offered).then_some(true);
     let variant = images::variant(logo.iter().chain(poster), state);
+    let variant = sells_gifts.map(|_| format!("{}g", variant.as_deref().unwrap_or_default())).or(variant);
     let [logo, poster] = [logo, poster].map(|image| image.as_ref().map(|shown| ShownBody::view(shown, state)));
-    let json = BrandJson { id, body: BrandBody { logo, poster, ..BrandBody::of(organization) } };
+    let json = BrandJson { id, body: BrandBody { logo, poster, ..BrandBody::of(organization) }, sells_gifts };
     Some(Reply::ok(&json).map(|reply| match variant {
         Some(variant) => reply.variant(organization.version, &variant),
         None => reply.version(organization.version),

@@ -20,6 +20,7 @@
 //! | `search/` | finding events |
 //! | `holds` `orders/` `tickets/` `vouchers` `waitlist/` `reservations` | selling |
 //! | `books/` | tills, gift vouchers, invoices, reports |
+//! | `transfers/` | the bank account, bank statements, and the credits in them |
 //! | `spreadsheet` `printing` | tables as CSV and Excel files; pages of a PDF |
 //! | `door/` | tickets scanned, online and late, and passed on |
 //! | `moving/` | tickets that were sold in another ticket system |

@@ -9,6 +9,7 @@
 //! | `paper` | what pages about it are printed on |
 //! | `crop` | the part that previews of links show |
 //! | `convert` | the same file as WebP |
+//! | `squares` | QR codes as PNG |
 
 use std::io::Cursor;
 

@@ -1,4 +1,4 @@
-//! What an order says of the gift voucher that it buys, and of those that its refunds went to.
+//! What an order says of the gift voucher that it buys, of those that its refunds went to, and of who transferred its money.
 
 use booking::State;
 use booking::ids::RefundId;
@@ -42,4 +42,9 @@ pub(super) fn credited(state: &State, order: &Order, refund: RefundId) -> Vec<Cr
     let tenders = state.credited(order.id, refund);
     let amount = |amount: i64| MoneyJson::new(-amount, order.total.currency);
     tenders.map(|tender| CreditedJson { code: tender.reference.to_string(), amount: amount(tender.amount) }).collect()
+}
+
+pub(super) fn payer_iban(state: &State, order: &Order) -> Option<String> {
+    let known = state.credits_of(order.id).filter_map(|credit| credit.payer.as_ref());
+    known.filter(|payer| !payer.iban.is_empty()).last().map(|payer| bank::grouped(&payer.iban))
 }

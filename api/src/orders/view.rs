@@ -238,6 +238,9 @@ pub(crate) struct OrderJson<'a> {
     /// What came by transfer too late, twice or in excess, and will be sent back.
     #[serde(skip_serializing_if = "Option::is_none")]
     to_return: Option<MoneyJson>,
+    /// The account that the last transfer came from; staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    payer_iban: Option<String>,
     /// The gift voucher that it is for. Such an order has no items and no tickets.
     #[serde(skip_serializing_if = "Option::is_none")]
     gift: Option<GiftJson<'a>>,
@@ -436,7 +439,7 @@ pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], read
     let buyer = &order.buyer;
     let mut receipt = ReceiptJson::none(order.total.currency);
     order.parts.iter().zip(houses).for_each(|(part, house)| receipt.add(house, &part.places));
-    OrderJson {
+    let json = OrderJson {
         id: order.id,
         organization: order.organization,
         state: state_name(order.state),
@@ -474,6 +477,7 @@ pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], read
             .as_ref()
             .filter(|_| !order.awaits_transfer())
             .and_then(|state| unless_zero(state.unused_for(order.id))),
+        payer_iban: state.as_ref().filter(|_| staff).and_then(|state| remote::payer_iban(state, order)),
         gift: state.as_ref().and_then(|state| remote::gift(state, order)),
         refunds: order
             .refunds
@@ -490,5 +494,7 @@ pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], read
             .map(|one| step(one, name(one.1)))
             .collect(),
         note: staff.then_some(&*order.note).filter(|note| !note.is_empty()),
-    }
+    };
+    drop(state);
+    if staff { json } else { OrderJson { transfer: json.transfer.map(Instructions::drawn), ..json } }
 }

@@ -25,6 +25,7 @@ use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
 use crate::reading::Reading;
 use crate::reply::Reply;
+use crate::tickets::qr::Squares;
 use crate::time::Time;
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -115,9 +116,17 @@ pub(crate) struct Instructions {
     /// The text of a QR code for banking apps (EPC069-12); only for euros.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) qr: Option<String>,
+    /// The same as an SVG picture.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    qr_svg: Option<String>,
 }
 
 impl Instructions {
+    /// With the picture of its QR code. That takes a millisecond, so it is drawn for buyers only and outside the state.
+    pub(crate) fn drawn(self) -> Self {
+        Self { qr_svg: self.qr.as_deref().and_then(Squares::of).map(|squares| squares.svg()), ..self }
+    }
+
     /// None unless the order awaits a transfer, or is unpaid on invoice.
     pub(crate) fn of(state: &State, order: &Order) -> Option<Self> {
         let reference = bank::reference(order.transfer_code()?);
@@ -132,6 +141,7 @@ impl Instructions {
         };
         let cents = u64::try_from(amount).ok().filter(|cents| *cents > 0)?;
         let qr = bank::epc(&account.holder, &account.iban, &account.bic, cents, &reference);
+        let qr = qr.filter(|_| order.total.currency == Currency::EUR);
         let money = |amount| Money { amount, ..order.total }.into();
         Some(Self {
             holder: account.holder.to_string(),
@@ -141,7 +151,8 @@ impl Instructions {
             amount: money(amount),
             received: money(received),
             pay_by: pay_by_ms.map(Time),
-            qr: qr.filter(|_| order.total.currency == Currency::EUR),
+            qr,
+            qr_svg: None,
         })
     }
 }

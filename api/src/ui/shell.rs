@@ -18,6 +18,7 @@ use booking::organizations::Organization;
 use serde::Deserialize;
 
 use crate::app::App;
+use crate::books::shop;
 use crate::problem::Problem;
 use crate::programme::escape::{in_script, markup};
 use crate::programme::{base, jsonld, one};
@@ -208,6 +209,14 @@ async fn event(app: &App, id: EventId, content: &mut Content) -> bool {
     true
 }
 
+async fn gift_shop(app: &App, id: OrganizationId, content: &mut Content) {
+    let Some(organization) = app.cluster.state().organization(id).cloned() else { return };
+    content.say(&format!("Gift vouchers · {}", organization.name), "Give somebody a night out.");
+    look_of(app, id, content).await;
+    let reply = shop::offer(Shared(app.clone()), Id(id), Reading::default()).await;
+    content.answer(format!("/api/v1/organizations/{id}/gift-shop"), reply);
+}
+
 /// How an organization looks, so that its pages look so from the first moment.
 async fn look_of(app: &App, id: OrganizationId, content: &mut Content) {
     let reply = brand::read(Shared(app.clone()), Id(id), Reading::default()).await;
@@ -238,6 +247,8 @@ pub(super) async fn page(app: &App, request: &Parts, found: bool) -> Option<Resp
         }
     } else if let Some(id) = path.strip_prefix("/w/").and_then(|id| id.parse::<ShowtimeId>().ok()) {
         of_showtime(app, id, &mut content).await;
+    } else if let Some(id) = path.strip_prefix("/gift/").and_then(|id| id.parse().ok()) {
+        gift_shop(app, id, &mut content).await;
     }
     if content.head.is_empty() {
         content.say("Usher", "Tickets");
