@@ -119,9 +119,20 @@ fn next(state: &State, retention: &Retention) -> Option<(u64, Turn)> {
     Some((turn.0.saturating_add(retention.ms()), turn))
 }
 
+/// The order for a gift voucher that has its turn next, and when, in ms. It has no show, so its own age counts.
+fn next_gift(state: &State) -> Option<(u64, OrderId)> {
+    let first = |retention: &Retention| {
+        let ids = (retention.organization, 0, OrderId(0))..=(retention.organization, u64::MAX, OrderId(u128::MAX));
+        let ((_, placed_at_ms, id), ()) = state.sales.orders.index().buyers.of_gifts.range(ids).next()?;
+        Some((placed_at_ms.saturating_add(retention.ms()), *id))
+    };
+    state.tenants.retentions.iter().filter_map(|(_, retention)| first(retention)).min()
+}
+
 /// When buyers are to be forgotten next, in ms.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
-    state.tenants.retentions.iter().filter_map(|(_, retention)| next(state, retention)).map(|(due_ms, _)| due_ms).min()
+    let of_shows = state.tenants.retentions.iter().filter_map(|(_, retention)| next(state, retention));
+    of_shows.map(|(due_ms, _)| due_ms).chain(next_gift(state).map(|(due_ms, _)| due_ms)).min()
 }
 
 /// Forgets buyers whose time is over, a bounded number at a time.
@@ -130,6 +141,13 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         return;
     }
     let mut left = limits::FORGOTTEN_PER_TICK_MAX;
+    while left > 0
+        && let Some((_, id)) = next_gift(state).filter(|(due_ms, _)| *due_ms <= cx.now_ms)
+        && let Some(order) = state.order(id).cloned()
+    {
+        desk::blank(state, cx, Actor::Node, &order, (true, Holders::Go));
+        left -= 1;
+    }
     while left > 0 {
         let due = state
             .tenants

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::accounts::User;
 use crate::chunks::ChunkMap;
 use crate::digest;
-use crate::ids::{OrderId, ShowtimeId, UserId, VoucherId};
+use crate::ids::{OrderId, OrganizationId, ShowtimeId, UserId, VoucherId};
 use crate::orders::Order;
 use crate::state::State;
 use crate::text;
@@ -33,6 +33,8 @@ pub(crate) struct Buyers {
     owning: ChunkMap<(ShowtimeId, u128, OrderId), ()>,
     /// Uses of a voucher in orders that own places, by the buyer's address.
     uses: ChunkMap<(VoucherId, u128), u32>,
+    /// Orders for gift vouchers that still name their buyers, by when they were placed, in ms.
+    pub(crate) of_gifts: ChunkMap<(OrganizationId, u64, OrderId), ()>,
 }
 
 fn orders(order: Option<&Order>, keys: Keys) -> impl Iterator<Item = ((u128, OrderId), ())> + Clone {
@@ -44,6 +46,11 @@ fn owning(order: Option<&Order>, keys: Keys) -> impl Iterator<Item = ((ShowtimeI
     parts.flat_map(move |(showtime, id)| keys.into_iter().flatten().map(move |key| ((showtime, key, id), ())))
 }
 
+fn of_gift(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, u64, OrderId), ())> + Clone {
+    let named = order.filter(|order| order.buys().is_some() && !order.buyer.email.is_empty());
+    named.map(|order| ((order.organization, order.placed_at_ms, order.id), ())).into_iter()
+}
+
 fn uses(order: Option<&Order>) -> Vec<VoucherId> {
     order.map_or_else(Vec::new, |order| redemption::uses(&order.parts))
 }
@@ -52,6 +59,7 @@ impl Buyers {
     pub(super) fn turn(&mut self, before: Option<&Order>, after: Option<&Order>) {
         let (was, now) = (keys(before), keys(after));
         self.orders.turn(orders(before, was), orders(after, now));
+        self.of_gifts.turn(of_gift(before), of_gift(after));
         let owns = |order: &&Order| order.owns().is_some();
         let (before, after) = (before.filter(owns), after.filter(owns));
         self.owning.turn(owning(before, was), owning(after, now));

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use booking::books::report::By;
 use booking::books::shop::GiftShop;
 use booking::books::tenders::Method;
-use booking::command::{Fact, NewGift, OrderGift, Pay, PayRest, RefundOrder, RefundToGift, ReportPayment, SetGiftShop};
+use booking::command::{
+    Fact, NewGift, OrderGift, Pay, PayRest, RefundOrder, RefundToGift, ReportPayment, SetGiftShop, SetRetention,
+};
 use booking::ids::{GiftId, OrderId, PaymentId, RefundId};
 use booking::letters::Letter;
 use booking::limits::{DAY_MS, PAYMENT_TIME_MS};
@@ -89,6 +91,22 @@ fn a_voucher_exists_once_it_is_paid_and_is_a_debt_and_not_a_sale() {
     assert_eq!(office.cancel(slow), Err(Conflict::GiftInUse.into()));
     let refund = office.cancel(paid).unwrap().refunds[0].clone();
     assert_eq!((refund.amount, refund.state, office.left_on("ONE")), (5_000, RefundState::Pending, Some((0, 0))));
+}
+
+#[test]
+fn whoever_bought_a_voucher_is_forgotten_in_time_and_the_voucher_stays() {
+    let mut office = Office::new();
+    office.open_shop();
+    office.ask(Command::SetRetention(SetRetention { organization: SHOP, months: Some(1) })).unwrap();
+    let card = office.by_card();
+    let order = office.order_gift("ONE", 5_000, card).unwrap().id;
+    office.capture(order, 5_000).unwrap();
+    office.pass(30 * DAY_MS - 1);
+    assert_eq!(&*office.house.state.order(order).unwrap().buyer.name, "Ada");
+    office.pass(1);
+    let order = office.house.state.order(order).unwrap();
+    assert_eq!((&*order.buyer.email, &*order.buys().unwrap().message), ("", ""));
+    assert_eq!(office.left_on("ONE"), Some((5_000, 5_000)));
 }
 
 #[test]
