@@ -368,6 +368,99 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/awaited-transfers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List orders that await a transfer */
+        get: operations["get_awaited-transfers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bank-account": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the bank account */
+        get: operations["get_bank-account"];
+        /** Change the bank account */
+        put: operations["put_bank-account"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bank-credits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List bank credits, newest first */
+        get: operations["get_bank-credits"];
+        put?: never;
+        /**
+         * Record a transfer by hand
+         * @description The same amount for the same order in a later statement is recognised, and does not count again.
+         */
+        post: operations["post_bank-credits"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bank-credits/{credit}/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Assign, ignore or return a bank credit */
+        post: operations["post_bank-credits_credit_decision"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bank-statements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import a bank statement
+         * @description CAMT.053 or CSV, up to 10 MB. Credits pay the orders whose references they have. Those that were imported before change nothing.
+         */
+        post: operations["post_bank-statements"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/categories": {
         parameters: {
             query?: never;
@@ -836,6 +929,64 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/gift-balance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the balance of a gift voucher
+         * @description Changes nothing. After ten wrong codes, one can be tried every 30 seconds.
+         */
+        post: operations["post_gift-balance"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/gift-orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Order a gift voucher
+         * @description Paid through the provider or by transfer, like tickets. The order then has the code in `gift`.
+         */
+        post: operations["post_gift-orders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/gift-shop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the settings of the gift shop */
+        get: operations["get_gift-shop"];
+        /** Change the settings of the gift shop */
+        put: operations["put_gift-shop"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/gift-vouchers": {
         parameters: {
             query?: never;
@@ -1186,7 +1337,7 @@ export interface paths {
         put?: never;
         /**
          * Create an order from holds
-         * @description Takes all holds or none, and needs the token of each. Orders that cost nothing and sales at the box office (scope `sell`) are `paid` at once. Any other order is `pending`: it keeps its seats until `payments[0].pays_until`, and the buyer pays at `payments[0].page`. If the page is not there yet, get the order again.
+         * @description Takes all holds or none, and needs the token of each. Orders that cost nothing and sales at the box office (scope `sell`) are `paid` at once. Any other order is `pending`: it keeps its seats until `payments[0].pays_until`, and the buyer pays at `payments[0].page` or as `transfer` says. If the page is not there yet, get the order again.
          */
         post: operations["post_orders"];
         delete?: never;
@@ -1390,7 +1541,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Pay a refund out
+         * Pay out a refund
          * @description For a refund with `to_pay_out`. `gift` without a code issues a new voucher; `invoice` reduces what is unpaid.
          */
         post: operations["post_orders_order_payouts"];
@@ -1605,6 +1756,26 @@ export interface paths {
          * @description Removes the example with everything that was done on it: orders, tickets, holds, waitlist entries and e-mails. Online payments are refunded first. Whatever belongs to other events stays. This cannot be undone.
          */
         delete: operations["delete_organizations_organization_example"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{organization}/gift-shop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the gift vouchers on sale
+         * @description 404 if the organization sells none online.
+         */
+        get: operations["get_organizations_organization_gift-shop"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1959,6 +2130,26 @@ export interface paths {
          * @description Codes signed with the previous 15 keys stay valid. Tickets opened from now on show a code signed with the new key.
          */
         post: operations["post_organizations_organization_ticket-keys"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/payment-options": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask how holds can be paid
+         * @description Changes nothing, and needs the token of each hold.
+         */
+        post: operations["post_payment-options"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3815,6 +4006,101 @@ export interface components {
             tiers: components["schemas"]["TierAvailability"][];
             waitlist: components["schemas"]["WaitlistSummary"];
         };
+        BankAccount: {
+            /** @description May be empty. */
+            bic: string;
+            currency: string;
+            /**
+             * Format: int32
+             * @description Days to pay: 1 to 60.
+             */
+            days: number;
+            /**
+             * Format: int32
+             * @description Days that seats are kept after that: up to 14. Both periods must end before the show.
+             */
+            grace_days: number;
+            holder: string;
+            iban: string;
+            /** @description Whether buyers can pay by transfer. */
+            offered: boolean;
+            /**
+             * Format: int32
+             * @description The percentage of a showtime's places that may wait for transfers.
+             */
+            share: number;
+        };
+        BankCredit: {
+            amount: components["schemas"]["Money"];
+            /** @description The day, as `2026-03-31`. */
+            booked: string;
+            /** @description Recorded by staff, and not seen in a statement yet. */
+            by_hand: boolean;
+            iban: string;
+            id: string;
+            orders: components["schemas"]["BankCreditOrder"][];
+            /** @description Like `iban` and `text`, empty after 180 days. */
+            payer: string;
+            /** @description What has paid for nothing: it waits for more, or has to go back. */
+            rest: components["schemas"]["Money"];
+            state: components["schemas"]["BankCreditState"];
+            text: string;
+            why?: components["schemas"]["BankCreditReason"] | null;
+        };
+        BankCreditBody: {
+            /**
+             * Format: int64
+             * @description In minor units.
+             */
+            amount: number;
+            order: string;
+        };
+        BankCreditOrder: {
+            buyer: string;
+            id: string;
+        };
+        /** @enum {string} */
+        BankCreditReason: "late" | "cancelled" | "too_much";
+        /** @enum {string} */
+        BankCreditState: "unmatched" | "ignored" | "paid" | "short" | "to_return" | "returned";
+        /** @description Exactly one of these. */
+        BankDecisionBody: {
+            /** @description It has nothing to do with tickets. */
+            ignore?: boolean | null;
+            /** @description The credit, or its rest, is for this order. */
+            order?: string | null;
+            /** @description Its rest has been sent back. */
+            returned?: boolean | null;
+        };
+        /** @enum {string} */
+        BankFormat: "camt" | "csv";
+        BankImport: {
+            /** @description In the file. The next five add up to this. */
+            credits: number;
+            /** @description Left out, like `pending`. */
+            debits: number;
+            format: components["schemas"]["BankFormat"];
+            /**
+             * Format: int32
+             * @description Imported or recorded before.
+             */
+            known: number;
+            /** Format: int32 */
+            paid: number;
+            pending: number;
+            /** Format: int32 */
+            short: number;
+            /** Format: int32 */
+            to_return: number;
+            /** Format: int32 */
+            unmatched: number;
+            /** @description The first 100 entries that could not be read. */
+            unreadable: components["schemas"]["BankUnreadable"][];
+        };
+        BankUnreadable: {
+            line: number;
+            why: string;
+        };
         /** @description Lets Usher choose the best seats. */
         BestBody: {
             /**
@@ -3867,6 +4153,8 @@ export interface components {
             logo?: components["schemas"]["EventImage"] | null;
             name: string;
             poster?: components["schemas"]["EventImage"] | null;
+            /** @description Its gift shop is open. Read only. */
+            sells_gifts?: boolean | null;
             texts?: components["schemas"]["Texts"];
         };
         BrandBody: {
@@ -4099,7 +4387,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description Its current name; null if it no longer exists. */
@@ -4591,6 +4879,67 @@ export interface components {
             sections: components["schemas"]["PlanSection"][];
             size: components["schemas"]["Point"];
         };
+        GiftBalance: {
+            /** @description What can be spent now. */
+            balance: components["schemas"]["Money"];
+        };
+        GiftBalanceBody: {
+            code: string;
+            organization: string;
+        };
+        GiftCredit: {
+            amount: components["schemas"]["Money"];
+            code: string;
+        };
+        GiftOrder: {
+            hold: string;
+            order: components["schemas"]["Order"];
+            /** @description Opens the order, like the token of a hold. */
+            token: string;
+        };
+        GiftOrderBody: {
+            /**
+             * Format: int64
+             * @description In minor units.
+             */
+            amount: number;
+            buyer: components["schemas"]["Buyer"];
+            /** @description Printed on the voucher. */
+            message?: string;
+            organization: string;
+            payment: components["schemas"]["PaymentBody"];
+        };
+        GiftShare: {
+            /** @description What it pays. */
+            amount: components["schemas"]["Money"];
+            code: string;
+            /** @description Its balance afterwards. */
+            left: components["schemas"]["Money"];
+        };
+        /** @description Amounts are in minor units. */
+        GiftShop: {
+            /** @description Up to six suggestions. */
+            amounts: number[];
+            currency: string;
+            /** Format: int64 */
+            max: number;
+            /** Format: int64 */
+            min: number;
+            /** @description Whether gift vouchers are sold online. */
+            offered: boolean;
+        };
+        /** @description Amounts are in minor units. */
+        GiftShopOffer: {
+            amounts: number[];
+            currency: string;
+            /** Format: int64 */
+            max: number;
+            /** Format: int64 */
+            min: number;
+            /** @description Of the organization. */
+            name: string;
+            transfer?: components["schemas"]["OfferedTransfer"] | null;
+        };
         GiftVoucher: {
             /**
              * Format: int64
@@ -4604,6 +4953,11 @@ export interface components {
             id: string;
             issued_at: components["schemas"]["Time"];
             note: string;
+            /**
+             * Format: int64
+             * @description The part of the balance that unpaid orders are waiting to use.
+             */
+            reserved: number;
             /** @description The last 200; not in lists. */
             uses?: components["schemas"]["GiftVoucherUse"][] | null;
         };
@@ -5094,6 +5448,10 @@ export interface components {
          * @enum {string}
          */
         Numbering: "plain" | "right_to_left" | "odd_even" | "centre_out";
+        /** @description An order can be paid by bank transfer. */
+        OfferedTransfer: {
+            pay_by: components["schemas"]["Time"];
+        };
         /** @description A ticket sold in another ticket system. Only its showtime and its seat or area are required. */
         OldTicket: {
             /**
@@ -5164,6 +5522,7 @@ export interface components {
             /** @description The questions and the buyer's answers. */
             asked?: components["schemas"]["Asked"][];
             buyer: components["schemas"]["Buyer"];
+            gift?: components["schemas"]["OrderedGift"] | null;
             history: components["schemas"]["OrderStep"][];
             id: string;
             /** @description What has been paid of it since. */
@@ -5172,6 +5531,8 @@ export interface components {
             /** @description Note by staff; only visible to staff. */
             note?: string | null;
             organization: string;
+            /** @description The account that the last transfer came from; staff only. */
+            payer_iban?: string | null;
             /** @description One, or one for each tender. */
             payments: components["schemas"]["OrderPayment"][];
             placed_at: components["schemas"]["Time"];
@@ -5182,7 +5543,9 @@ export interface components {
             /** @description `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`. */
             state: string;
             tickets: components["schemas"]["Ticket"][];
+            to_return?: components["schemas"]["Money"] | null;
             total: components["schemas"]["Money"];
+            transfer?: components["schemas"]["Transfer"] | null;
             unpaid?: components["schemas"]["Money"] | null;
         };
         OrderBody: {
@@ -5225,7 +5588,7 @@ export interface components {
             zone: string;
         };
         OrderLetter: components["schemas"]["Delivery"] & {
-            /** @description `tickets`, `refund`, `payment_failed`, `passed_on` (to a ticket's new holder), `void` (to the holder of a cancelled ticket), `reseated`, `moved`, `postponed`, `cancelled` (the showtime), `reminder`, `thanks`, `message` (by staff), `orders` (links that the buyer requested) or `trial` (a test of a template). */
+            /** @description `tickets`, `refund`, `payment_failed`, `passed_on` (to a ticket's new holder), `void` (to the holder of a cancelled ticket), `reseated`, `moved`, `postponed`, `cancelled` (the showtime), `reminder`, `thanks`, `message` (by staff), `transfer`, `gift_voucher`, `invoice`, `orders` (links that the buyer requested) or `trial` (a test of a template). */
             about: string;
             at: components["schemas"]["Time"];
             id: string;
@@ -5240,14 +5603,14 @@ export interface components {
             /** @description For payments by the provider. */
             id?: string | null;
             kind?: components["schemas"]["PaymentKind"] | null;
-            /** @description `box_office`, `free` (there was nothing to pay), `imported` (paid in another ticket system, where the order's number was `reference`) or the payment provider's name. */
+            /** @description `box_office`, `free` (there was nothing to pay), `imported` (paid in another ticket system, where the order's number was `reference`), `transfer`, `gift` or the payment provider's name. */
             method: string;
             /** @description Where the buyer can pay, while payment is due. */
             page?: string | null;
             pays_until?: components["schemas"]["Time"] | null;
             /** @description The provider's ID of the payment, or the reference of a tender. */
             reference?: string | null;
-            /** @description `creating` (waiting for the provider), `awaiting_buyer`, `capturing` (authorized, seats are kept) or `captured`; `lapsing`, `voiding` and `voided` if it will not be paid. */
+            /** @description `creating` (waiting for the provider), `awaiting_buyer`, `capturing` (authorized, seats are kept) or `captured`; `lapsing`, `voiding` and `voided` if it will not be paid. Until its order is paid, a transfer is `awaiting_transfer` and a gift voucher `reserved`. */
             state: string;
         };
         OrderStep: {
@@ -5264,6 +5627,13 @@ export interface components {
             ticket?: string | null;
             to?: string | null;
             why?: string | null;
+        };
+        OrderedGift: {
+            balance?: components["schemas"]["Money"] | null;
+            /** @description Once it is paid. */
+            code?: string | null;
+            message: string;
+            value: components["schemas"]["Money"];
         };
         Organization: {
             created_at?: components["schemas"]["Time"] | null;
@@ -5295,6 +5665,10 @@ export interface components {
         };
         Page_ApiKey: {
             items: components["schemas"]["ApiKey"][];
+            next_cursor?: string | null;
+        };
+        Page_BankCredit: {
+            items: components["schemas"]["BankCredit"][];
             next_cursor?: string | null;
         };
         Page_Block: {
@@ -5449,8 +5823,10 @@ export interface components {
             /** @description The new password: at least 10 characters. */
             new: string;
         };
-        /** @description `box_office` (staff only), `free` (for orders that cost nothing), or the name of the payment provider, such as `mock`. */
+        /** @description `box_office` (staff only), `free` (for orders that cost nothing, or that gift vouchers cover), `transfer` (to the organization's bank account), or the name of the payment provider, such as `mock`. */
         PaymentBody: {
+            /** @description The codes of up to five gift vouchers, which pay what they can. */
+            gift_vouchers?: string[];
             kind?: components["schemas"]["BoxOfficeKind"] | null;
             /**
              * @example mock
@@ -5469,6 +5845,22 @@ export interface components {
          * @enum {string}
          */
         PaymentKind: "cash" | "comp" | "card" | "transfer" | "invoice" | "gift";
+        PaymentOptions: {
+            due: components["schemas"]["Money"];
+            /** @description Those that are needed. */
+            gifts: components["schemas"]["GiftShare"][];
+            /** @description Whether the organization has issued gift vouchers. */
+            takes_gifts: boolean;
+            total: components["schemas"]["Money"];
+            transfer?: components["schemas"]["OfferedTransfer"] | null;
+        };
+        PaymentOptionsBody: {
+            /** @description Up to five codes. */
+            gift_vouchers?: string[];
+            holds: string[];
+            /** @description As for an order. */
+            voucher?: string | null;
+        };
         PayoutBody: {
             refund: string;
             tenders: components["schemas"]["TenderBody"][];
@@ -5785,6 +6177,8 @@ export interface components {
         Refund: {
             amount: components["schemas"]["Money"];
             asked_at: components["schemas"]["Time"];
+            /** @description The part that went to gift vouchers at once. `state` is about the rest. */
+            credited?: components["schemas"]["GiftCredit"][];
             id: string;
             /** @description Whether the organization keeps the fees. */
             keeps_fees: boolean;
@@ -5811,6 +6205,11 @@ export interface components {
              * @default []
              */
             tickets: string[];
+            /**
+             * @description Refund to a gift voucher instead of money: the one that paid, or a new one.
+             * @default false
+             */
+            to_gift_voucher: boolean;
         };
         RefundPreview: {
             amount: components["schemas"]["Money"];
@@ -6706,6 +7105,22 @@ export interface components {
             scope: string;
             token_type: string;
         };
+        /** @description Where to send how much. */
+        Transfer: {
+            /** @description Still to be paid. */
+            amount: components["schemas"]["Money"];
+            bic: string;
+            holder: string;
+            iban: string;
+            pay_by?: components["schemas"]["Time"] | null;
+            /** @description The text of a QR code for banking apps (EPC069-12); only for euros. */
+            qr?: string | null;
+            /** @description The same as an SVG picture. */
+            qr_svg?: string | null;
+            /** @description What has arrived so far. */
+            received: components["schemas"]["Money"];
+            reference: string;
+        };
         /** @description The ticket's new holder. */
         TransferBody: {
             email?: string;
@@ -7155,13 +7570,13 @@ export interface components {
                 "text/html": string;
             };
         };
-        /** @description The node's ID */
+        /** @description The credit */
         201: {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["NodeIdJson"];
+                "application/json": components["schemas"]["BankCredit"];
             };
         };
         /** @description The e-mail will be sent shortly */
@@ -7225,8 +7640,26 @@ export interface components {
                 "application/json": components["schemas"]["TokenRefusal"];
             };
         };
-        /** @description The message */
+        /** @description The hold */
         "200-10": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Hold"];
+            };
+        };
+        /** @description The settings */
+        "200-11": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["InvoiceSettings"];
+            };
+        };
+        /** @description The message */
+        "200-12": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7235,7 +7668,7 @@ export interface components {
             };
         };
         /** @description An iCalendar file */
-        "200-11": {
+        "200-13": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7244,7 +7677,7 @@ export interface components {
             };
         };
         /** @description The profile */
-        "200-12": {
+        "200-14": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7253,7 +7686,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-13": {
+        "200-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7262,7 +7695,7 @@ export interface components {
             };
         };
         /** @description The quiet hours */
-        "200-14": {
+        "200-16": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7271,7 +7704,7 @@ export interface components {
             };
         };
         /** @description The retention rule */
-        "200-15": {
+        "200-17": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7280,7 +7713,7 @@ export interface components {
             };
         };
         /** @description The newest 16 keys */
-        "200-16": {
+        "200-18": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7289,30 +7722,12 @@ export interface components {
             };
         };
         /** @description The plan */
-        "200-17": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Plan"];
-            };
-        };
-        /** @description The schedule */
-        "200-18": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["ReportSchedule"];
-            };
-        };
-        /** @description The briefing */
         "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Briefing"];
+                "application/json": components["schemas"]["Plan"];
             };
         };
         /** @description The account */
@@ -7324,8 +7739,26 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description Progress of the refunds */
+        /** @description The schedule */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["ReportSchedule"];
+            };
+        };
+        /** @description The briefing */
+        "200-21": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Briefing"];
+            };
+        };
+        /** @description Progress of the refunds */
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7334,7 +7767,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-21": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7343,7 +7776,7 @@ export interface components {
             };
         };
         /** @description The subscription */
-        "200-22": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7352,7 +7785,7 @@ export interface components {
             };
         };
         /** @description The notes */
-        "200-23": {
+        "200-25": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7361,7 +7794,7 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-24": {
+        "200-26": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7370,7 +7803,7 @@ export interface components {
             };
         };
         /** @description The views */
-        "200-25": {
+        "200-27": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7379,7 +7812,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-26": {
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7388,7 +7821,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-27": {
+        "200-29": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7423,8 +7856,17 @@ export interface components {
                 "text/csv": string;
             };
         };
-        /** @description The client */
+        /** @description The account */
         "200-6": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["BankAccount"];
+            };
+        };
+        /** @description The client */
+        "200-7": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7433,21 +7875,12 @@ export interface components {
             };
         };
         /** @description The keys, oldest first */
-        "200-7": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["SigningKeys"];
-            };
-        };
-        /** @description The hold */
         "200-8": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Hold"];
+                "application/json": components["schemas"]["SigningKeys"];
             };
         };
         /** @description The settings */
@@ -7456,11 +7889,20 @@ export interface components {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["InvoiceSettings"];
+                "application/json": components["schemas"]["GiftShop"];
+            };
+        };
+        /** @description The venue */
+        "201-10": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Venue"];
             };
         };
         /** @description The voucher */
-        "201-10": {
+        "201-11": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7468,8 +7910,17 @@ export interface components {
                 "application/json": components["schemas"]["Voucher"];
             };
         };
-        /** @description The event */
+        /** @description The node's ID */
         "201-2": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["NodeIdJson"];
+            };
+        };
+        /** @description The event */
+        "201-3": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7478,7 +7929,7 @@ export interface components {
             };
         };
         /** @description The showtime */
-        "201-3": {
+        "201-4": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7487,7 +7938,7 @@ export interface components {
             };
         };
         /** @description The voucher */
-        "201-4": {
+        "201-5": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7496,7 +7947,7 @@ export interface components {
             };
         };
         /** @description The image */
-        "201-5": {
+        "201-6": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7505,7 +7956,7 @@ export interface components {
             };
         };
         /** @description The order */
-        "201-6": {
+        "201-7": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7514,7 +7965,7 @@ export interface components {
             };
         };
         /** @description The waitlist entry */
-        "201-7": {
+        "201-8": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7523,21 +7974,12 @@ export interface components {
             };
         };
         /** @description The till */
-        "201-8": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Till"];
-            };
-        };
-        /** @description The venue */
         "201-9": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Venue"];
+                "application/json": components["schemas"]["Till"];
             };
         };
         /** @description Removed */
@@ -8173,6 +8615,165 @@ export interface operations {
             200: components["responses"]["200-5"];
         };
     };
+    "get_awaited-transfers": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-3"];
+        };
+    };
+    "get_bank-account": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-6"];
+        };
+    };
+    "put_bank-account": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankAccount"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-6"];
+        };
+    };
+    "get_bank-credits": {
+        parameters: {
+            query?: {
+                /** @description `open`: only those that are `unmatched`, `short` or `to_return` */
+                state?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of credits */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_BankCredit"];
+                };
+            };
+        };
+    };
+    "post_bank-credits": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankCreditBody"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201"];
+        };
+    };
+    "post_bank-credits_credit_decision": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the credit */
+                credit: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankDecisionBody"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201"];
+        };
+    };
+    "post_bank-statements": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description What became of its entries */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankImport"];
+                };
+            };
+        };
+    };
     get_categories: {
         parameters: {
             query?: {
@@ -8278,7 +8879,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-6"];
+            200: components["responses"]["200-7"];
         };
     };
     delete_clients_client: {
@@ -8320,7 +8921,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-6"];
+            200: components["responses"]["200-7"];
         };
     };
     get_cluster: {
@@ -8527,7 +9128,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201"];
+            201: components["responses"]["201-2"];
         };
     };
     delete_cluster_nodes_node: {
@@ -8593,7 +9194,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201"];
+            200: components["responses"]["201-2"];
         };
     };
     get_cluster_operators: {
@@ -8705,7 +9306,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-7"];
+            200: components["responses"]["200-8"];
         };
     };
     "post_cluster_signing-keys": {
@@ -8720,7 +9321,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-7"];
+            201: components["responses"]["200-8"];
         };
     };
     get_events: {
@@ -8771,7 +9372,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-2"];
+            201: components["responses"]["201-3"];
         };
     };
     get_events_event: {
@@ -8792,7 +9393,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-2"];
+            200: components["responses"]["201-3"];
         };
     };
     delete_events_event: {
@@ -8834,7 +9435,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-2"];
+            200: components["responses"]["201-3"];
         };
     };
     get_events_event_check: {
@@ -8947,7 +9548,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-3"];
+            201: components["responses"]["201-4"];
         };
     };
     post_events_event_showtimes_series: {
@@ -8990,6 +9591,97 @@ export interface operations {
                     "application/json": components["schemas"]["Series"];
                 };
             };
+        };
+    };
+    "post_gift-balance": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiftBalanceBody"];
+            };
+        };
+        responses: {
+            /** @description The balance */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftBalance"];
+                };
+            };
+        };
+    };
+    "post_gift-orders": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiftOrderBody"];
+            };
+        };
+        responses: {
+            /** @description The order and its token */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftOrder"];
+                };
+            };
+        };
+    };
+    "get_gift-shop": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-9"];
+        };
+    };
+    "put_gift-shop": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiftShop"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-9"];
         };
     };
     "get_gift-vouchers": {
@@ -9040,7 +9732,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-4"];
+            201: components["responses"]["201-5"];
         };
     };
     "get_gift-vouchers_gift": {
@@ -9061,7 +9753,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-4"];
+            200: components["responses"]["201-5"];
         };
     };
     get_holds_hold: {
@@ -9082,7 +9774,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-8"];
+            200: components["responses"]["200-10"];
         };
     };
     delete_holds_hold: {
@@ -9126,7 +9818,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-8"];
+            200: components["responses"]["200-10"];
         };
     };
     get_images: {
@@ -9177,7 +9869,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-5"];
+            201: components["responses"]["201-6"];
         };
     };
     get_images_image: {
@@ -9198,7 +9890,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-5"];
+            200: components["responses"]["201-6"];
         };
     };
     patch_images_image: {
@@ -9222,7 +9914,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-5"];
+            200: components["responses"]["201-6"];
         };
     };
     "get_invoice-settings": {
@@ -9240,7 +9932,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-9"];
+            200: components["responses"]["200-11"];
         };
     };
     "put_invoice-settings": {
@@ -9259,7 +9951,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-9"];
+            200: components["responses"]["200-11"];
         };
     };
     get_invoices: {
@@ -9526,7 +10218,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-10"];
+            200: components["responses"]["200-12"];
         };
     };
     get_openapi_json: {
@@ -9607,7 +10299,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-6"];
+            201: components["responses"]["201-7"];
         };
     };
     get_orders_csv: {
@@ -9695,7 +10387,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-6"];
+            200: components["responses"]["201-7"];
         };
     };
     patch_orders_order: {
@@ -9719,7 +10411,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-6"];
+            200: components["responses"]["201-7"];
         };
     };
     get_orders_order_calendar_ics: {
@@ -9740,7 +10432,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-11"];
+            200: components["responses"]["200-13"];
         };
     };
     post_orders_order_cancel: {
@@ -9762,7 +10454,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-6"];
+            200: components["responses"]["201-7"];
         };
     };
     patch_orders_order_contact: {
@@ -9926,7 +10618,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-6"];
+            201: components["responses"]["201-7"];
         };
     };
     post_orders_order_payouts: {
@@ -9948,7 +10640,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-6"];
+            201: components["responses"]["201-7"];
         };
     };
     post_orders_order_refunds: {
@@ -9970,7 +10662,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-6"];
+            201: components["responses"]["201-7"];
         };
     };
     post_orders_order_refunds_preview: {
@@ -10022,7 +10714,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-6"];
+            200: components["responses"]["201-7"];
         };
     };
     get_orders_order_tickets: {
@@ -10130,7 +10822,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-12"];
+            200: components["responses"]["200-14"];
         };
     };
     patch_organizations_organization: {
@@ -10154,7 +10846,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-12"];
+            200: components["responses"]["200-14"];
         };
     };
     post_organizations_organization_erasures: {
@@ -10234,7 +10926,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-11"];
+            200: components["responses"]["200-13"];
         };
     };
     get_organizations_organization_example: {
@@ -10317,6 +11009,35 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+        };
+    };
+    "get_organizations_organization_gift-shop": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization-3"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What can be bought */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftShopOffer"];
+                };
             };
         };
     };
@@ -10621,7 +11342,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-13"];
+            200: components["responses"]["200-15"];
         };
     };
     "put_organizations_organization_message-settings": {
@@ -10643,7 +11364,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-13"];
+            200: components["responses"]["200-15"];
         };
     };
     "get_organizations_organization_quiet-hours": {
@@ -10664,7 +11385,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-16"];
         };
     };
     "put_organizations_organization_quiet-hours": {
@@ -10686,7 +11407,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-16"];
         };
     };
     get_organizations_organization_retention: {
@@ -10707,7 +11428,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-15"];
+            200: components["responses"]["200-17"];
         };
     };
     put_organizations_organization_retention: {
@@ -10729,7 +11450,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-15"];
+            200: components["responses"]["200-17"];
         };
     };
     get_organizations_organization_templates: {
@@ -10994,7 +11715,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-16"];
+            200: components["responses"]["200-18"];
         };
     };
     "post_organizations_organization_ticket-keys": {
@@ -11012,7 +11733,34 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-16"];
+            201: components["responses"]["200-18"];
+        };
+    };
+    "post_payment-options": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentOptionsBody"];
+            };
+        };
+        responses: {
+            /** @description What is due, and how it can be paid */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentOptions"];
+                };
+            };
         };
     };
     post_payments_webhook: {
@@ -11082,7 +11830,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-17"];
+            200: components["responses"]["200-19"];
         };
     };
     delete_plans_plan: {
@@ -11176,7 +11924,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-20"];
         };
     };
     "put_report-schedule": {
@@ -11195,13 +11943,13 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-20"];
         };
     };
     get_reports: {
         parameters: {
             query?: {
-                /** @description What has a row */
+                /** @description What to group by */
                 by?: components["schemas"]["ReportBy"];
                 /** @description First day */
                 from?: components["parameters"]["from-2"];
@@ -11645,7 +12393,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-3"];
+            200: components["responses"]["201-4"];
         };
     };
     delete_showtimes_showtime: {
@@ -11687,7 +12435,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-3"];
+            200: components["responses"]["201-4"];
         };
     };
     get_showtimes_showtime_attendance: {
@@ -11878,7 +12626,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-21"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -11900,7 +12648,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-21"];
         };
     };
     "get_showtimes_showtime_door-list": {
@@ -11988,7 +12736,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-8"];
+            201: components["responses"]["200-10"];
         };
     };
     get_showtimes_showtime_messages: {
@@ -12043,7 +12791,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-10"];
+            201: components["responses"]["200-12"];
         };
     };
     post_showtimes_showtime_messages_preview: {
@@ -12124,7 +12872,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-22"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -12146,7 +12894,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-20"];
+            201: components["responses"]["200-22"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -12345,7 +13093,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-23"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -12367,7 +13115,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-7"];
+            201: components["responses"]["201-8"];
         };
     };
     patch_showtimes_showtime_waitlist: {
@@ -12391,7 +13139,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-23"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -12525,7 +13273,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-24"];
         };
     };
     put_subscriptions_token: {
@@ -12547,7 +13295,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-24"];
         };
     };
     get_tasks: {
@@ -12780,7 +13528,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-8"];
+            201: components["responses"]["201-9"];
         };
     };
     get_tills_current: {
@@ -12827,7 +13575,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-8"];
+            200: components["responses"]["201-9"];
         };
     };
     post_tills_till_close: {
@@ -12849,7 +13597,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-8"];
+            200: components["responses"]["201-9"];
         };
     };
     post_tills_till_movements: {
@@ -12871,7 +13619,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-8"];
+            201: components["responses"]["201-9"];
         };
     };
     "get_unpaid-orders": {
@@ -12944,7 +13692,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-9"];
+            201: components["responses"]["201-10"];
         };
     };
     get_venues_venue: {
@@ -12965,7 +13713,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-10"];
         };
     };
     delete_venues_venue: {
@@ -13007,7 +13755,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-10"];
         };
     };
     get_venues_venue_notes: {
@@ -13028,7 +13776,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-25"];
         };
     };
     put_venues_venue_notes: {
@@ -13050,7 +13798,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-25"];
         };
     };
     get_venues_venue_plans: {
@@ -13112,8 +13860,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
-            201: components["responses"]["200-17"];
+            200: components["responses"]["200-26"];
+            201: components["responses"]["200-19"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -13138,8 +13886,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
-            201: components["responses"]["200-17"];
+            200: components["responses"]["200-26"];
+            201: components["responses"]["200-19"];
         };
     };
     get_venues_venue_views: {
@@ -13160,7 +13908,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-27"];
         };
     };
     put_venues_venue_views: {
@@ -13182,7 +13930,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-27"];
         };
     };
     get_vouchers: {
@@ -13233,7 +13981,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-10"];
+            201: components["responses"]["201-11"];
         };
     };
     post_vouchers_bulk: {
@@ -13281,7 +14029,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["201-11"];
         };
     };
     delete_vouchers_voucher: {
@@ -13323,7 +14071,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["201-11"];
         };
     };
     get_waitlist_entry: {
@@ -13344,7 +14092,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-8"];
         };
     };
     delete_waitlist_entry: {
@@ -13362,7 +14110,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-8"];
         };
     };
     patch_waitlist_entry: {
@@ -13386,7 +14134,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-8"];
         };
     };
     post_waitlist_entry_confirmation: {
@@ -13404,7 +14152,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-8"];
         };
     };
     patch_waitlist_entry_contact: {
@@ -13454,7 +14202,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-8"];
         };
     };
     get_docs: {
@@ -13651,7 +14399,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-28"];
         };
     };
     post_oauth_logout: {
@@ -13667,7 +14415,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-28"];
         };
     };
     post_oauth_revoke: {
@@ -13725,7 +14473,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-29"];
         };
     };
     post_oauth_userinfo: {
@@ -13741,7 +14489,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-29"];
         };
     };
     get_problems_code: {
