@@ -1,42 +1,17 @@
-//! The desk: selling, reserving, paying out, invoices, gift vouchers and printing. Each scenario has a date or an organization of its own.
+//! The desk: selling, paying out, invoices, gift vouchers and printing. Each scenario has a date or an organization of its own.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { api, showtimeLike, signIn, until } from './demo.mjs';
+import { button, clean, clerk, focused, hold, printed } from './clerk.mjs';
+import { api, showtimeLike, until } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
-import { barriers, DESK, live, PHONE, tooWide, visitor } from './visitor.mjs';
+import { live } from './visitor.mjs';
 
 const LATER = '2099-05-01T18:00:00Z';
 
-/** A signed-in page that records in `printed` what it would print. */
-async function clerk(demo, path, who = undefined, options = DESK) {
-  const page = await visitor(options);
-  await page.addInitScript(() => {
-    window.printed = [];
-    window.print = () => {
-      const paper = document.querySelector('.printout');
-      window.printed.push({ text: paper.textContent, codes: [...paper.querySelectorAll('img')].map((code) => code.src), page: document.adoptedStyleSheets.at(-1).cssRules[0].cssText });
-      dispatchEvent(new Event('afterprint'));
-    };
-  });
-  await signIn(demo, page, who);
-  await page.goto(demo.url + path);
-  return page;
-}
-const printed = async (page, nth) => (await page.waitForFunction((n) => window.printed[n], nth)).jsonValue();
-const focused = (page, selector) => page.locator(`${selector}:focus`).waitFor();
-const button = (within, name) => within.getByRole('button', { name, exact: typeof name === 'string' });
-const clean = async (page) => assert.deepEqual([await barriers(page), await tooWide(page), page.complaints], [[], '', []]);
 const order = (demo, id) => api(demo, 'GET', `/api/v1/orders/${id}?consistency=linearizable`);
 const places = async (demo, id) => (await api(demo, 'GET', `/api/v1/showtimes/${id}/availability?consistency=linearizable`)).places;
 
-/** Types a number of tickets and Enter, and waits until they can be paid for. */
-async function hold(page, quantity) {
-  await focused(page, '[data-cell]');
-  await page.keyboard.type(String(quantity));
-  await page.keyboard.press('Enter');
-  await focused(page, '.given input');
-}
 /** An organization with one date of 50 tickets at €10. */
 async function studio(demo) {
   const { house, owner } = await newHouse(demo, `Studio ${Date.now()}`);
@@ -128,39 +103,6 @@ export const desk = (demo) => ({
     await page.getByRole('link', { name: 'Refund added' }).waitFor();
     assert.equal(await page.locator('[data-balance]').textContent(), '€12.52');
     await clean(page);
-  },
-
-  'desk: tickets are reserved, changed, cancelled and collected on a phone': async () => {
-    const { house, owner, date } = await studio(demo);
-    const page = await clerk(demo, `/admin/desk/${date}`, owner, PHONE);
-    const dialog = page.getByRole('dialog');
-    for (const name of ['Wanda Sedge', 'Linus Burdock']) {
-      await page.locator('[data-cell]').fill('2');
-      await button(page, 'Reserve').click();
-      await dialog.getByLabel('Name').fill(name);
-      await button(dialog, 'Reserve 2 tickets').click();
-      await button(page, new RegExp(`^${name}`)).waitFor();
-    }
-    // Putting a reservation back does not release it.
-    await button(page, /^Wanda/).click();
-    await clean(page);
-    await button(page, 'Keep reserved').click();
-
-    await page.goto(`${demo.url}/admin/reservations`);
-    await button(page, 'Change: Wanda Sedge').click();
-    await dialog.getByLabel('Keep until').selectOption('date');
-    await dialog.getByLabel('Date and time', { exact: true }).fill('2099-04-20T12:00');
-    await clean(page);
-    await button(dialog, 'Save').click();
-    await page.getByText(/20 Apr, 12:00/).and(page.locator('.tag *')).waitFor();
-    await button(page, 'Cancel: Linus Burdock').click();
-    await button(dialog, 'Cancel reservation').click();
-    await page.getByRole('link', { name: 'Collect: Linus Burdock' }).waitFor({ state: 'detached' });
-    await clean(page);
-    await page.getByRole('link', { name: 'Collect: Wanda Sedge' }).click();
-    await button(page, 'Sell and print 2 tickets').click();
-    assert.equal((await order(house, await page.locator('[data-sold]').getAttribute('data-sold'))).buyer.name, 'Wanda Sedge');
-    assert.equal((await places(house, date)).held, 0);
   },
 
   'desk: a group buys on invoice after sales have closed, pays, and gets new tickets on ticket stock': async () => {

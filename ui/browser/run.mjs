@@ -14,6 +14,7 @@ import { dates } from './dates.mjs';
 import { startDemo } from './demo.mjs';
 import { desk } from './desk.mjs';
 import { door } from './door.mjs';
+import { evening } from './evening.mjs';
 import { events } from './event.mjs';
 import { extra } from './extra.mjs';
 import { first } from './first.mjs';
@@ -71,7 +72,7 @@ async function each(scenarios, beside) {
 
 try {
   await open();
-  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...waitlist(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...books(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
+  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...waitlist(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
   const chosen = scenarios.filter(([name]) => wanted.some((words) => name.includes(words.trim())));
   await each(chosen.filter(([, run]) => !run.alone), BESIDE);
   await each(chosen.filter(([, run]) => run.alone), 1);
