@@ -22,6 +22,7 @@ export async function clerk(demo, path, who = undefined, options = DESK) {
 export const printed = async (page, nth) => (await page.waitForFunction((n) => window.printed[n], nth)).jsonValue();
 export const focused = (page, selector) => page.locator(`${selector}:focus`).waitFor();
 export const button = (within, name) => within.getByRole('button', { name, exact: typeof name === 'string' });
+export const nav = (page, name) => page.getByRole('link', { name, exact: true }).click();
 export const clean = async (page) => assert.deepEqual([await barriers(page), await tooWide(page), page.complaints], [[], '', []]);
 
 /** Types a number of tickets and Enter, and waits until they can be paid for. */

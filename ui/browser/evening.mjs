@@ -1,6 +1,6 @@
 //! A whole evening at the box office, on the pages alone: from opening the till to the next day's figures.
 import assert from 'node:assert/strict';
-import { button, clean, clerk, downloaded, focused, hold, look, printed, shows } from './clerk.mjs';
+import { button, clean, clerk, downloaded, focused, hold, look, nav, printed, shows } from './clerk.mjs';
 import { api } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
@@ -9,7 +9,6 @@ import { DESK, PHONE } from './visitor.mjs';
 const POINTS_PER_MM = 72 / 25.4;
 const DAY_MS = 86_400_000;
 
-const nav = (page, name) => page.getByRole('link', { name, exact: true }).click();
 /** The figure on a line of a calculation. */
 const line = (within, name) => within.locator(`dt:text-is("${name}") + dd`);
 

@@ -7,6 +7,7 @@ import { access } from './access.mjs';
 import { account } from './account.mjs';
 import { alerts } from './alerts.mjs';
 import { audiences } from './audience.mjs';
+import { bank } from './bank.mjs';
 import { books } from './books.mjs';
 import { buying } from './buying.mjs';
 import { contention } from './contention.mjs';
@@ -72,7 +73,7 @@ async function each(scenarios, beside) {
 
 try {
   await open();
-  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...waitlist(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
+  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...waitlist(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...bank(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
   const chosen = scenarios.filter(([name]) => wanted.some((words) => name.includes(words.trim())));
   await each(chosen.filter(([, run]) => !run.alone), BESIDE);
   await each(chosen.filter(([, run]) => run.alone), 1);

@@ -534,7 +534,7 @@ export const staff = (demo) => ({
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     const order = await sold(demo, id, 2);
     const page = await clerk(demo, '/admin', options);
-    for (const [path, ready] of [['', '.ticket'], [`/house/${id}`, '[role=grid]'], [`/waitlist/${id}`, 'fieldset'], [`/sale/${id}`, '[data-cell]'], ['/orders', 'tr[data-order]'], [`/order/${order.id}`, 'h1[data-state]'], ['/door', 'main li a'], [`/door/${id}`, '.verdict'], ['/cluster', '[data-node]'], ['/nothing', 'h1']]) {
+    for (const [path, ready] of [['', '.ticket'], [`/house/${id}`, '[role=grid]'], [`/waitlist/${id}`, 'fieldset'], [`/sale/${id}`, '[data-cell]'], ['/orders', 'tr[data-order]'], [`/order/${order.id}`, 'h1[data-state]'], ['/bank', '.empty, [data-credit]'], ['/bank/settings', 'form'], ['/door', 'main li a'], [`/door/${id}`, '.verdict'], ['/cluster', '[data-node]'], ['/nothing', 'h1']]) {
       await page.goto(`${demo.url}/admin${path}`);
       await page.locator(ready).first().waitFor();
       assert.deepEqual(await barriers(page), [], path);

@@ -1,5 +1,5 @@
 <!-- An order as staff see it: tickets, payments, invoices, answers and history. Here they print tickets again, move or refund
-     them, pay out refunds, and record that an invoice was paid. -->
+     them, pay out refunds, and record that an invoice was paid or a transfer arrived. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
@@ -15,12 +15,16 @@
   import { nameOf } from './owners';
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
+  import OrderedGift from './orders/OrderedGift.svelte';
   import OrderInvoices from './orders/OrderInvoices.svelte';
-  import { refundsDue } from './orders/owed';
+  import { inMoney, refundsDue, transferDue } from './orders/owed';
   import Payments from './orders/Payments.svelte';
   import PayOut from './orders/PayOut.svelte';
   import RecordPayment from './orders/RecordPayment.svelte';
+  import RecordTransfer from './orders/RecordTransfer.svelte';
   import Reprint from './orders/Reprint.svelte';
+  import State from './orders/State.svelte';
+  import Transfer from './orders/Transfer.svelte';
   import { word } from './orders/words';
   import Refusal from './Refusal.svelte';
   import Reseat from './Reseat.svelte';
@@ -35,8 +39,9 @@
   let refused: Problem | undefined = $state.raw();
   let chosen: string[] = $state([]);
   let keepFees = $state(false);
+  let toVoucher = $state(false);
   let reason = $state('');
-  let asks: 'refund' | 'cancel' | 'payment' | 'print' | undefined = $state();
+  let asks: 'refund' | 'cancel' | 'payment' | 'transfer' | 'print' | undefined = $state();
   let busy = $state(false);
   let done = $state('');
   let moving = $state(false);
@@ -45,6 +50,8 @@
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
   const shows = $derived([...new Map(order?.items.map((item) => [item.showtime, item])).values()]);
   const picked = $derived(valid.filter((ticket) => chosen.includes(ticket.id)));
+  const due = $derived(order && transferDue(order));
+  const isUnspentGift = $derived(order?.state === 'paid' && !!order.gift && order.gift.balance?.amount === order.gift.value.amount);
   /** What would go back for the chosen tickets, and for all. */
   const preview = new Preview(() => (chosen.length ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees } } : undefined));
   const sum = $derived(preview.amount);
@@ -68,8 +75,8 @@
     const earlier = order?.refunds.map((refund) => refund.id);
     try {
       if (asks === 'cancel') await given(client.POST('/api/v1/orders/{order}/cancel', { params: { path }, body: { reason: reason.trim() } }));
-      else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, keep_fees: keepFees, reason: reason.trim() } }));
-      done = tell('refund.done');
+      else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, keep_fees: keepFees, to_gift_voucher: toVoucher, reason: reason.trim() } }));
+      done = order?.state === 'pending' ? word('order.cancel.done') : tell('refund.done');
       chosen = [];
       reason = '';
     } catch (error) {
@@ -106,22 +113,23 @@
     {#snippet sub()}{#each shows as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
     {#if valid.length}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: picked.length || valid.length })}</button>{/if}
   </Head>
-  <p class="row">{#if order.unpaid?.amount}<span class="tag warn">{word('owed.invoice')}</span>{:else}<span class="tag" class:ok={order.state === 'paid'} class:warn={order.state === 'pending'}>{tell(`order.${order.state}` as StaffKey)}</span>{/if}{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}<span class="dim num">{order.id}</span></p>
+  <p class="row"><State {order} />{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}<span class="dim num">{order.id}</span></p>
   {#if order.note}<div class="note"><p class="said">{order.note}</p></div>{/if}
   {#if done}<div class="note good" role="status"><p>{done}</p></div>{/if}
   {#if refused}<Refusal problem={refused} />{/if}
   {#each refundsDue(order) as refund (refund.id)}
-    <div class="note warn row"><strong><Filled text={word('owed.due.more')} amount={money(refund.amount)} /></strong><button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word('owed.payout')}</button></div>
+    <div class="note warn row"><strong><Filled text={word('owed.due.more')} amount={money(inMoney(refund))} /></strong><button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word('owed.payout')}</button></div>
   {/each}
   {#if order.unpaid?.amount}
-    <div class="note warn row"><strong><Filled text={word('owed.unpaid.more')} amount={money(order.unpaid)} /></strong><button class="button push" type="button" onclick={() => (asks = 'payment')}>{word('owed.record')}</button></div>
+    <div class="note warn row"><strong><Filled text={word('owed.unpaid.more')} amount={money(order.unpaid)} /></strong><span class="row push">{#if due}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due ? 'owed.record.other' : 'owed.record')}</button></span></div>
   {/if}
+  <Transfer {order} onrecord={() => (asks = 'transfer')} />
   {#if moving}
     <Reseat tickets={picked} name={nameOf(order)} onno={() => (moving = false)} ondone={() => { [moving, chosen, done] = [false, [], tell('reseat.done')]; void load(); }} />
   {:else}
   <div class="split">
     <div>
-      <h2 class="rule">{tell('order.tickets')}</h2>
+      {#if order.gift}<OrderedGift gift={order.gift} />{:else}<h2 class="rule">{tell('order.tickets')}</h2>{/if}
       <ul class="plain">
         {#each order.tickets as ticket (ticket.id)}
           <li><label class="check"><input type="checkbox" value={ticket.id} bind:group={chosen} disabled={ticket.state !== 'valid'} /><span><strong><Exact text={ticket.label} /></strong>{#if ticket.place_tier} <span class="small dim">{ticket.tier} → {ticket.place_tier}</span>{/if}<br /><span class="small dim num">{ticket.id}</span></span></label>
@@ -129,15 +137,16 @@
         {/each}
       </ul>
       {#if valid.length}
-        <form class="stack" onsubmit={(e) => { e.preventDefault(); asks = 'refund'; }}>
+        <form class="stack" onsubmit={(e) => { e.preventDefault(); [asks, toVoucher] = ['refund', false]; }}>
           <label class="field"><span>{tell('refund.reason')}</span><input maxlength="500" bind:value={reason} /></label>
           <label class="check"><input type="checkbox" bind:checked={keepFees} />{tell('refund.fees')}</label>
           {#if preview.problem}<Refusal problem={preview.problem} />{/if}
           {#if sum}<p><strong data-preview><Filled text={tell('refund.preview')} price={money(sum)} /></strong><br /><span class="small dim">{tell('refund.preview.more')}</span></p>{/if}
           <p class="row"><button class="button" disabled={!chosen.length || busy}>{tell('refund.do', { n: chosen.length })}</button><button class="button" type="button" disabled={busy || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button><button class="button quiet" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>
         </form>
-      {:else if order.state === 'pending'}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>
-      {:else}<p class="dim">{tell('refund.none')}</p>{/if}
+      {:else if order.state === 'pending' || isUnspentGift}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>
+      {:else if !order.gift}<p class="dim">{tell('refund.none')}</p>
+      {:else if order.state === 'paid'}<p class="dim">{word('order.gift.used')}</p>{/if}
       {#if order.asked?.length && order.tickets.length}<Answered title={tell('order.answers')} {order} onsaved={(now) => (order = now)} />{/if}
       <h2 class="rule">{tell('order.history')}</h2>
       <ol class="plain history">
@@ -158,16 +167,21 @@
   {#if payingOut}
     <PayOut {order} refund={payingOut} ondone={(now) => settled(now, word('owed.payout.done'))} onno={() => (payingOut = undefined)} />
   {:else if asks === 'payment' && order.unpaid}
-    <RecordPayment order={id} unpaid={order.unpaid} ondone={(now) => settled(now, word('owed.record.done'))} onno={() => (asks = undefined)} />
+    <RecordPayment order={id} unpaid={order.unpaid} hasBank={!!due} ondone={(now) => settled(now, word('owed.record.done'))} onno={() => (asks = undefined)} />
+  {:else if asks === 'transfer' && due}
+    <RecordTransfer {order} {due} ondone={() => { [asks, done] = [undefined, word('owed.transfer.record.done')]; void load(); }} onno={() => (asks = undefined)} />
   {:else if asks === 'print'}
     <Reprint {order} tickets={(picked.length ? picked : valid).map((ticket) => ticket.id)} onchange={(now) => ([order, done] = [now, word('reprint.done')])} onclose={() => (asks = undefined)} />
   {:else if asks === 'refund' && sum}
     <Confirm title={tell('refund.sure')} does={tell('refund.do', { n: chosen.length })} {busy} onyes={change} onno={() => (asks = undefined)}>
       <p><strong><Filled text={tell('refund.preview')} price={money(sum)} /></strong></p><p>{tell('refund.sure.more', { places: chosen.map(labelOf).join(' · ') })}</p>
+      {#if sum.amount && !order.unpaid?.amount}<label class="check"><input type="checkbox" bind:checked={toVoucher} /><span><strong>{word('owed.to_voucher')}</strong><br /><span class="dim">{word('owed.to_voucher.more')}</span></span></label>{/if}
     </Confirm>
   {:else if asks === 'cancel'}
     <Confirm title={tell('cancel.sure')} does={tell('cancel')} {busy} onyes={change} onno={() => (asks = undefined)}>
-      <p><Filled text={tell(order.state === 'pending' || !whole ? 'cancel.unpaid' : 'cancel.paid')} price={whole ? money(whole) : ''} /></p>
+      {#if order.gift}<p><Filled text={word(order.state === 'pending' ? 'order.gift.cancel.unpaid' : 'order.gift.cancel')} price={money(order.total)} /></p>
+      {:else}<p><Filled text={tell(order.state === 'pending' || !whole ? 'cancel.unpaid' : 'cancel.paid')} price={whole ? money(whole) : ''} /></p>{/if}
+      {#if order.state === 'pending' && order.transfer?.received.amount}<p><Filled text={word('owed.transfer.cancel')} amount={money(order.transfer.received)} /></p>{/if}
     </Confirm>
   {/if}
 {:else}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}

@@ -1,5 +1,5 @@
-<!-- The organization's orders: a search, those with a refund to pay out, and those with an unpaid invoice. The tab and the search
-     are in the address. -->
+<!-- The organization's orders: a search, and those with a transfer to come, a refund to pay out or an unpaid invoice. The tab
+     and the search are in the address. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
@@ -9,7 +9,7 @@
   import { go, here } from '../router.svelte';
   import { startOf } from './days';
   import Head from './frame/Head.svelte';
-  import { toPayOut } from './orders/owed';
+  import { toPayOut, transferDue } from './orders/owed';
   import Table from './orders/Table.svelte';
   import { word } from './orders/words';
   import { Paged } from './paged.svelte';
@@ -19,9 +19,11 @@
 
   let { id: _ }: { id: string } = $props();
   const STATES = ['pending', 'paid', 'partly_refunded', 'refunded', 'cancelled', 'failed'] as const;
-  const TABS = ['all', 'payouts', 'unpaid'] as const;
+  const TABS = ['all', 'transfers', 'payouts', 'unpaid'] as const;
+  const PATHS = { transfers: '/api/v1/awaited-transfers', payouts: '/api/v1/payouts', unpaid: '/api/v1/unpaid-orders' } as const;
   const OWED = {
     all: undefined,
+    transfers: { name: word('owed.unpaid'), of: (order: Schemas['Order']) => transferDue(order) ?? order.total },
     payouts: { name: word('owed.due'), of: toPayOut },
     unpaid: { name: word('owed.unpaid'), of: (order: Schemas['Order']) => order.unpaid ?? order.total },
   };
@@ -40,7 +42,7 @@
     untrack(() => {
       [wanted, list.items] = [{ ...asked }, undefined];
       if (tab === 'all') void list.load((page) => given(client.GET('/api/v1/orders', { params: { query: { ...asQuery(asked), sort: 'newest', ...page } } })));
-      else void list.load((page) => given(client.GET(tab === 'payouts' ? '/api/v1/payouts' : '/api/v1/unpaid-orders', { params: { query: page } })));
+      else void list.load((page) => given(client.GET(PATHS[tab], { params: { query: page } })));
     });
   });
   const asQuery = ({ from, until, ...others }: Filters): Record<string, string> => {

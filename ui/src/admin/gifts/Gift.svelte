@@ -4,6 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { date, money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { printer, printOut } from '../printing/printer.svelte';
   import Refusal from '../Refusal.svelte';
@@ -31,6 +32,7 @@
   <div class="stack">
     <h2><Exact text={gift.code} /></h2>
     <p><span class="dim">{word('gifts.balance')}</span><br /><b class="num" data-balance><Exact text={money({ amount: gift.balance, currency })} /></b></p>
+    {#if gift.reserved}<p data-reserved><Filled text={word('gifts.reserved.more')} amount={money({ amount: gift.reserved, currency })} left={money({ amount: gift.balance - gift.reserved, currency })} /></p>{/if}
     {#if gift.note}<p>{gift.note}</p>{/if}
     {#if gift.balance}<button class="button" type="button" onclick={print}>{word('gifts.print')}</button>{/if}
     <h3>{word('gifts.history')}</h3>

@@ -12,15 +12,16 @@
   import { OwnTill } from '../paying/till.svelte';
   import TillNote from '../paying/TillNote.svelte';
   import Refusal from '../Refusal.svelte';
-  import { usualPayout } from './owed';
+  import { inMoney, usualPayout } from './owed';
   import { word } from './words';
 
   type Props = { order: Schemas['Order']; refund: Schemas['Refund']; ondone: (order: Schemas['Order']) => void; onno: () => void };
   let { order, refund, ondone, onno }: Props = $props();
   const [work, once, till] = [new Work(), new Once(), new OwnTill()];
   const unpaid = $derived(order.unpaid?.amount ?? 0);
-  const payment = new Payment({ due: () => refund.amount, ways: () => ['cash', 'card', 'transfer', 'gift', ...(unpaid ? ['invoice' as const] : [])], till, out: true });
-  onMount(() => payment.propose(usualPayout(order, refund.amount.amount)));
+  const due = $derived(inMoney(refund));
+  const payment = new Payment({ due: () => due, ways: () => ['cash', 'card', 'transfer', 'gift', ...(unpaid ? ['invoice' as const] : [])], till, out: true });
+  onMount(() => payment.propose(usualPayout(order, due.amount)));
 
   const pay = () => work.do(async () => {
     const body = { refund: refund.id, tenders: payment.tenders };
@@ -29,7 +30,7 @@
 </script>
 
 <Confirm title={word('owed.payout.title')} does={word(payment.way === 'invoice' && !payment.parts.length ? 'owed.payout.deduct' : 'owed.payout.do')} amount={money(payment.total)} busy={work.busy} ready={!payment.missing} onyes={pay} {onno}>
-  <p><Filled text={word('owed.payout.more')} amount={money(refund.amount)} /></p>
+  <p><Filled text={word('owed.payout.more')} amount={money(due)} /></p>
   <Tenders {payment} />
   <p class="small"><TillNote {till} currency={payment.currency} /></p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}

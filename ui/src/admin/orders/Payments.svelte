@@ -4,11 +4,13 @@
   import { date, money } from '../../i18n/format';
   import { say, sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import '../paying/words';
   import { type StaffKey, tell } from '../words';
   import { word } from './words';
 
   let { order }: { order: Schemas['Order'] } = $props();
+  const WAITING = ['awaiting_transfer', 'reserved'];
   const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
   const show = (amount: number) => money({ amount, currency: order.total.currency });
   const way = (method: string) => sayIf(`tender.${method === 'comp' ? 'free' : method}`) ?? method;
@@ -25,7 +27,7 @@
 <h2 class="rule">{tell('order.payments')}</h2>
 <ul class="plain" data-payments>
   {#each order.payments as payment, n (n)}
-    <li><span>{nameOf(payment)} {@render reference(payment.kind, payment.reference)}{#if payment.state !== 'captured'} <span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' ? payment.amount : payment.captured)} /></span></li>
+    <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>
   {/each}
   {#if order.rounding?.amount}<li class="dim"><span>{word('owed.rounding')}</span><span class="num"><Exact text={money(order.rounding)} /></span></li>{/if}
   {#each order.invoice_payments ?? [] as tender, n (n)}
@@ -39,6 +41,7 @@
     {#each order.refunds as refund (refund.id)}
       <li><span>{at(refund.asked_at)} {#if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
         {#if refund.reason}<br />{refund.reason}{/if}
+        {#each refund.credited ?? [] as { code, amount }, n (n)}<br /><Filled text={word('owed.credited')} amount={money(amount)} /> {@render reference('gift', code)}{/each}
         {#each refund.paid_out ?? [] as tender, n (n)}<br />{way(tender.method)} <Exact text={show(tender.amount)} /> {@render reference(tender.method, tender.reference)}{/each}</span>
         <span class="num"><Exact text={show(-refund.amount.amount)} /></span></li>
     {/each}

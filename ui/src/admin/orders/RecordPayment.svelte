@@ -15,14 +15,15 @@
   import Refusal from '../Refusal.svelte';
   import { word } from './words';
 
-  type Props = { order: string; unpaid: Money; ondone: (order: Schemas['Order']) => void; onno: () => void };
-  let { order, unpaid, ondone, onno }: Props = $props();
+  /** With `hasBank`, transfers are recorded as bank credits instead, so that a later statement does not count them again. */
+  type Props = { order: string; unpaid: Money; hasBank: boolean; ondone: (order: Schemas['Order']) => void; onno: () => void };
+  let { order, unpaid, hasBank, ondone, onno }: Props = $props();
   const [work, once, till] = [new Work(), new Once(), new OwnTill()];
   let typed = $state(untrack(() => textOf(unpaid.amount, unpaid.currency)));
   const amount = $derived(amountOf(typed, unpaid.currency) ?? 0);
   const fits = $derived(amount > 0 && amount <= unpaid.amount);
-  const payment = new Payment({ due: () => ({ ...unpaid, amount }), ways: () => ['transfer', 'cash', 'card', 'gift'], till });
-  payment.choose('transfer');
+  const payment = new Payment({ due: () => ({ ...unpaid, amount }), ways: () => [...(hasBank ? [] : ['transfer' as const]), 'cash', 'card', 'gift'], till });
+  payment.choose(untrack(() => hasBank) ? 'cash' : 'transfer');
 
   const pay = () => work.do(async () => {
     const body = { tenders: payment.tenders };

@@ -1,11 +1,14 @@
 <!-- A list of orders. `owed` adds a column for what is still to be paid, in either direction. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
   import { date, dayShort, type Money, money, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { placesIn } from '../desk/places';
-  import { type StaffKey, tell } from '../words';
-  import { refundsDue } from './owed';
+  import { tell } from '../words';
+  import { awaitsTransfer } from './owed';
+  import State from './State.svelte';
   import { word } from './words';
 
   let { orders, owed }: { orders: Schemas['Order'][]; owed?: { name: string; of: (order: Schemas['Order']) => Money } | undefined } = $props();
@@ -20,10 +23,13 @@
       {#each orders as order (order.id)}
         <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, zone, { dateStyle: 'short', timeStyle: 'short' })}</a></td>
           <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}</td>
-          <td class="whole">{#each datesOf(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{dayShort(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
+          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each datesOf(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{dayShort(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
           <td class="whole"><Exact text={placesIn(order.items)} /></td>
-          <td>{#if refundsDue(order).length}<span class="tag bad">{word('owed.due')}</span>{:else if order.unpaid?.amount}<span class="tag warn">{word('owed.invoice')}</span>
-            {:else}<span class="tag" class:ok={order.state === 'paid'} class:warn={order.state === 'pending'}>{tell(`order.${order.state}` as StaffKey)}</span>{/if}</td>
+          <td><State {order} />
+            {#if awaitsTransfer(order)}
+              {@const [by, until] = [order.transfer?.pay_by, order.payments[0]?.pays_until]}
+              <br /><span class="small dim">{#if by}<span class:bad={Date.parse(by) < now()}><Filled text={word('orders.pay_by')} when={dayShort(by, zone)} /></span>{/if}{#if until}<br /><Filled text={word('orders.expires')} when="{dayShort(until, zone)}, {time(until, zone)}" />{/if}</span>
+            {/if}</td>
           <td class="n"><Exact text={money(order.total)} /></td>
           {#if owed}<td class="n strong" data-name={owed.name}><Exact text={money(owed.of(order))} /></td>{/if}</tr>
       {/each}

@@ -22,3 +22,10 @@ test('an unpaid invoice is reduced first', () => {
   const partly = order({ ...paid(['invoice', 5_000]), unpaid: eur(1_000) });
   expect(usualPayout(partly, 2_500)).toEqual([{ method: 'invoice', amount: 1_000 }, { method: 'transfer', amount: 1_500 }]);
 });
+
+test('what was credited to a voucher is not paid out again, and a transfer goes back by transfer', () => {
+  const payments = [{ method: 'transfer', captured: eur(3_500) }, { method: 'gift', kind: 'gift', captured: eur(1_500), reference: 'REF' }];
+  const refunded = order({ payments, refunds: [{ amount: eur(5_000), credited: [{ code: 'REF', amount: eur(1_500) }], to_pay_out: true }] });
+  expect(toPayOut(refunded)).toEqual(eur(3_500));
+  expect(usualPayout(refunded, 3_500)).toEqual([{ method: 'transfer', amount: 3_500 }]);
+});

@@ -6,7 +6,15 @@ import type { Part } from '../paying/tenders';
 type Order = Schemas['Order'];
 
 export const refundsDue = (order: Order): Schemas['Refund'][] => order.refunds.filter((refund) => refund.to_pay_out);
-export const toPayOut = (order: Order): Money => sum(refundsDue(order).map((refund) => refund.amount), order.total.currency);
+/** The part of a refund that was not credited to gift vouchers. */
+export const inMoney = ({ amount, credited }: Schemas['Refund']): Money => ({ ...amount, amount: (credited ?? []).reduce((rest, part) => rest - part.amount.amount, amount.amount) });
+export const toPayOut = (order: Order): Money => sum(refundsDue(order).map(inMoney), order.total.currency);
+
+export const awaitsTransfer = (order: Order): boolean => order.state === 'pending' && order.payments[0]?.state === 'awaiting_transfer';
+/** What a transfer would have to bring, if one can still pay the order. Late money can, as long as the seats are free. */
+export function transferDue({ transfer, state, payments: [first] }: Order): Money | undefined {
+  return transfer?.amount ?? (state === 'failed' && first?.method === 'transfer' ? first.amount : undefined);
+}
 
 /** How to give an amount back: the way it came, with cash last so that a gift voucher is not turned into cash. An unpaid invoice is
     reduced first, since that money never arrived. What earlier refunds paid out is taken into account. */
@@ -23,9 +31,9 @@ export function usualPayout(order: Order, amount: number): Part[] {
   };
   take('invoice', order.unpaid?.amount ?? 0);
   for (const method of ['gift', 'card', 'transfer'] as const) {
-    for (const { kind, captured, reference } of order.payments) {
-      // Invoices are usually paid by bank transfer.
-      if ((kind === 'invoice' ? 'transfer' : kind) !== method) continue;
+    for (const { method: channel, kind, captured, reference } of order.payments) {
+      // A voucher that paid online has been credited already. Invoices are usually paid by bank transfer.
+      if (channel === 'gift' || (kind === 'invoice' ? 'transfer' : (kind ?? channel)) !== method) continue;
       let left = captured.amount;
       for (const earlier of paidOut.filter((tender) => tender.method === method)) {
         const used = Math.min(left, earlier.amount);

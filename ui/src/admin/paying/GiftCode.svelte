@@ -21,9 +21,12 @@
     else if (gift.currency !== payment.currency) wrong = 'tender.gift.currency';
     else if (payment.parts.some((part) => part.reference === gift.code)) wrong = 'tender.gift.twice';
     else if (!gift.balance) wrong = 'tender.gift.empty';
+    else if (gift.balance <= gift.reserved) wrong = 'tender.gift.reserved';
     else {
-      [payment.gift, payment.reference] = [gift, gift.code];
-      if (gift.balance < payment.rest && !payment.splitting) payment.add(gift.balance);
+      // What unpaid online orders are waiting to use cannot be spent here.
+      const balance = gift.balance - gift.reserved;
+      [payment.gift, payment.reference] = [{ ...gift, balance }, gift.code];
+      if (balance < payment.rest && !payment.splitting) payment.add(balance);
       onfound();
     }
   });

@@ -38,8 +38,8 @@ export class SalesOfToday {
     let cursor: string | null | undefined;
     do {
       const page = await given(client.GET('/api/v1/orders', { params: { query: { placed_from: from, limit: PAGE, ...(cursor ? { cursor } : {}) } } }));
-      // What came from another ticket system today was not sold today.
-      for (const order of page.items) if (order.payments[0]?.method !== 'imported') this.sales.set(order.id, saleOf(order));
+      // What came from another ticket system today was not sold today, and a gift voucher counts when it is spent.
+      for (const order of page.items) if (order.payments[0]?.method !== 'imported' && !order.gift) this.sales.set(order.id, saleOf(order));
       cursor = page.next_cursor;
     } while (cursor);
     this.read = began;

@@ -1,0 +1,132 @@
+//! Bank transfers and gift vouchers sold online, as staff see them. The organization is the scenario's own, and so is its account.
+import assert from 'node:assert/strict';
+import { button, clean, clerk, look, nav } from './clerk.mjs';
+import { api } from './demo.mjs';
+import { eventWithDates } from './programme.mjs';
+import { newHouse } from './season.mjs';
+import { DESK } from './visitor.mjs';
+
+const OUR_IBAN = 'AT61 1904 3002 3457 3201';
+const THEIR_IBAN = 'DE89370400440532013000';
+
+/** Posts as a buyer, who has no key. */
+async function post(demo, path, body, token = undefined) {
+  const headers = { 'content-type': 'application/json', 'idempotency-key': crypto.randomUUID(), ...(token ? { 'x-hold-token': token } : {}) };
+  const response = await fetch(`${demo.url}/api/v1${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
+  assert.ok(response.ok, `${path}: ${await response.clone().text()}`);
+  return response.json();
+}
+const buyer = (name) => ({ name, email: `${name.split(' ')[0].toLowerCase()}.${Date.now()}@example.org` });
+/** Two tickets for €20, to be paid by transfer. */
+async function order(demo, date, name, payment = {}) {
+  const hold = await post(demo, `/showtimes/${date}/holds`, { areas: [{ area: 'Standing', quantity: 2 }] });
+  return post(demo, '/orders', { holds: [hold.id], buyer: buyer(name), payment: { method: 'transfer', ...payment } }, hold.token);
+}
+function statement(...credits) {
+  const today = new Date().toISOString().slice(0, 10);
+  const lines = ['Booking date;Amount;Payer;IBAN;Reference', ...credits.map(([amount, payer, text]) => [today, amount, payer, THEIR_IBAN, text].join(';'))];
+  return { name: 'statement.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) };
+}
+
+async function setUp(page) {
+  await nav(page, 'Add your account');
+  await page.getByLabel('IBAN').fill(OUR_IBAN.replace('3201', '3210'));
+  await page.getByLabel('Offer bank transfer').check();
+  await button(page, 'Save').click();
+  await page.getByText('This isn’t a valid IBAN.').waitFor();
+  await page.getByLabel('IBAN').fill(OUR_IBAN);
+  await button(page, 'Save').click();
+  await page.getByText('Buyers can pay by transfer.').waitFor();
+  await look(page, 'bank-settings');
+
+  await nav(page, 'Gift vouchers');
+  await nav(page, 'Online shop');
+  await page.getByLabel('Sell gift vouchers online').check();
+  await page.getByLabel('Lowest value').fill('5');
+  await button(page, 'Save').click();
+  const link = await page.locator('[data-shop-link]').getAttribute('href');
+  await look(page, 'gift-shop');
+  return link.split('/').pop();
+}
+
+/** One credit pays its order, one is €5 too much, one has no reference, and one is a donation. */
+async function importAndDecide(page, { exact, over }) {
+  const [dialog, row] = [page.getByRole('dialog'), (payer) => page.locator('tr[data-credit]', { hasText: payer })];
+  const file = statement(['20.00', 'Wanda Sedge', exact.transfer.reference], ['25.00', 'Otis Yarrow', over.transfer.reference], ['20.00', 'L. Burdock', 'Theatre'], ['50.00', 'Friends <b>Club</b>', 'Donation']);
+  await nav(page, 'Bank');
+  await nav(page, 'Awaiting transfer');
+  await page.locator(`tr[data-order=${exact.id}]`).getByText('Expires').waitFor();
+  await look(page, 'bank-awaited');
+  await nav(page, 'Needs a decision');
+  await page.getByRole('heading', { name: 'Nothing to decide' }).waitFor();
+  await page.getByLabel('Choose files').setInputFiles(file);
+  await page.getByText('4 new credits').waitFor();
+  await row('Friends <b>Club</b>').waitFor();
+  await look(page, 'bank-imported');
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const dropped = new DataTransfer();
+    dropped.items.add(new File([text], 'again.csv'));
+    return dropped;
+  }, file.buffer.toString());
+  await page.locator('main').dispatchEvent('drop', { dataTransfer });
+  await page.getByText('Nothing new').waitFor();
+
+  await nav(page, 'Today');
+  await page.getByText('3 bank credits need a decision').waitFor();
+  await nav(page, 'Review');
+  await button(row('L. Burdock'), /^Assign/).click();
+  await dialog.getByLabel('Find the order').fill('burdock');
+  await dialog.getByRole('radio', { name: /Linus Burdock/ }).check();
+  await look(page, 'bank-assign');
+  await button(dialog, 'Assign €20.00').click();
+  await button(row('Otis Yarrow'), /^Send back/).click();
+  await button(dialog, 'Copy IBAN').click();
+  await dialog.getByText('Copied').waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), THEIR_IBAN);
+  await button(dialog, 'Mark €5.00 as sent back').click();
+  await button(row('Friends'), /^Ignore/).click();
+  await button(dialog, 'Ignore €50.00').click();
+  await page.getByRole('heading', { name: 'Nothing to decide' }).waitFor();
+  await nav(page, 'All credits');
+  await row('L. Burdock').getByRole('link').click();
+  await page.locator('h1[data-state=paid]').waitFor();
+}
+
+/** Returns the code of the voucher. */
+async function payGiftByHand(page, gift) {
+  await nav(page, 'Orders');
+  const row = page.locator(`tr[data-order=${gift.id}]`, { hasText: 'Gift voucher' }).filter({ hasText: 'Awaiting transfer' });
+  await row.getByRole('link').click();
+  await page.locator('[data-transfer]').getByText(gift.transfer.reference).waitFor();
+  await look(page, 'gift-order');
+  await button(page, 'Record a transfer').click();
+  await button(page.getByRole('dialog'), 'Record €15.00').click();
+  return page.locator('[data-gift]').getByRole('link').textContent();
+}
+
+export const bank = (demo) => ({
+  'bank: a statement pays orders, staff decide about the other credits, and a gift voucher is paid by hand and spent': async () => {
+    const { house, owner } = await newHouse(demo, `Playhouse ${Date.now()}`);
+    const [, date] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
+    const page = await clerk(demo, '/admin/bank', owner, { ...DESK, permissions: ['clipboard-read', 'clipboard-write'] });
+    const organization = await setUp(page);
+    const [exact, over] = await Promise.all(['Wanda Sedge', 'Otis Yarrow', 'Linus Burdock'].map((name) => order(demo, date, name)));
+    const { order: gift } = await post(demo, '/gift-orders', { organization, amount: 1_500, message: 'Happy birthday!', buyer: buyer('Juno Hazel'), payment: { method: 'transfer' } });
+    await importAndDecide(page, { exact, over });
+
+    const code = await payGiftByHand(page, gift);
+    await order(demo, date, 'Milo Bracken', { gift_vouchers: [code] });
+    await nav(page, code);
+    await page.locator('[data-reserved]').getByText('€15.00').waitFor();
+
+    await page.goto(`${demo.url}/admin/order/${exact.id}`);
+    await page.getByRole('checkbox', { name: /Standing/ }).first().check();
+    await button(page, 'Refund 1 ticket').click();
+    await page.getByLabel('Refund to a gift voucher').check();
+    await button(page.getByRole('dialog'), 'Refund 1 ticket').click();
+    const credited = await page.locator('[data-refunds]').getByRole('link').textContent();
+    await clean(page);
+    const { items: [voucher] } = await api(house, 'GET', `/api/v1/gift-vouchers?code=${credited}&consistency=linearizable`);
+    assert.equal(voucher.balance, 1_000);
+  },
+});

@@ -1,0 +1,68 @@
+<!-- Finds the order that a credit is for. Orders that await money are proposed at once; a search also finds those that have expired. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { every } from '../../api/every';
+  import { money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { transferDue } from '../orders/owed';
+  import State from '../orders/State.svelte';
+  import { word as orders } from '../orders/words';
+  import { nameOf } from '../owners';
+  import Refusal from '../Refusal.svelte';
+  import { candidates, isFoundBy } from './credits';
+  import { word } from './words';
+
+  type Order = Schemas['Order'];
+  let { credit, chosen = $bindable() }: { credit: Schemas['BankCredit']; chosen: Order | undefined } = $props();
+  const SHOWN = 5;
+  const PAUSE_MS = 250;
+  const SEARCH_MIN = 3;
+  const [loading, searching] = [new Work(), new Work()];
+  let awaited: Order[] = $state.raw([]);
+  let expired: Order[] = $state.raw([]);
+  let search = $state('');
+  const found = $derived(candidates(credit, [...awaited, ...expired].filter((order) => isFoundBy(order, search.trim()))));
+  /** What is chosen stays in view. */
+  const shown = $derived(found.filter((order, n) => n < SHOWN || order.id === chosen?.id));
+  const problem = $derived(loading.problem ?? searching.problem);
+
+  onMount(() => void loading.do(async () => {
+    const paths = ['/api/v1/awaited-transfers', '/api/v1/unpaid-orders'] as const;
+    awaited = (await Promise.all(paths.map((path) => every((query) => given(client.GET(path, { params: { query } })))))).flat();
+  }));
+  async function findExpired(buyer: string): Promise<Order[]> {
+    if (!/^ord_\w+$/.test(buyer)) return every((query) => given(client.GET('/api/v1/orders', { params: { query: { ...query, buyer, state: 'failed' } } })));
+    return given(client.GET('/api/v1/orders/{order}', { params: { path: { order: buyer } } })).then((order) => [order], () => []);
+  }
+  $effect(() => {
+    const wanted = search.trim();
+    if (wanted.length < SEARCH_MIN) return;
+    const timer = setTimeout(() => searching.do(async () => {
+      const result = await findExpired(wanted);
+      if (wanted === search.trim()) expired = result;
+    }), PAUSE_MS);
+    return () => clearTimeout(timer);
+  });
+</script>
+
+<label class="field"><span>{word('bank.find')}</span>
+  <input type="search" autocomplete="off" maxlength="200" bind:value={search} oninput={() => (chosen = undefined)} onkeydown={(e) => e.key === 'Enter' && e.preventDefault()} /><span class="hint">{word('bank.find.hint')}</span></label>
+{#if problem}<Refusal {problem} />{/if}
+<div role="radiogroup" aria-label={word('bank.find.orders')} aria-busy={loading.busy || searching.busy}>
+  {#each shown as order (order.id)}
+    <label class="check">
+      <input type="radio" name="order" checked={order.id === chosen?.id} onchange={() => (chosen = order)} />
+      <span class="who"><strong>{nameOf(order)}</strong> <State {order} /><br /><span class="small dim">{order.gift ? orders('order.gift') : order.items[0]?.title} · <Exact text={order.transfer?.reference ?? order.id} /></span></span>
+      <span class="num"><Exact text={money(transferDue(order) ?? order.total)} /></span>
+    </label>
+  {/each}
+</div>
+{#if found.length > shown.length}<p class="small dim">{word('bank.find.more', { n: found.length - shown.length })}</p>
+{:else if !found.length && !loading.busy && !searching.busy}<p class="dim">{word('bank.find.none')}</p>{/if}
+
+<style>
+  label.check { display: flex; padding-block: var(--s2); border-block-end: 1px solid var(--hair); }
+  .who { flex: 1; min-inline-size: 0; overflow-wrap: anywhere; }
+</style>

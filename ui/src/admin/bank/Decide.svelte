@@ -1,0 +1,51 @@
+<!-- Asks before a credit is assigned to an order, ignored, or marked as sent back. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Copy from '../books/Copy.svelte';
+  import Confirm from '../Confirm.svelte';
+  import TransferEffect from '../orders/TransferEffect.svelte';
+  import { Once } from '../paying/once';
+  import Refusal from '../Refusal.svelte';
+  import ChooseOrder from './ChooseOrder.svelte';
+  import { type Decision, inFours, undecided } from './credits';
+  import { word } from './words';
+
+  /** `onrefused` is for when somebody else may have decided first. */
+  type Props = { credit: Schemas['BankCredit']; decision: Decision; ondone: (credit: Schemas['BankCredit']) => void; onrefused: () => void; onno: () => void };
+  let { credit, decision, ondone, onrefused, onno }: Props = $props();
+  const [work, once] = [new Work(), new Once()];
+  let order: Schemas['Order'] | undefined = $state.raw();
+  const amount = $derived(undecided(credit));
+
+  async function decide(): Promise<void> {
+    const body = order ? { order: order.id } : decision === 'ignore' ? { ignore: true } : { returned: true };
+    await work.do(async () => ondone(await once.send((headers) => given(client.POST('/api/v1/bank-credits/{credit}/decision', { params: { path: { credit: credit.id } }, headers, body })))));
+    if (work.problem) onrefused();
+  }
+</script>
+
+<Confirm title={word(`bank.${decision}.title`)} does={word(`bank.${decision}.do`)} amount={money(amount)} busy={work.busy} ready={decision !== 'assign' || !!order} onyes={decide} {onno}>
+  <dl class="pairs">
+    {#if credit.payer}<dt>{word('bank.from')}</dt><dd><Exact text={credit.payer} /></dd>{/if}
+    {#if credit.text}<dt>{word('bank.text')}</dt><dd><Exact text={credit.text} /></dd>{/if}
+    {#if credit.iban && decision !== 'assign'}<dt>IBAN</dt><dd><Exact text={inFours(credit.iban)} /> <Copy text={credit.iban.replace(/\s/g, '')} label={word('bank.iban.copy')} /></dd>{/if}
+  </dl>
+  {#if decision === 'assign'}
+    <ChooseOrder {credit} bind:chosen={order} />
+    <p role="status">{#if order}<TransferEffect {order} amount={amount.amount} />{/if}</p>
+  {:else}
+    <p><Filled text={word(`bank.${decision}.more`)} amount={money(amount)} /></p>
+    {#if decision === 'returned' && !credit.iban}<p class="dim">{word('bank.iban.none')}</p>{/if}
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>
+
+<style>
+  dl { align-items: baseline; }
+  dd { margin: 0; overflow-wrap: anywhere; }
+  @media (max-width: 30em) { dl.pairs { grid-template-columns: minmax(0, 1fr); gap: 0; } dt:not(:first-child) { margin-block-start: var(--s2); } }
+</style>

@@ -1,0 +1,30 @@
+//! What can be done with a credit, and which orders it may be meant for.
+import type { Schemas } from '../../api/client';
+import { has } from '../fold';
+import { transferDue } from '../orders/owed';
+
+type Credit = Schemas['BankCredit'];
+type Order = Schemas['Order'];
+export type Decision = 'assign' | 'ignore' | 'returned';
+
+const DECISIONS: Record<string, Decision[]> = { unmatched: ['assign', 'ignore'], ignored: ['assign'], short: ['assign', 'returned'], to_return: ['returned', 'assign'] };
+/** The most likely one comes first. */
+export const decisionsFor = ({ state }: Credit): Decision[] => DECISIONS[state] ?? [];
+
+/** The money that a decision is about: all of a credit that belongs to no order, and otherwise what is left of it. */
+export const undecided = ({ state, amount, rest }: Credit): Schemas['Money'] => (state === 'unmatched' || state === 'ignored' ? amount : rest);
+
+const compact = (text: string): string => text.replace(/\s/g, '').toUpperCase();
+/** An IBAN as it is printed. */
+export const inFours = (iban: string): string => compact(iban).replace(/.{4}(?=.)/g, '$& ');
+
+export const isFoundBy = ({ id, buyer, transfer }: Order, search: string): boolean =>
+  has(`${buyer.name ?? ''} ${buyer.email ?? ''} ${id}`, search) || compact(transfer?.reference ?? '').includes(compact(search));
+
+/** The orders that can take a credit, each once. Those with the payer's name come first, then those with the same amount. */
+export function candidates(credit: Credit, orders: Order[]): Order[] {
+  const { amount, currency } = undecided(credit);
+  const likeness = (order: Order) => (order.buyer.name && has(credit.payer, order.buyer.name) ? 2 : 0) + (transferDue(order)?.amount === amount ? 1 : 0);
+  const isOther = (order: Order) => !credit.orders.some(({ id }) => id === order.id);
+  return [...new Map(orders.map((order) => [order.id, order])).values()].filter((order) => transferDue(order)?.currency === currency && isOther(order)).sort((a, b) => likeness(b) - likeness(a));
+}

@@ -1,0 +1,23 @@
+<!-- The gift voucher that an order is for, in place of tickets. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import { word } from './words';
+
+  let { gift }: { gift: NonNullable<Schemas['Order']['gift']> } = $props();
+</script>
+
+<h2 class="rule">{word('order.gift')}</h2>
+<dl class="pairs" data-gift>
+  <dt>{word('order.gift.value')}</dt><dd><Exact text={money(gift.value)} /></dd>
+  {#if gift.code}<dt>{word('order.gift.code')}</dt><dd><a href="/admin/gifts?code={encodeURIComponent(gift.code)}"><Exact text={gift.code} /></a></dd>{/if}
+  {#if gift.balance}<dt>{word('order.gift.balance')}</dt><dd><Exact text={money(gift.balance)} /></dd>{/if}
+  {#if gift.message}<dt>{word('order.gift.message')}</dt><dd class="said">{gift.message}</dd>{/if}
+</dl>
+
+<style>
+  dl { margin-block-end: var(--s4); }
+  dd { margin: 0; overflow-wrap: anywhere; }
+  .said { white-space: pre-wrap; }
+</style>

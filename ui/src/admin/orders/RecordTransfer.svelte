@@ -1,0 +1,33 @@
+<!-- Records a transfer that staff have seen in online banking. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { type Money, money } from '../../i18n/format';
+  import { Work } from '../../parts/work.svelte';
+  import Amount from '../books/Amount.svelte';
+  import Confirm from '../Confirm.svelte';
+  import { Once } from '../paying/once';
+  import { amountOf, textOf } from '../prices/amounts';
+  import Refusal from '../Refusal.svelte';
+  import TransferEffect from './TransferEffect.svelte';
+  import { word } from './words';
+
+  type Props = { order: Schemas['Order']; due: Money; ondone: () => void; onno: () => void };
+  let { order, due, ondone, onno }: Props = $props();
+  const [work, once] = [new Work(), new Once()];
+  let typed = $state(untrack(() => textOf(due.amount, due.currency)));
+  const amount = $derived(amountOf(typed, due.currency) ?? 0);
+
+  const record = () => work.do(async () => {
+    const body = { order: order.id, amount };
+    await once.send((headers) => given(client.POST('/api/v1/bank-credits', { headers, body })));
+    ondone();
+  });
+</script>
+
+<Confirm title={word('owed.transfer.record')} does={word('owed.record.do')} amount={money({ ...due, amount })} busy={work.busy} ready={amount > 0} onyes={record} {onno}>
+  <p>{word('owed.transfer.record.more')}</p>
+  <Amount label={word('owed.record.amount')} currency={due.currency} bind:text={typed} />
+  <p role="status">{#if amount}<TransferEffect {order} {amount} />{/if}</p>
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>

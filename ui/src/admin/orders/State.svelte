@@ -1,0 +1,14 @@
+<!-- An order's state in a word. Money that somebody still has to move comes first. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { type StaffKey, tell } from '../words';
+  import { awaitsTransfer, refundsDue } from './owed';
+  import { word } from './words';
+
+  let { order }: { order: Schemas['Order'] } = $props();
+</script>
+
+{#if refundsDue(order).length}<span class="tag bad">{word('owed.due')}</span>
+{:else if order.unpaid?.amount}<span class="tag warn">{word('owed.invoice')}</span>
+{:else if awaitsTransfer(order)}<span class="tag warn">{word('owed.transfer')}</span>
+{:else}<span class="tag" class:ok={order.state === 'paid'} class:warn={order.state === 'pending'}>{tell(`order.${order.state}` as StaffKey)}</span>{/if}

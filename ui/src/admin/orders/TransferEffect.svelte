@@ -1,0 +1,16 @@
+<!-- What will happen to an order if a transfer of this amount is put towards it. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import { transferDue } from './owed';
+  import { word } from './words';
+
+  let { order, amount }: { order: Schemas['Order']; amount: number } = $props();
+  const due = $derived(transferDue(order) ?? order.total);
+  const difference = $derived(money({ ...due, amount: Math.abs(amount - due.amount) }));
+  const paid = $derived(order.unpaid?.amount ? 'invoice' : order.gift ? 'gift' : order.state === 'failed' ? 'late' : 'tickets');
+</script>
+
+{#if amount < due.amount}<Filled text={word('owed.effect.short')} amount={difference} />
+{:else}{word(`owed.effect.${paid}`)} {#if amount > due.amount}<Filled text={word('owed.effect.over')} amount={difference} />{/if}{/if}
