@@ -6,6 +6,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Copy from '../books/Copy.svelte';
+  import { shared } from '../books/words';
   import Confirm from '../Confirm.svelte';
   import TransferEffect from '../orders/TransferEffect.svelte';
   import { Once } from '../paying/once';
@@ -32,7 +33,7 @@
   <dl class="pairs">
     {#if credit.payer}<dt>{word('bank.from')}</dt><dd><Exact text={credit.payer} /></dd>{/if}
     {#if credit.text}<dt>{word('bank.text')}</dt><dd><Exact text={credit.text} /></dd>{/if}
-    {#if credit.iban && decision !== 'assign'}<dt>IBAN</dt><dd><Exact text={inFours(credit.iban)} /> <Copy text={credit.iban.replace(/\s/g, '')} label={word('bank.iban.copy')} /></dd>{/if}
+    {#if credit.iban && decision !== 'assign'}<dt>IBAN</dt><dd><Exact text={inFours(credit.iban)} /> <Copy text={credit.iban.replace(/\s/g, '')} label={shared('books.iban.copy')} /></dd>{/if}
   </dl>
   {#if decision === 'assign'}
     <ChooseOrder {credit} bind:chosen={order} />

@@ -24,7 +24,7 @@
 </script>
 
 <Confirm title={word(replaces ? 'billing.correct' : 'billing.issue')} does={word(replaces ? 'billing.correct.do' : 'billing.issue')} busy={work.busy} onyes={issue} {onno}>
-  <p>{replaces ? word('billing.correct.more', { number: replaces.number }) : word('billing.issue.more')}</p>
+  <p>{replaces ? word('billing.correct.more', { number: replaces.number }) : word('billing.issue.more')} {order.buyer.email ? word('billing.mailed', { email: order.buyer.email }) : ''}</p>
   <label class="field"><span>{word('billing.name')}</span><input required maxlength="200" autocomplete="off" bind:value={buyer.name} /></label>
   <label class="field"><span>{word('billing.address')}</span><textarea rows="3" maxlength="500" bind:value={buyer.address}></textarea></label>
   <div class="fields">

@@ -5,6 +5,8 @@
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
+  import Copy from '../books/Copy.svelte';
+  import { shared } from '../books/words';
   import Confirm from '../Confirm.svelte';
   import { Once } from '../paying/once';
   import { Payment } from '../paying/payment.svelte';
@@ -32,6 +34,7 @@
 <Confirm title={word('owed.payout.title')} does={word(payment.way === 'invoice' && !payment.parts.length ? 'owed.payout.deduct' : 'owed.payout.do')} amount={money(payment.total)} busy={work.busy} ready={!payment.missing} onyes={pay} {onno}>
   <p><Filled text={word('owed.payout.more')} amount={money(due)} /></p>
   <Tenders {payment} />
+  {#if order.payer_iban && payment.way === 'transfer'}<p><Filled text={word('owed.payout.iban')} iban={order.payer_iban} /> <Copy text={order.payer_iban.replace(/\s/g, '')} label={shared('books.iban.copy')} /></p>{/if}
   <p class="small"><TillNote {till} currency={payment.currency} /></p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
