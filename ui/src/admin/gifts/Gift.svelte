@@ -38,7 +38,8 @@
     <h3>{word('gifts.history')}</h3>
     <ol class="plain">
       {#each gift.uses ?? [] as use, n (n)}
-        {@const what = word(use.amount < 0 ? 'gifts.used' : n ? 'gifts.credited' : 'gifts.issued')}
+        {@const isCancelled = !!use.order && use.order === gift.uses?.[0]?.order}
+        {@const what = word(use.amount < 0 ? (isCancelled ? 'gifts.cancelled' : 'gifts.used') : n ? 'gifts.credited' : 'gifts.issued')}
         <li><span>{#if use.order}<a href="/admin/order/{use.order}">{what}</a>{:else}{what}{/if}<br /><span class="dim small">{at(use.at)}</span></span><span class="num"><Exact text={money({ amount: use.amount, currency })} /></span></li>
       {/each}
     </ol>
