@@ -49,7 +49,10 @@
       {#each outcomes as { name, result, problem }, n (n)}
         <div class="outcome stack" data-imported>
           <h3><Exact text={name} /></h3>
-          {#if result}<Imported {result} />{:else if problem}<Refusal {problem} />{:else}<div class="note bad"><p>{word('bank.import.large', { n: MEGABYTES_MAX })}</p></div>{/if}
+          {#if result}<Imported {result} />
+          {:else if problem?.status === 422}<div class="note bad"><p><strong>{word('bank.import.refused')}</strong><br />{problem.detail}</p></div>
+          {:else if problem}<Refusal {problem} />
+          {:else}<div class="note bad"><p>{word('bank.import.large', { n: MEGABYTES_MAX })}</p></div>{/if}
         </div>
       {/each}
       {#if sending}<p id="bank-sending" class="outcome"><Filled text={word(sending.share < 1 ? 'bank.import.sending' : 'bank.import.matching')} name={sending.name} /></p>{/if}
