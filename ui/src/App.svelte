@@ -20,6 +20,7 @@
     waitlist: () => import('./pages/waitlist/Join.svelte'),
     entry: () => import('./pages/waitlist/Entry.svelte'),
     unsubscribe: () => import('./pages/unsubscribe/Unsubscribe.svelte'),
+    gift: () => import('./pages/gift/Shop.svelte'),
     find: () => import('./pages/Find.svelte'),
     account: () => import('./pages/Account.svelte'),
     text: () => import('./pages/Text.svelte'),
@@ -36,7 +37,7 @@
   let main: HTMLElement | undefined = $state();
 
   /** Pages about a thing say themselves whose it is. */
-  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'checkout', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe'];
+  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'checkout', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift'];
   /** Pages that are as wide as the window. */
   const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'checkout', 'order', 'ticket', 'waitlist', 'entry'];
   const whole = $derived(WHOLE.includes(route.page));
@@ -60,6 +61,7 @@
     </a>
     {#if route.page !== 'checkout'}<nav aria-label={say('nav')}>
       <a href="/">{say('nav.programme')}</a>
+      {#if brand()?.sells_gifts}<a class="roomy" href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/find"><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 6h18v3.5a2.5 2.5 0 0 0 0 5V18H3v-3.5a2.5 2.5 0 0 0 0-5zM14.5 9v0m0 3v0m0 3v0" /></svg>{say('nav.find')}</a>
     </nav>{/if}
   </div>
@@ -89,6 +91,7 @@
   <div class="wrap">
     {#if brand()?.email}<p class="reach">{say('reach', { house: houseName() })} <a href="mailto:{brand()?.email}">{brand()?.email}</a></p>{/if}
     <div class="links">
+      {#if brand()?.sells_gifts}<a href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/help{ofHouse()}">{say('nav.help')}</a>
       <a href="/accessibility{ofHouse()}">{say('nav.accessibility')}</a>
       <a href="/terms{ofHouse()}">{say('nav.terms')}</a>

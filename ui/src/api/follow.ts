@@ -4,13 +4,13 @@
 const SLOWER = 1.4;
 
 /** Looks as long as something is `due`, first and last after so many ms, and whenever the page is seen again. Answers what ends it. */
-export function follow(look: () => Promise<unknown>, due: () => boolean, first: number, last: number): () => void {
+export function follow(look: () => Promise<unknown>, due: () => boolean, first: number, last: number | (() => number)): () => void {
   let wait = first;
   let timer: ReturnType<typeof setTimeout>;
   const next = () => {
     timer = setTimeout(async () => {
       if (due() && !document.hidden) await look();
-      wait = Math.min(last, wait * SLOWER);
+      wait = Math.min(typeof last === 'number' ? last : last(), wait * SLOWER);
       next();
     }, wait);
   };

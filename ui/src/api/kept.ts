@@ -1,8 +1,11 @@
 //! What this browser keeps of the visitor's holds and orders: their tokens, without which nobody may see them.
 //! Only in this browser; the link of an order carries its token behind the `#`, which browsers send to nobody.
+import type { Money } from '../i18n/format';
 import { device, store, stored } from './storage';
 
-export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string };
+/** An order for a gift voucher has no showtime: its title is the house's name, and its time is when it was placed. The payment page
+    leads back to it by its `key`. */
+export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string } };
 export type Buyer = { name: string; email: string; phone: string };
 
 const KEPT_MAX = 40;

@@ -6,6 +6,7 @@ export type Problem = {
   code: string;
   status: number;
   detail?: string;
+  reason?: string;
   request_id?: string;
   seats?: NamedPlace[];
   suggestion?: NamedPlace[];

@@ -18,7 +18,7 @@
 </script>
 
 {#if canNotify()}
-  <div class="notify no-print" data-notify={now}>
+  <div class="notify row no-print" data-notify={now}>
     <p role="status">{now === 'on' ? tell('messages.push.is') : now === 'blocked' || now === 'not' ? tell(`messages.push.${now}`) : tell('order' in about ? 'messages.push.seats' : 'messages.push.offer')}</p>
     <button class="button small" type="button" disabled={work.busy} onclick={now === 'on' ? off : on}>{tell(now === 'on' ? 'messages.push.off' : 'messages.push.on')}</button>
     {#if work.problem}<ProblemBox problem={work.problem} />{/if}
@@ -26,6 +26,6 @@
 {/if}
 
 <style>
-  .notify { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2) var(--s4); margin-block: var(--s4); }
+  .notify { gap: var(--s2) var(--s4); margin-block: var(--s4); }
   p { flex: 1 1 16rem; margin: 0; }
 </style>

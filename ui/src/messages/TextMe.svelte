@@ -24,7 +24,7 @@
 {#if phone}
   <p role="status">{tell('messages.sms.is', { phone })} <button class="button quiet small" type="button" disabled={work.busy} onclick={() => change('')}>{tell('messages.sms.off')}</button></p>
 {:else}
-  <form onsubmit={add}>
+  <form class="row" onsubmit={add}>
     <label class="field"><span>{tell('messages.sms.offer')}</span><input type="tel" inputmode="tel" autocomplete="tel" required maxlength="64" placeholder={say('form.phone')} bind:value={typed} /></label>
     <button class="button" disabled={work.busy}>{tell('messages.sms.on')}</button>
   </form>
@@ -32,6 +32,6 @@
 {#if work.problem?.pointer === '/phone'}<p class="wrong" role="alert">{tell('messages.sms.wrong')}</p>{:else if work.problem}<ProblemBox problem={work.problem} />{/if}
 
 <style>
-  form { display: flex; flex-wrap: wrap; align-items: end; gap: var(--s3); margin-block: var(--s4); }
+  form { align-items: end; margin-block: var(--s4); }
   .field { flex: 1 1 14rem; }
 </style>

@@ -56,6 +56,13 @@
   let remember = $state(before !== undefined);
   let texts = $state(false);
   let voucher = $state('');
+  let promoOpen = $state(false);
+  /** How else it can be paid, with the parts that offer that. Neither where the house takes cards only. */
+  let options: Schemas['PaymentOptions'] | undefined = $state.raw();
+  let ways: typeof import('../paying/checkout') | undefined = $state.raw();
+  let waysProblem: Problem | undefined = $state.raw();
+  let redeem: ReturnType<typeof import('../paying/checkout').Redeem> | undefined = $state();
+  let wantsTransfer = $state(false);
   let answers: Answers = $state({});
   let wrong: Record<string, string> = $state({});
   let summary: HTMLElement | undefined = $state();
@@ -67,6 +74,12 @@
   const paidElsewhere = $derived(problem?.status === 404 && new URLSearchParams(here.query).get('redirect_status') === 'succeeded');
   const zone = $derived(showtime?.zone ?? 'UTC');
   const isFree = $derived(hold?.total.amount === 0);
+  const gifts = $derived(options?.gifts.map((gift) => gift.code) ?? []);
+  /** What gift vouchers leave to pay. */
+  const due = $derived(gifts.length ? options?.due : hold?.total);
+  const covered = $derived(gifts.length > 0 && due?.amount === 0);
+  const byTransfer = $derived((wantsTransfer || !paymentMethod) && !!options?.transfer && !!due?.amount);
+  const byCard = $derived(!!paymentMethod && !byTransfer && !!due?.amount);
   const count = $derived((hold?.places.length ?? 0) + (hold?.areas ?? []).reduce((n, area) => n + area.quantity, 0));
   const tickets = $derived([...(hold?.places ?? []).map((p) => p.label), ...(hold?.areas ?? []).flatMap((a) => Array<string>(a.quantity).fill(a.label))]);
   const fields = $derived(event ? fieldsOf(event.id, event.questions ?? [], tickets.map((label, number) => ({ number, label }))) : []);
@@ -107,6 +120,7 @@
       }
       over = read.state !== 'active';
       tick();
+      if (!over && !options) void askWays();
       if (!showtime || !event) ({ showtime, event, venue } = await readShow(read.showtime));
       // Told by the address alone, after another node went down: from now on this one knows whose seats they are.
       if (!over && !ofHold(id)) keep({ hold: id, token, showtime: showtime.id, title: event.title, startsAt: showtime.starts_at, zone });
@@ -114,6 +128,16 @@
       void import('./Order.svelte');
     } catch (error) {
       problem = problemOf(error);
+    }
+  }
+  /** Paying by card waits for none of this, and goes on without it. */
+  async function askWays(): Promise<void> {
+    try {
+      const offered = await given(client.POST('/api/v1/payment-options', { headers, body: { holds: [id], gift_vouchers: gifts } }));
+      if (offered.takes_gifts || offered.transfer) ways = await import('../paying/checkout');
+      [options, waysProblem] = [offered, undefined];
+    } catch (error) {
+      waysProblem = problemOf(error);
     }
   }
   onMount(() => {
@@ -127,10 +151,10 @@
     if (!hold || over) return;
     left = skew.until(hold.expires_at);
     const seconds = Math.ceil(left / 1000);
-    const due = SPOKEN_S.find((s) => seconds <= s && spoken > s && seconds > s - 10);
-    if (due !== undefined) {
-      spoken = due;
-      said = say('time.left', { time: minutes(due * 1000) });
+    const mark = SPOKEN_S.find((s) => seconds <= s && spoken > s && seconds > s - 10);
+    if (mark !== undefined) {
+      spoken = mark;
+      said = say('time.left', { time: minutes(mark * 1000) });
     }
     if (left <= WARN_MS && left > 0 && !warned && hold.extensions_left > 0 && !order) {
       warned = true;
@@ -242,6 +266,10 @@
     }
     busy = true;
     refusal = undefined;
+    if (await redeem?.finish()) {
+      busy = false;
+      return;
+    }
     if (remember) rememberBuyer($state.snapshot(buyer));
     else if (before) rememberBuyer(undefined);
     keepForm();
@@ -254,7 +282,7 @@
           body: {
             holds: [id],
             buyer: { name: buyer.name.trim(), email: buyer.email.trim(), language: language(), ...(phone ? { phone } : {}) },
-            payment: { method: paymentMethod ?? 'free', return_url: `${location.origin}/c/${id}` },
+            payment: { method: byTransfer ? 'transfer' : covered ? 'free' : (paymentMethod ?? 'free'), return_url: `${location.origin}/c/${id}`, ...(gifts.length ? { gift_vouchers: gifts } : {}) },
             ...(phone && texts ? { text_messages: true } : {}),
             ...(code ? { voucher: code } : {}),
             ...(fields.length ? { answers: changed(fields, answers) } : {}),
@@ -263,10 +291,11 @@
       );
       keep({ ...(kept ?? { hold: id, token, showtime: hold.showtime, title: event?.title ?? '', startsAt: showtime?.starts_at ?? '', zone }), order: placed.id });
       visit.set(FORM);
-      order = placed;
-      // A voucher changed the price: nobody pays what they have not seen.
-      if (placed.total.amount === hold.total.amount) onward(placed);
-      else busy = false;
+      ways?.keepCodes([]);
+      // A promo code changed the price, or a gift voucher its balance: no card pays what its owner has not seen.
+      const [first] = placed.payments;
+      if (first && first.method === paymentMethod && first.amount.amount !== due?.amount) [order, busy] = [placed, false];
+      else onward(placed);
     } catch (error) {
       refusal = problemOf(error);
       busy = false;
@@ -276,8 +305,26 @@
       // Its words came with the tick that asks for text messages.
       if (member) await correct(member, (member === 'phone' && sayIf('messages.sms.wrong')) || told(refusal));
       else if (refusal.code === 'answer-wrong') await ask(refusal);
-      else await look(refusal);
+      else if (!(await explain(refusal))) await look(refusal);
     }
+  }
+  /** Deals with a refusal that is about gift vouchers or the transfer; says whether it was one. */
+  async function explain(of: Problem): Promise<boolean> {
+    if (!ways) return false;
+    if (of.code === 'voucher-invalid' && redeem && voucher.trim()) {
+      [busy, refusal] = [true, undefined];
+      const notTaken = await redeem.take(voucher);
+      if (notTaken) refusal = notTaken.code === 'gift-balance-too-low' ? notTaken : of;
+      else [voucher, promoOpen] = ['', false];
+      busy = false;
+      return true;
+    }
+    const named = of.code === 'amount-too-small' && gifts.length ? { ...of, code: 'rest-too-small' } : ways.explained(of);
+    if (named === of) return false;
+    refusal = named;
+    if (named.code === 'gift-balance-too-low') await redeem?.refresh();
+    if (named.code === 'transfer-not-offered') await askWays();
+    return true;
   }
   function onward(of: Schemas['Order']): void {
     const page = of.payments[0]?.page;
@@ -331,8 +378,9 @@
     {:else}
       {#if hold.together === false && hold.places.length > 1}<p class="note warn">{say('apart', { n: hold.places.length })}</p>{/if}
       {#if order}
-        <div class="note warn" role="alert"><h2><Filled text={say('price.now')} price={money(order.total)} /></h2><p><s><Exact text={money(hold.total)} /></s> → <strong><Exact text={money(order.total)} /></strong></p>
-          <button class="button main" type="button" onclick={() => order && onward(order)}><Filled text={say('pay')} price={money(order.total)} /></button></div>
+        {@const rest = order.payments[0]?.amount ?? order.total}
+        <div class="note warn" role="alert"><h2><Filled text={ways && gifts.length ? ways.tell('due.now') : say('price.now')} price={money(rest)} /></h2><p><s><Exact text={money(due ?? hold.total)} /></s> → <strong><Exact text={money(rest)} /></strong></p>
+          <button class="button main" type="button" onclick={() => order && onward(order)}><Filled text={say('pay')} price={money(rest)} /></button></div>
       {:else}{@render form(hold)}{/if}
     {/if}
   </Halves>
@@ -364,13 +412,17 @@
     {#if fields.length}<h2>{say('answers')}</h2><Questions {fields} bind:answers {wrong} />{/if}
     <div class="panel">
       <Receipt places={hold.places} areas={hold.areas ?? []} receipt={hold.receipt} total={hold.total} {typeName} />
+      {#if ways && options?.takes_gifts && !isFree}<ways.Redeem bind:this={redeem} {hold} {headers} {options} onoptions={(now) => (options = now)} onpromo={(code) => ([voucher, promoOpen] = [code, true])} />{/if}
       {#if hold.voucher}<p class="small">{say('voucher')}: <strong>{hold.voucher}</strong></p>
-      {:else}<details><summary>{say('voucher.have')}</summary><label class="field"><span>{say('voucher')}</span><input bind:value={voucher} maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" /></label></details>{/if}
+      {:else}<details bind:open={promoOpen}><summary>{say('voucher.have')}</summary><label class="field"><span>{say('voucher')}</span><input bind:value={voucher} maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" /></label></details>{/if}
+      {#if ways && options?.transfer && due?.amount}<ways.Method bind:byTransfer={wantsTransfer} takesCards={!!paymentMethod} payBy={options.transfer.pay_by} {zone} buying="tickets" />{/if}
       {#if refusal}<ProblemBox problem={refusal} />{/if}
-      {#if paymentMethod || isFree || voucher.trim()}
-        <button class="button main wide pay" disabled={busy}><Filled text={say(busy ? 'paying' : paymentMethod && !isFree ? 'pay' : 'pay.free')} price={money(hold.total)} /></button>
-        {#if paymentMethod && !isFree}<p class="small dim">{say('pay.more')}</p>{/if}
-      {:else}<div class="note warn"><p>{say('pay.none')}</p></div>{/if}
+      {#if byCard || byTransfer || covered || isFree || voucher.trim()}
+        {@const label = busy ? say('paying') : ways && (byTransfer || covered) ? ways.tell(covered ? 'pay.gift' : 'pay.transfer') : say(byCard ? 'pay' : 'pay.free')}
+        <button class="button main wide pay" disabled={busy}><span><Filled text={label} price={money(covered || !due ? hold.total : due)} /></span></button>
+        {#if byCard || byTransfer}<p class="small dim">{byCard ? say('pay.more') : ways?.tell('pay.transfer.more')}</p>{/if}
+      {:else if waysProblem}<ProblemBox problem={waysProblem} retry={askWays} />
+      {:else if options}<div class="note warn"><p>{ways && gifts.length ? ways.tell('pay.rest.none') : say('pay.none')}</p></div>{/if}
     </div>
   </form>
   <p class="row leave"><a class="button quiet" href="/s/{hold.showtime}">{say('back.map')}</a><button class="button quiet" type="button" onclick={leave}>{say('held.back')}</button></p>

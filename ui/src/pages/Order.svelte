@@ -1,5 +1,5 @@
 <!-- An order: whether it is paid, its tickets with their codes, and what can be done with it. Opened once it also opens without
-     a network. The same page shows a single ticket, for the door. -->
+     a network. The same page shows a single ticket, for the door, and the order for a gift voucher, which has no tickets. -->
 <script lang="ts">
   import { asAddress, codeOf } from '../api/pictures';
   import { brand, wear } from '../parts/brand.svelte';
@@ -29,6 +29,8 @@
   /** While something is under way it is looked at again: soon at first, then less and less. */
   const LOOK_FIRST_MS = 700;
   const LOOK_LAST_MS = 8_000;
+  /** A bank transfer takes days. */
+  const LOOK_TRANSFER_MS = 300_000;
 
   let order: Schemas['Order'] | undefined = $state.raw();
   let showtimes: Record<string, Schemas['Showtime']> = $state({});
@@ -41,6 +43,9 @@
   let keptAt: string | undefined = $state();
   let giving = $state(false);
   let chosen: string[] = $state([]);
+  let asGift = $state(false);
+  /** The parts for bank transfers and gift vouchers, if the order needs them. */
+  let more: typeof import('../paying/order') | undefined = $state.raw();
   let busy = $state(false);
   let copied = $state(false);
   /** Its holder transferred the ticket a moment ago: this is the last that they see of it. */
@@ -58,7 +63,7 @@
   const event = $derived(first && events[first.event]);
   $effect(() => void (event && wear(event.organization)));
   printOn('whole', () => event?.images?.[0]);
-  const zone = $derived(first?.zone ?? 'UTC');
+  const zone = $derived(first ? (first.zone ?? 'UTC') : Intl.DateTimeFormat().resolvedOptions().timeZone);
   const link = $derived(order ? `${location.origin}/o/${order.id}${token && `#${token}`}` : '');
   const elsewhen = $derived(!!first && (first.state === 'postponed' || !!first.moved_from));
   /** What goes back if the new date, or none, does not suit: nothing where it is the buyer's date. */
@@ -101,6 +106,10 @@
       const headers = holdToken(token);
       const { data, error, response } = await client.GET('/api/v1/orders/{order}', { params: { path: { order: of } }, headers });
       if (!data) throw read(error, response.status);
+      if (data.gift || data.transfer || data.to_return || data.payments.some((one) => one.kind === 'gift' || one.method === 'transfer') || data.refunds.some((one) => one.credited?.length)) {
+        // Tickets are shown without them, if need be.
+        await loadMore().catch((error: unknown) => { if (!data.tickets.length) throw error; });
+      }
       keptAt = response.headers.get('x-kept') ?? undefined;
       order = data;
       problem = undefined;
@@ -125,6 +134,7 @@
       if (problem?.code === 'token-missing') problem = { code: 'not-found', status: 404 };
     }
   }
+  const loadMore = async () => (more ??= await import('../paying/order'));
   /** A ticket that somebody passed on: it alone, with its code. */
   async function loadPassed(ticket: string, theirs: string): Promise<void> {
     const headers = bearer(theirs);
@@ -171,7 +181,7 @@
 
   onMount(() => {
     void load();
-    return follow(load, () => underway || incomplete, LOOK_FIRST_MS, LOOK_LAST_MS);
+    return follow(load, () => underway || incomplete, LOOK_FIRST_MS, () => (order?.state === 'pending' && order.transfer ? LOOK_TRANSFER_MS : LOOK_LAST_MS));
   });
   // The screen stays lit while a single ticket is shown to somebody.
   $effect(() => {
@@ -186,11 +196,12 @@
     refusal = undefined;
     const [params, headers] = [{ path: { order: order.id } }, holdToken(token)];
     try {
+      if (asGift) await loadMore();
       order =
         what === 'cancel'
           ? await given(client.POST('/api/v1/orders/{order}/cancel', { params, headers, body: { reason: '' } as never }))
-          : await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body: { tickets: [...chosen] } as never }));
-      [giving, chosen] = [false, []];
+          : await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body: { tickets: [...chosen], ...(asGift ? { to_gift_voucher: true } : {}) } as never }));
+      [giving, chosen, asGift] = [false, [], false];
     } catch (error) {
       refusal = problemOf(error);
     }
@@ -217,12 +228,49 @@
   const toggle = (ticket: string) => (chosen = chosen.includes(ticket) ? chosen.filter((t) => t !== ticket) : [...chosen, ticket]);
   const typeName = (tier: string, type: string | null | undefined) => Object.values(showtimes).flatMap((s) => s.price_tiers).find((t) => t.id === tier)?.ticket_types?.find((t) => t.id === type)?.name ?? '';
   const heading = $derived(
-    !order ? say('order') : order.state === 'pending' ? (payment?.state === 'capturing' || payment?.state === 'captured' ? say('order.confirming') : payment?.declined ? say('order.declined') : payment?.state === 'lapsing' || payment?.state === 'voiding' ? say('order.lapsed') : say('order.unpaid')) : say(`order.${order.state}` as 'order.paid'),
+    !order ? say('order') : more?.headingOf(order) ?? (order.state === 'pending' ? (payment?.state === 'capturing' || payment?.state === 'captured' ? say('order.confirming') : payment?.declined ? say('order.declined') : payment?.state === 'lapsing' || payment?.state === 'voiding' ? say('order.lapsed') : say('order.unpaid')) : say(`order.${order.state}` as 'order.paid')),
   );
 </script>
 
 {#snippet choice()}
   {#if instead}<p><Filled text={say('moved.choice')} sum={money(instead)} /></p>{/if}
+{/snippet}
+
+{#snippet progress(order: Schemas['Order'], again: string)}
+  {@const ofGift = order.gift && more}
+  {#if refusal}<ProblemBox problem={refusal} />{/if}
+  {#if more}<more.Returning {order} />{/if}
+  {#if more && order.state === 'pending' && order.transfer}
+    <more.Awaited {order} transfer={order.transfer} {zone} {busy} oncancel={() => change('cancel')} />
+  {:else if order.state === 'pending'}
+    <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
+      {#if payment?.state === 'capturing' || payment?.state === 'captured'}
+        <h2>{say('order.confirming')}</h2><p>{ofGift ? ofGift.tell('gift.confirming') : say('order.confirming.more')}</p>
+      {:else if payment?.page}
+        <h2>{payment.declined ? say('order.declined') : say('order.unpaid')}</h2>
+        <p>{payment.declined ? say('order.declined.more') : ofGift ? ofGift.tell('gift.unpaid') : say('order.unpaid.more')} {#if payment.pays_until}<Filled text={say('order.until')} time={time(payment.pays_until, Intl.DateTimeFormat().resolvedOptions().timeZone)} />{/if}</p>
+        <p class="row"><a class="button main" href={payment.page}><Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} /></a>
+          <button class="button" type="button" disabled={busy} onclick={() => change('cancel')}>{say('order.giveup')}</button></p>
+      {:else}<h2>{say('order.asking')}</h2><p>{say('order.asking.more')}</p>{/if}
+    </div>
+  {:else if order.state === 'failed' || order.state === 'cancelled'}
+    <p>{more?.endOf(order) ?? say(`order.${order.state}.more`)}</p>
+    <p><a class="button main" href={again}>{say('choose.again')}</a></p>
+  {/if}
+{/snippet}
+
+{#snippet refunds(order: Schemas['Order'])}
+  {#if order.refunds.length}
+    <h2 class="rule">{say('refunds')}</h2>
+    <ul class="plain">
+      {#each order.refunds as refund (refund.id)}
+        <li>
+          <div class="row"><strong class="num"><Exact text={money(refund.amount)} /></strong><span class="tag {refund.state === 'done' ? 'ok' : 'warn'}">{more && refund.to_pay_out && payment?.method === 'transfer' ? more.tell('refund.bank') : say(`refund.${refund.to_pay_out ? 'desk' : refund.state}` as 'refund.done')}</span></div>
+          {#if more}<more.Credited {refund} />{/if}
+        </li>
+      {/each}
+    </ul>
+  {/if}
 {/snippet}
 
 {#snippet visit()}
@@ -283,6 +331,8 @@
       {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn tickets={transferred ? [] : valid} headers={bearer(ticketTokenIn(here.hash) ?? '')} onpassed={(ticket) => { transferred = true; gone(ticket); }} />{/await}
     {/if}
   </div>
+{:else if order?.gift && more}
+  <more.GiftOrder {order} gift={order.gift} {token} {zone} {heading} {progress} {refunds} />
 {:else if order && event && first}
   <section class="paper">
     <div class="wrap">
@@ -294,26 +344,10 @@
   </section>
   <div class="wrap body">
     {#if keptAt}<div class="note" role="status"><p><Filled text={say('order.kept')} when="{date(keptAt, zone, { day: 'numeric', month: 'short' })}, {time(keptAt, zone)}" /></p></div>{/if}
-    {#if refusal}<ProblemBox problem={refusal} />{/if}
     {#if first.moved_from}<div class="note warn" data-moved><h2><Filled text={say('moved')} from="{day(first.moved_from, zone)}, {time(first.moved_from, zone)}" /></h2>{@render choice()}</div>{/if}
     {#if first.state === 'cancelled' || first.state === 'postponed'}<div class="note warn"><h2>{say(`state.${first.state}`)}</h2>{#if first.reason}<p>{first.reason}</p>{/if}{#if !first.moved_from}{@render choice()}{/if}</div>{/if}
 
-    {#if order.state === 'pending'}
-      <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
-        {#if payment?.state === 'capturing' || payment?.state === 'captured'}
-          <h2>{say('order.confirming')}</h2><p>{say('order.confirming.more')}</p>
-        {:else if payment?.page}
-          <h2>{payment.declined ? say('order.declined') : say('order.unpaid')}</h2>
-          <p>{payment.declined ? say('order.declined.more') : say('order.unpaid.more')} {#if payment.pays_until}<Filled text={say('order.until')} time={time(payment.pays_until, Intl.DateTimeFormat().resolvedOptions().timeZone)} />{/if}</p>
-          <p class="row"><a class="button main" href={payment.page}><Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(order.total)} /></a>
-            <button class="button" type="button" disabled={busy} onclick={() => change('cancel')}>{say('order.giveup')}</button></p>
-        {:else}<h2>{say('order.asking')}</h2><p>{say('order.asking.more')}</p>{/if}
-      </div>
-    {:else if order.state === 'failed' || order.state === 'cancelled'}
-      <p>{say(`order.${order.state}.more`)}</p>
-      <p><a class="button main" href="/s/{first.id}">{say('choose.again')}</a></p>
-    {/if}
-
+    {@render progress(order, `/s/${first.id}`)}
     {@render passes()}
 
     {#if !ticketId}
@@ -342,15 +376,18 @@
           <h2>{say('return.which')}</h2>
           {#each valid as ticket (ticket.id)}<label class="check"><input type="checkbox" checked={chosen.includes(ticket.id)} onchange={() => toggle(ticket.id)} /> <Exact text={inWords([ticket.label])[0] ?? ''} /></label>{/each}
           <p class="small">{event.refunds?.keep_fees && !instead ? say('return.fees') : say('return.all')}{#if preview.amount} <strong class="num" data-preview><Exact text={money(preview.amount)} /></strong>{/if}</p>
+          {#if order.total.amount}
+            <label class="check"><input type="checkbox" bind:checked={asGift} /> {say('return.gift')}</label>
+            {#if asGift}<p class="small">{say('return.gift.more')}</p>{:else if more && order.payments.some((one) => one.kind === 'gift')}<p class="small">{more.tell('return.first')}</p>{/if}
+          {/if}
           <p class="row"><button class="button main" type="button" disabled={!chosen.length || busy} onclick={() => change('refund')}>{say('return.do', { n: chosen.length })}</button><button class="button quiet" type="button" onclick={() => (giving = false)}>{say('return.not')}</button></p>
         </fieldset>
       {/if}
-      {#if order.refunds.length}
-        <h2 class="rule">{say('refunds')}</h2>
-        <ul class="plain">{#each order.refunds as refund (refund.id)}<li class="row"><strong class="num"><Exact text={money(refund.amount)} /></strong><span class="tag {refund.state === 'done' ? 'ok' : 'warn'}">{say(`refund.${refund.to_pay_out ? 'desk' : refund.state}` as 'refund.done')}</span></li>{/each}</ul>
-      {/if}
+      {#if more && order.transfer && order.state !== 'pending'}<more.Invoiced transfer={order.transfer} {zone} />{/if}
+      {@render refunds(order)}
       <h2 class="rule">{say(order.state === 'pending' ? 'receipt' : 'receipt.paid')}</h2>
       <Receipt places={order.items.flatMap((i) => i.places)} areas={order.items.flatMap((i) => i.areas ?? [])} receipt={order.receipt} total={order.total} {typeName} />
+      {#if more}<more.Tenders {order} />{/if}
       <p class="small dim">{say('order.number', { id: order.id })}</p>
     {:else}
       <p><a href="/o/{order.id}{token && `#${token}`}">{say('back.order')}</a></p>

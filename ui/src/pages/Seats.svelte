@@ -361,8 +361,10 @@
       void giveBack().catch(() => undefined);
       go(`/c/${made.id}`);
     } catch (error) {
-      refusal = lacking(problemOf(error), best);
+      const wasGift = await tookGift(problemOf(error));
       busy = false;
+      if (wasGift) return hold(best, areas);
+      refusal = lacking(problemOf(error), best);
       if (refusal.status >= 400 && refusal.status < 500) unanswered = { body: '', key: '' };
       // That it sells again is seen without a click.
       if (sellsNothing(refusal)) void askWhetherItSells().then((waited) => { if (waited && refusal && sellsNothing(refusal)) refusal = undefined; });
@@ -404,9 +406,17 @@
       begin(house, await readSeats(id, building, 0));
       recount();
     } catch (error) {
-      refusal = problemOf(error);
+      const problem = problemOf(error);
+      if (!(await tookGift(problem))) refusal = problem;
     }
     busy = false;
+  }
+  /** A code that is refused may be a gift voucher's: that is kept for the checkout. */
+  async function tookGift(problem: Problem): Promise<boolean> {
+    const of = problem.code === 'voucher-invalid' && event?.organization;
+    if (!of || !(await import('../paying/codes').then(({ keepIfGift }) => keepIfGift(of, voucher), () => false))) return false;
+    [voucher, opened] = ['', { ...opened, told: say('voucher.gift') }];
+    return true;
   }
 
   function toggleTier(tier: number): void {

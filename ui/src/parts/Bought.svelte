@@ -6,7 +6,7 @@
   import Orders from './Orders.svelte';
   import ProblemBox from './ProblemBox.svelte';
 
-  type One = { order: string; title: string; startsAt: string; zone: string };
+  type One = { order: string; title: string; startsAt: string; zone: string; gift?: { value: Schemas['Money'] } };
   /** Orders at a time: each brings its showtime and event along. */
   const PAGE = 10;
   let orders: One[] = $state([]);
@@ -15,6 +15,7 @@
   let looked = $state(false);
 
   async function shown(order: Schemas['Order']): Promise<One[]> {
+    if (order.gift) return [{ order: order.id, title: '', startsAt: order.placed_at, zone: Intl.DateTimeFormat().resolvedOptions().timeZone, gift: order.gift }];
     const item = order.items[0];
     if (!item) return [];
     const s = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: item.showtime } } }));

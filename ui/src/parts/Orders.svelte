@@ -1,16 +1,17 @@
-<!-- Orders as one looks for them: by the day, and by what is played. -->
+<!-- Orders as one looks for them: by the day, and by what is played. A gift voucher has the day on which it was ordered. -->
 <script lang="ts">
-  import { date, time } from '../i18n/format';
+  import { date, type Money, money, time } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
   import Exact from './Exact.svelte';
 
-  let { orders }: { orders: { href: string; title: string; startsAt: string; zone: string }[] } = $props();
+  let { orders }: { orders: { href: string; title: string; startsAt: string; zone: string; gift?: { value: Money } }[] } = $props();
 </script>
 
 <ol class="plain">
-  {#each orders as { href, title, startsAt, zone } (href)}
+  {#each orders as { href, title, startsAt, zone, gift } (href)}
     <li>
       <span class="day" aria-hidden="true">{date(startsAt, zone, { day: 'numeric' }).replace(/\D/g, '')}</span>
-      <div><a {href}>{title}</a><br /><span class="small dim">{date(startsAt, zone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' })}, <Exact text={time(startsAt, zone)} /></span></div>
+      <div><a {href}>{#if gift}{say('gift')}, <Exact text={money(gift.value)} />{title && ' · '}{/if}{title}</a><br /><span class="small dim">{date(startsAt, zone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' })}, <Exact text={time(startsAt, zone)} /></span></div>
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-6-6 6 6-6 6" /></svg>
     </li>
   {/each}

@@ -45,7 +45,3 @@
     </form>
   {/if}
 </details>
-
-<style>
-  a { overflow-wrap: anywhere; }
-</style>

@@ -1,0 +1,90 @@
+//! A gift voucher's life: bought in the shop, spent on tickets, and filled again by a refund.
+import assert from 'node:assert/strict';
+import { api } from './demo.mjs';
+import { houseWithAccount, isSound } from './transfer.mjs';
+import { DESK, fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+
+export const gifts = (demo) => ({
+  'a gift voucher is bought, pays a part beside a card, takes the refund, and then pays everything': async () => {
+    const { id, staff, event, url } = await houseWithAccount(demo, 'Haus der Gaben');
+    await api(staff, 'PUT', '/api/v1/gift-shop', { offered: true, currency: 'EUR', amounts: [2_500, 5_000, 10_000], min: 1_000, max: 20_000 });
+    await api(staff, 'PATCH', `/api/v1/events/${event}`, { refunds: { until_minutes_before_start: 60, keep_fees: false } });
+    await api(staff, 'POST', '/api/v1/vouchers', { code: 'HALF-PRICE', discount: { basis_points: 5_000 }, max_uses: 5 });
+
+    const giver = await visitor(DESK);
+    await giver.goto(`${demo.url}/e/${event}`);
+    await giver.getByRole('navigation').getByRole('link', { name: 'Gift vouchers' }).click();
+    await giver.getByRole('button', { name: 'Other amount' }).click();
+    await giver.getByLabel('Amount in EUR').fill('5');
+    await giver.getByLabel('Message').fill('Happy birthday, <b>Grace</b>!\nLove, Ada');
+    await giver.getByLabel('Your e-mail').fill('ada.gift@example.org');
+    await giver.getByLabel('Your name').fill('Ada Lovelace');
+    await giver.getByRole('button', { name: 'Buy gift voucher' }).click();
+    await giver.getByText('Enter an amount from €10 to €200').waitFor();
+    await isSound(giver, 'gift-shop');
+    await giver.getByLabel('Amount in EUR').fill('20,00');
+    await giver.getByRole('button', { name: 'Pay €20.00' }).click();
+    await pay(giver);
+    await state(giver, 'paid');
+    await giver.locator('[data-voucher]').getByText('Happy birthday, <b>Grace</b>!').waitFor();
+    const code = await giver.locator('[data-code]').textContent();
+    await isSound(giver, 'gift-bought');
+    await giver.getByRole('link', { name: 'My tickets' }).click();
+    await giver.getByRole('link', { name: /^Gift voucher, €20.00/ }).waitFor();
+
+    // Its code is typed where promo codes go.
+    const page = await visitor({ ...PHONE, viewport: { width: 320, height: 640 } });
+    await page.goto(url);
+    await takeBest(page);
+    await fillIn(page, 'Grace Hopper', 'grace.gift@example.org');
+    await page.getByText('Have a gift voucher?').waitFor();
+    await page.getByText('Have a promo code?').tap();
+    await page.getByLabel('Promo code').fill(code.toLowerCase());
+    await page.getByRole('button', { name: 'Pay €26.00' }).tap();
+    await page.getByText('That code is a gift voucher').waitFor();
+    await page.getByRole('button', { name: `Remove gift voucher ${code}` }).tap();
+    await page.getByRole('button', { name: 'Pay €26.00' }).waitFor();
+    const redeem = async (typed) => {
+      await page.getByLabel('Gift voucher code').fill(typed);
+      await page.getByLabel('Gift voucher code').press('Enter');
+    };
+    await redeem('NO-SUCH-CODE');
+    await page.getByText('We can’t find a gift voucher').waitFor();
+    await redeem(code);
+    await page.getByText('Left on it afterwards: €0.00').waitFor();
+    await isSound(page, 'gift-checkout');
+    await page.getByRole('button', { name: 'Pay €6.00' }).tap();
+    await pay(page);
+    await state(page, 'paid');
+    await page.locator('[data-tenders]').getByRole('row', { name: `Gift voucher ${code} €20.00` }).waitFor();
+
+    await page.getByRole('button', { name: 'Request a refund' }).tap();
+    for (const seat of await page.getByRole('checkbox', { name: /seat/i }).all()) await seat.check();
+    await page.getByRole('checkbox', { name: 'Refund as a gift voucher' }).check();
+    await page.getByRole('button', { name: 'Refund 2 tickets' }).tap();
+    await page.getByText(`€26.00 credited to gift voucher ${code}`).waitFor();
+    await isSound(page, 'gift-refunded');
+
+    // On the seating plan it is kept for the checkout, where a promo code is typed as a gift voucher's.
+    await giver.goto(url);
+    await giver.getByText('Have a promo code?').click();
+    await giver.getByLabel('Promo code').fill(code);
+    await takeBest(giver);
+    await fillIn(giver, 'Ada Lovelace', 'ada.gift@example.org');
+    await giver.getByRole('button', { name: 'Pay €26.00 by gift voucher' }).waitFor();
+    await giver.getByText('Add another gift voucher').click();
+    await giver.getByLabel('Gift voucher code').fill('half-price');
+    await giver.getByRole('button', { name: 'Redeem' }).click();
+    await giver.getByText('That’s a promo code').waitFor();
+    await isSound(giver, 'gift-covered');
+    await giver.getByRole('button', { name: /by gift voucher$/ }).click();
+    await state(giver, 'paid');
+
+    await page.goto(`${demo.url}/gift/${id}`);
+    await page.getByLabel('Gift voucher code').fill(code);
+    await page.getByRole('button', { name: 'Check balance' }).tap();
+    await page.getByText('Left on this voucher: €13.00').waitFor();
+    await isSound(page, 'gift-balance');
+    assert.deepEqual([...giver.complaints, ...page.complaints], []);
+  },
+});

@@ -1,0 +1,37 @@
+<!-- What is left on a gift voucher. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { told } from '../../api/problem';
+  import { money } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { codeIn } from '../../paying/codes';
+  import { tell } from '../../paying/words';
+
+  let { organization }: { organization: string } = $props();
+  const work = new Work();
+  let typed = $state('');
+  let balance: Schemas['Money'] | undefined = $state.raw();
+  const wrong = $derived(work.problem && (work.problem.status === 404 ? tell('gift.unknown') : told(work.problem)));
+
+  function look(submitted: SubmitEvent): void {
+    submitted.preventDefault();
+    if (work.busy) return;
+    balance = undefined;
+    void work.do(async () => ({ balance } = await given(client.POST('/api/v1/gift-balance', { body: { organization, code: codeIn(typed) } }))));
+  }
+</script>
+
+<h2 class="rule" id="balance">{tell('balance')}</h2>
+<div class="beside">
+  <form class="stack" onsubmit={look} aria-labelledby="balance">
+    <div class="field">
+      <label for="balance-code">{tell('gift.code')}</label>
+      <input id="balance-code" bind:value={typed} oninput={() => (balance = work.problem = undefined)} required maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" aria-invalid={!!wrong} aria-describedby={wrong ? 'balance-wrong' : undefined} />
+      {#if wrong}<span class="wrong" id="balance-wrong" role="alert">{wrong}</span>{/if}
+    </div>
+    <button class="button">{tell('balance.do')}</button>
+    <div role="status">{#if balance}<p class="note good"><strong><Filled text={tell('balance.is')} sum={money(balance)} /></strong></p>{/if}</div>
+  </form>
+  <p class="dim">{tell('balance.more')}</p>
+</div>

@@ -1,0 +1,133 @@
+<!-- Buying a gift voucher: its value, its message, who buys and how they pay, beside the voucher as it will look. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { client, drawn, given, paymentMethod, type Schemas } from '../../api/client';
+  import { keep, rememberedBuyer } from '../../api/kept';
+  import { type Problem, problemOf, told } from '../../api/problem';
+  import { money } from '../../i18n/format';
+  import { language, say } from '../../i18n/words.svelte';
+  import { ofHouse } from '../../parts/brand.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { amountOf } from '../../paying/amount';
+  import Method from '../../paying/Method.svelte';
+  import Voucher from '../../paying/Voucher.svelte';
+  import { explained, tell } from '../../paying/words';
+  import { go } from '../../router.svelte';
+
+  let { organization, offer }: { organization: string; offer: Schemas['GiftShopOffer'] } = $props();
+  type Field = 'amount' | 'message' | 'email' | 'name';
+  const MESSAGE_MAX = 500;
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+  // The page is made anew for each organization.
+  // svelte-ignore state_referenced_locally
+  let suggested: number | undefined = $state(offer.amounts[Math.floor((offer.amounts.length - 1) / 2)]);
+  let own = $state('');
+  let message = $state('');
+  let name = $state(rememberedBuyer()?.name ?? '');
+  let email = $state(rememberedBuyer()?.email ?? '');
+  let wantsTransfer = $state(false);
+  let wrong: Partial<Record<Field, string>> = $state({});
+  let refusal: Problem | undefined = $state.raw();
+  let busy = $state(false);
+  /** What was asked for last and not answered: asked for again, it is the same order. */
+  let unanswered = { body: '', key: '' };
+
+  const priced = (amount: number): Schemas['Money'] => ({ amount, currency: offer.currency });
+  const range = $derived({ min: money(priced(offer.min), true), max: money(priced(offer.max), true) });
+  const value = $derived.by(() => {
+    const amount = suggested ?? amountOf(own, offer.currency);
+    return amount !== undefined && amount >= offer.min && amount <= offer.max ? priced(amount) : undefined;
+  });
+  const method = $derived(offer.transfer && (wantsTransfer || !paymentMethod) ? 'transfer' : paymentMethod);
+
+  function mistakes(): typeof wrong {
+    return {
+      ...(value ? {} : { amount: tell('shop.amount.wrong', range) }),
+      ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(email.trim()) ? {} : { email: say('form.email.wrong') }),
+      ...(name.trim() ? {} : { name: say('form.name.missing') }),
+    };
+  }
+  /** Removes errors as soon as they are corrected. */
+  function recheck(field: Field): void {
+    if (!mistakes()[field]) delete wrong[field];
+  }
+  async function correct(found: typeof wrong): Promise<void> {
+    wrong = found;
+    await tick();
+    document.getElementById(Object.keys(found)[0] ?? '')?.focus();
+  }
+  async function choose(amount: number | undefined): Promise<void> {
+    suggested = amount;
+    delete wrong.amount;
+    await tick();
+    document.getElementById('amount')?.focus();
+  }
+
+  async function buy(submitted: SubmitEvent): Promise<void> {
+    submitted.preventDefault();
+    if (busy || !method) return;
+    const found = mistakes();
+    if (!value || Object.keys(found).length) return correct(found);
+    [busy, refusal] = [true, undefined];
+    const wanted = { organization, amount: value.amount, message: message.trim(), buyer: { name: name.trim(), email: email.trim(), language: language() } };
+    const text = JSON.stringify([wanted, method]);
+    if (unanswered.body !== text) unanswered = { body: text, key: drawn() };
+    // Not the request's key, which would let whoever sees the address repeat the request and get the order's token.
+    const key = unanswered.key.slice(0, 8);
+    try {
+      const payment = { method, return_url: `${location.origin}/gift/${organization}?placed=${key}` };
+      const { order, hold, token } = await given(client.POST('/api/v1/gift-orders', { headers: { 'Idempotency-Key': unanswered.key }, body: { ...wanted, payment } }));
+      keep({ hold, token, showtime: '', title: offer.name, startsAt: order.placed_at, zone, order: order.id, gift: { value: order.total, key } });
+      const [link, page] = [`/o/${order.id}#${token}`, order.payments[0]?.page];
+      if (!page) return go(link);
+      // Back from the payment page leads to the order, not to this form.
+      history.replaceState(null, '', link);
+      location.assign(page);
+    } catch (error) {
+      const problem = explained(problemOf(error));
+      busy = false;
+      if (problem.status >= 400 && problem.status < 500) unanswered = { body: '', key: '' };
+      const field = /^\/(?:buyer\/)?(name|email|message)$/.exec(problem.pointer ?? '')?.[1];
+      if (field) await correct({ [field]: told(problem) });
+      else refusal = problem.code === 'amount-too-small' ? { ...problem, code: 'gift-too-small' } : problem;
+    }
+  }
+  const described = (field: Field) => ({ 'aria-invalid': !!wrong[field], 'aria-describedby': `${field}-about` });
+</script>
+
+{#snippet about(field: Field, hint = '')}
+  <span id="{field}-about">{#if wrong[field]}<span class="wrong">{wrong[field]}</span>{:else if hint}<span class="hint"><Filled text={hint} {...range} /></span>{/if}</span>
+{/snippet}
+
+<div class="beside">
+  <form class="stack" onsubmit={buy} novalidate aria-label={tell('shop.buy')}>
+    {#if offer.amounts.length}
+      <fieldset class="field">
+        <legend>{tell('shop.amount')}</legend>
+        <div class="chips">
+          {#each offer.amounts as amount, n (n)}<button class="chip" type="button" aria-pressed={suggested === amount} onclick={() => choose(amount)}><Exact text={money(priced(amount), true)} /></button>{/each}
+          <button class="chip" type="button" aria-pressed={suggested === undefined} onclick={() => choose(undefined)}>{tell('shop.other')}</button>
+        </div>
+      </fieldset>
+    {/if}
+    {#if suggested === undefined}
+      <div class="field"><label for="amount">{tell('shop.own', { currency: offer.currency })}</label><input id="amount" inputmode="decimal" bind:value={own} oninput={() => recheck('amount')} autocomplete="off" maxlength="16" required {...described('amount')} />{@render about('amount', tell('shop.range'))}</div>
+    {/if}
+    <div class="field"><label for="message">{tell('shop.message')} <span class="dim">({say('optional')})</span></label><textarea class="input" id="message" rows="3" bind:value={message} oninput={() => recheck('message')} maxlength={MESSAGE_MAX} {...described('message')}></textarea>{@render about('message', tell('shop.message.hint', { n: MESSAGE_MAX }))}</div>
+    <div class="field"><label for="email">{tell('shop.email')}</label><input id="email" type="email" inputmode="email" bind:value={email} oninput={() => recheck('email')} autocomplete="email" maxlength="200" required {...described('email')} />{@render about('email', tell('shop.email.hint'))}</div>
+    <div class="field"><label for="name">{tell('shop.name')}</label><input id="name" bind:value={name} oninput={() => recheck('name')} autocomplete="name" maxlength="200" required {...described('name')} />{@render about('name')}</div>
+    <div class="panel stack">
+      {#if offer.transfer}<Method bind:byTransfer={wantsTransfer} takesCards={!!paymentMethod} payBy={offer.transfer.pay_by} {zone} buying="gift" />{/if}
+      {#if refusal}<ProblemBox problem={refusal} />{/if}
+      {#if method}
+        <button class="button main wide" disabled={busy}>{#if busy}{say('paying')}{:else}<span><Filled text={!value ? tell('shop.buy') : method === 'transfer' ? tell('pay.transfer') : say('pay')} price={value ? money(value) : ''} /></span>{/if}</button>
+        {#if method !== 'transfer'}<p class="small dim">{tell('shop.pay.more')}</p>{/if}
+        <div class="row small"><a href="/terms{ofHouse()}" target="_blank">{say('nav.terms')}</a><a href="/privacy{ofHouse()}" target="_blank">{say('nav.privacy')}</a></div>
+      {:else}<p>{tell('shop.none')}</p>{/if}
+    </div>
+  </form>
+  <section aria-label={tell('shop.preview')}><Voucher {value} message={message.trim()} /></section>
+</div>

@@ -1,0 +1,48 @@
+<!-- An organization's gift vouchers: buying one, and looking up what is left on one. The payment page leads back here, and
+     from here to the order. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { allKept } from '../../api/kept';
+  import { type Problem, problemOf } from '../../api/problem';
+  import { say } from '../../i18n/words.svelte';
+  import { home, wear } from '../../parts/brand.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import Title from '../../parts/Title.svelte';
+  import { tell } from '../../paying/words';
+  import { go, here } from '../../router.svelte';
+  import Balance from './Balance.svelte';
+  import Buy from './Buy.svelte';
+
+  let { id }: { id: string } = $props();
+  let offer: Schemas['GiftShopOffer'] | undefined = $state.raw();
+  let problem: Problem | undefined = $state.raw();
+  const placed = $derived(new URLSearchParams(here.query).get('placed'));
+  const kept = $derived(placed ? allKept().find((one) => one.gift?.key === placed) : undefined);
+
+  async function load(): Promise<void> {
+    problem = undefined;
+    try {
+      [offer] = await Promise.all([given(client.GET('/api/v1/organizations/{organization}/gift-shop', { params: { path: { organization: id } } })), wear(id)]);
+    } catch (error) {
+      problem = problemOf(error);
+    }
+  }
+  onMount(() => (kept ? go(`/o/${kept.order}#${kept.token}`, true) : void load()));
+</script>
+
+<Title text={say('gifts')} />
+{#if offer || problem}
+  <h1>{say('gifts')}</h1>
+  {#if placed}<p class="note" role="status">{tell('shop.elsewhere')}</p>{/if}
+  {#if offer}
+    <p class="say">{tell('shop.lead', { house: offer.name })}</p>
+    <Buy organization={id} {offer} />
+  {:else if problem?.status === 404}
+    <p class="say">{tell('shop.none')}</p>
+    <p><a class="button quiet" href={home()}>{say('back.programme')}</a></p>
+  {:else if problem}<ProblemBox {problem} retry={load} />{/if}
+  <Balance organization={id} />
+{:else}
+  <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
+{/if}

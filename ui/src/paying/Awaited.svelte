@@ -1,0 +1,46 @@
+<!-- An order that waits for a bank transfer: by when, how much is missing, where to send it, and giving it up. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { Schemas } from '../api/client';
+  import { now } from '../api/now.svelte';
+  import { day, money, time } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import BankDetails from './BankDetails.svelte';
+  import { tell } from './words';
+
+  type Props = { order: Schemas['Order']; transfer: NonNullable<Schemas['Order']['transfer']>; zone: string; busy: boolean; oncancel: () => void };
+  let { order, transfer, zone, busy, oncancel }: Props = $props();
+  let asking = $state(false);
+  let toggle: HTMLElement | undefined = $state();
+  const when = (at: string | null | undefined) => (at ? `${day(at, zone)}, ${time(at, zone)}` : '');
+  /** The order is kept some days longer, for money that is on its way. */
+  const isLate = $derived(!!transfer.pay_by && now() > Date.parse(transfer.pay_by));
+
+  async function stay(): Promise<void> {
+    asking = false;
+    await tick();
+    toggle?.focus();
+  }
+</script>
+
+<div class="note warn" role="status" data-awaited>
+  {#if isLate}
+    <h2>{tell('awaited.late')}</h2>
+    <p><Filled text={tell('awaited.late.more')} until={when(order.payments[0]?.pays_until)} /></p>
+  {:else}
+    <h2><Filled text={tell('awaited.by')} sum={money(transfer.amount)} when={when(transfer.pay_by)} /></h2>
+    <p>{tell(order.gift ? 'awaited.gift' : 'awaited.tickets', { email: order.buyer.email ?? '' })}</p>
+  {/if}
+  {#if transfer.received.amount}<p><strong><Filled text={tell('awaited.part')} received={money(transfer.received)} rest={money(transfer.amount)} /></strong></p>{/if}
+</div>
+<BankDetails {transfer} />
+<div class="no-print">
+  <button class="button quiet" type="button" aria-expanded={asking} bind:this={toggle} onclick={() => (asking = !asking)}>{say('order.giveup')}</button>
+  {#if asking}
+    <div class="note">
+      <p>{tell(order.gift ? 'cancel.gift' : 'cancel.tickets')}</p>
+      <p class="row"><button class="button main" type="button" disabled={busy} onclick={oncancel}>{tell('cancel.yes')}</button><button class="button" type="button" onclick={stay}>{tell('cancel.no')}</button></p>
+    </div>
+  {/if}
+</div>

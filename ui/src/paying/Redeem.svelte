@@ -1,0 +1,127 @@
+<!-- Gift vouchers at the checkout: adding and removing them, what each pays, and what is still due. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../api/client';
+  import { type Problem, problemOf, told } from '../api/problem';
+  import { money } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
+  import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import { codeIn, keepCodes, keptCodes } from './codes';
+  import { explained, tell } from './words';
+
+  /** `onpromo` is given a promo code that was typed here. */
+  type Props = { hold: Schemas['Hold']; headers: Record<string, string>; options: Schemas['PaymentOptions']; onoptions: (now: Schemas['PaymentOptions']) => void; onpromo: (code: string) => void };
+  let { hold, headers, options, onoptions, onpromo }: Props = $props();
+  /** As many as one order takes. */
+  const CODES_MAX = 5;
+
+  let typed = $state('');
+  let wrong = $state('');
+  let said = $state('');
+  let busy = $state(false);
+  let open = $state(false);
+  let field: HTMLInputElement | undefined = $state();
+  const codes = $derived(options.gifts.map((gift) => gift.code));
+
+  /** Pays with these from now on; answers why not, if the server refuses. */
+  async function use(wanted: string[]): Promise<Problem | undefined> {
+    try {
+      const now = await given(client.POST('/api/v1/payment-options', { headers, body: { holds: [hold.id], gift_vouchers: wanted } }));
+      keepCodes(now.gifts.map((gift) => gift.code));
+      onoptions(now);
+      return undefined;
+    } catch (error) {
+      return explained(problemOf(error));
+    }
+  }
+  /** One change at a time: each starts from what the one before it left. */
+  async function change(work: () => Promise<unknown>): Promise<void> {
+    if (busy) return;
+    [busy, wrong, said] = [true, '', ''];
+    await work();
+    busy = false;
+  }
+  /** Takes those that are still good, and drops the others. */
+  async function restore(wanted: string[]): Promise<void> {
+    if (!(await use(wanted))) return;
+    await use([]);
+    if (wanted.length > 1) for (const code of wanted) await use([...codes, code]);
+  }
+  onMount(() => void (keptCodes().length && change(() => restore(keptCodes()))));
+
+  const isPromo = (code: string) => given(client.POST('/api/v1/showtimes/{showtime}/voucher', { params: { path: { showtime: hold.showtime } }, body: { code } })).then(() => true, () => false);
+
+  async function add(code: string): Promise<void> {
+    if (!code) wrong = tell('redeem.missing');
+    else if (codes.includes(code)) wrong = tell('redeem.twice');
+    else if (!options.due.amount) await asPromo(code, tell('redeem.covered'));
+    else if (codes.length >= CODES_MAX) await asPromo(code, tell('redeem.most', { n: CODES_MAX }));
+    else {
+      const refusal = await use([...codes, code]);
+      if (!refusal) [typed, said] = ['', tell('redeem.done')];
+      else if (refusal.status === 404) await asPromo(code, tell('gift.unknown'));
+      else wrong = told(refusal);
+    }
+    if (wrong) field?.focus();
+  }
+  /** What cannot be added as a gift voucher may be a promo code. */
+  async function asPromo(code: string, otherwise: string): Promise<void> {
+    if (!(await isPromo(code))) wrong = otherwise;
+    else if (hold.voucher) wrong = tell('redeem.promo.second');
+    else {
+      [typed, said] = ['', tell('redeem.promo')];
+      onpromo(code);
+    }
+  }
+  async function remove(code: string): Promise<void> {
+    const refusal = await use(codes.filter((other) => other !== code));
+    if (refusal) wrong = told(refusal);
+    else said = tell('redeem.removed');
+    // The button that had the focus is gone.
+    open = true;
+    requestAnimationFrame(() => field?.focus());
+  }
+
+  /** Redeems a code that was typed and left in the field. Says whether the buyer has to look again before paying. */
+  export async function finish(): Promise<boolean> {
+    if (!busy && !typed.trim()) return false;
+    open = true;
+    await change(() => add(codeIn(typed)));
+    return true;
+  }
+  /** Redeems what was typed as a promo code, if it is a gift voucher's. Answers why not. */
+  export async function take(promo: string): Promise<Problem | undefined> {
+    const refusal = await use([...new Set([...codes, codeIn(promo)])]);
+    said = refusal ? '' : tell('redeem.moved');
+    return refusal;
+  }
+  /** Asks again what the vouchers pay, after one was spent elsewhere. */
+  export const refresh = (): Promise<void> => change(() => restore(codes));
+</script>
+
+{#if options.gifts.length}
+  <div>
+    <ul class="plain">
+      {#each options.gifts as gift (gift.code)}
+        <li data-gift>
+          <div class="line"><span>{say('gift')}<br /><span class="small dim"><Exact text={gift.code} /></span></span><span class="num">−<Exact text={money(gift.amount)} /></span></div>
+          <div class="row small"><span class="dim"><Filled text={tell('redeem.left')} sum={money(gift.left)} /></span><button class="button quiet small" type="button" aria-label={tell('redeem.remove', { code: gift.code })} onclick={() => change(() => remove(gift.code))}>{say('remove')}</button></div>
+        </li>
+      {/each}
+    </ul>
+    <table class="receipt"><tbody><tr class="all"><th scope="row">{tell('due')}</th><td data-due><Exact text={money(options.due)} /></td></tr></tbody></table>
+  </div>
+{/if}
+<div>
+  <details class="stack" bind:open>
+    <summary>{tell(codes.length ? 'redeem.another' : 'redeem.have')}</summary>
+    <div class="field">
+      <label for="gift-code">{tell('gift.code')}</label>
+      <input id="gift-code" bind:this={field} bind:value={typed} oninput={() => (wrong = '')} onkeydown={(e) => { if (e.key === 'Enter') { e.preventDefault(); void change(() => add(codeIn(typed))); } }} maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" aria-invalid={!!wrong} aria-describedby={wrong ? 'gift-wrong' : undefined} />
+      {#if wrong}<span class="wrong" id="gift-wrong" role="alert">{wrong}</span>{/if}
+    </div>
+    <button class="button small" type="button" onclick={() => change(() => add(codeIn(typed)))}>{tell('redeem')}</button>
+  </details>
+  <div role="status">{#if said}<p class="note good small">{said}</p>{/if}</div>
+</div>

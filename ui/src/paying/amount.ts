@@ -1,0 +1,20 @@
+//! An amount as people type it, with a comma or a point.
+import { digitsOf } from '../i18n/format';
+
+const AMOUNT_MAX = 1_000_000_000;
+
+/** Minor units of what was typed; nothing if it is no amount. The last comma or point stands before the decimals if the currency can
+    have as many as follow it; one that is followed by three digits otherwise parts thousands. */
+export function amountOf(text: string, currency: string): number | undefined {
+  const digits = digitsOf(currency);
+  const plain = text.replace(/[\s  '’]/g, '').replace(/^(\p{Sc}|[A-Z]{3})|(\p{Sc}|[A-Z]{3})$/gu, '').replace(/[.,][-–—]$/, '');
+  const found = /^(\d{1,3}(?:([.,])\d{3})+|\d+)(?:([.,])(\d*))?$/.exec(plain);
+  if (!found) return undefined;
+  let [, whole = '', parts, point, decimals = ''] = found;
+  // A single mark before three digits, where three decimals are usual: 1.250 dinars.
+  if (parts && !point && digits === 3 && whole.split(parts).length === 2) [whole = '', decimals = ''] = whole.split(parts);
+  else if (parts && (parts === point || new Set(whole.replace(/\d/g, '')).size > 1)) return undefined;
+  if (decimals.length > digits) return undefined;
+  const amount = Number(whole.replace(/[.,]/g, '')) * 10 ** digits + Number(decimals.padEnd(digits, '0') || 0);
+  return amount <= AMOUNT_MAX ? amount : undefined;
+}

@@ -1,0 +1,19 @@
+//! The gift vouchers that somebody means to pay with: they outlast a reload, and seats that have to be held again.
+import { client, given } from '../api/client';
+import { store, stored, visit } from '../api/storage';
+
+const CODES = 'usher.gifts';
+
+/** A code as the server compares it. */
+export const codeIn = (typed: string): string => typed.replace(/\s/g, '').toUpperCase();
+export const keptCodes = (): string[] => stored<string[]>(CODES, [], visit);
+export const keepCodes = (codes: string[]): void => store(CODES, codes, visit);
+
+/** Keeps a code for the checkout if it is a gift voucher's with money on it; says whether it is. */
+export async function keepIfGift(organization: string, typed: string): Promise<boolean> {
+  const code = codeIn(typed);
+  const found = await given(client.POST('/api/v1/gift-balance', { body: { organization, code } })).catch(() => undefined);
+  if (!found?.balance.amount) return false;
+  keepCodes([...new Set([...keptCodes(), code])]);
+  return true;
+}
