@@ -373,9 +373,7 @@ pub(crate) async fn tell_guesses(app: &App) -> Infallible {
 /// Has deeds forgotten that are older than they are kept, as long as this node leads.
 pub(crate) async fn forget_old(app: &App) -> Infallible {
     loop {
-        while !app.cluster.leads() {
-            app.cluster.leadership_changed().await;
-        }
+        app.cluster.wait_until_leads(true).await;
         let until_ms = app.now_ms().saturating_sub(app.config.audit_kept.as_millis() as u64);
         let due = app.cluster.state().deed_before(until_ms).is_some();
         if due {

@@ -127,18 +127,24 @@ impl Cluster {
 
     /// Waits until this node leads or ceases to, and returns whether it does.
     pub async fn leadership_changed(&self) -> bool {
-        let before = self.leads();
+        let wanted = !self.leads();
+        self.wait_until_leads(wanted).await;
+        wanted
+    }
+
+    /// Waits until this node leads, or until it does not. Unlike asking first and then waiting for a change, this cannot
+    /// miss a change in between.
+    pub async fn wait_until_leads(&self, wanted: bool) {
         let mut role = self.0.leadership.subscribe();
         let leads = |now: &Leadership| {
             // Asked anew each time: a node that joins while somebody waits here has no id before.
             let me = self.0.party().node_id;
             me != 0 && now.leader == Some(me)
         };
-        let changed = role.wait_for(|now| leads(now) != before);
-        if changed.await.is_err() {
+        let reached = role.wait_for(|now| leads(now) == wanted);
+        if reached.await.is_err() {
             std::future::pending::<()>().await;
         }
-        !before
     }
 
     /// A subscription to what each entry changes, from now on. Subscribe first, then read the state.

@@ -128,9 +128,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ImageId>, action
 /// Finds the colours of pictures that were taken in before they were kept, one after the other, as long as this node leads.
 pub(crate) async fn catch_up(app: &App) -> Infallible {
     loop {
-        while !app.cluster.leads() {
-            app.cluster.leadership_changed().await;
-        }
+        app.cluster.wait_until_leads(true).await;
         let images = without(&app.cluster.state());
         for image in images {
             // One that cannot be read now has its turn again the next time.

@@ -129,9 +129,7 @@ pub(crate) async fn rotate(app: &App, actor: Actor) -> Result<SigningKeyId, Prob
 /// Keeps a key that signs, as long as this node leads and anybody could ask for a token; another one when it is old.
 pub(crate) async fn keep(app: &App) -> Infallible {
     loop {
-        while !app.cluster.leads() {
-            app.cluster.leadership_changed().await;
-        }
+        app.cluster.wait_until_leads(true).await;
         let pause = if is_due(app) {
             match rotate(app, Actor::Node).await {
                 Ok(id) => {
