@@ -25,7 +25,7 @@ use crate::issuer::ring::Ring;
 use crate::keys::Used;
 use crate::live::Hub;
 use crate::metrics::Metrics;
-use crate::payments::Payments;
+use crate::payments::{Gateway, Payments};
 use crate::peer::{Network, Peer, Shares};
 use crate::plans::geometry::Geometries;
 use crate::plans::labels::Oddities;
@@ -63,6 +63,8 @@ pub struct Config {
     pub search_folder: Option<PathBuf>,
     /// Payment by a provider; at the box office only if none.
     pub payments: Option<Payments>,
+    /// Stripe for organizations' own accounts; none if the operator has not turned them on.
+    pub stripe: Option<Arc<dyn Gateway>>,
     /// Connections at one time; further ones wait to be accepted.
     pub connections_max: usize,
     /// Of one address; further ones are closed at once.
@@ -124,6 +126,7 @@ impl Config {
             scratch: std::env::temp_dir(),
             search_folder: None,
             payments: None,
+            stripe: None,
             connections_max: 16_384,
             connections_per_address: 2_000,
             sockets_max: 12_000,
@@ -206,6 +209,8 @@ pub(crate) struct Inner {
     pub(crate) sent: Sent,
     /// Held while a picture is converted to WebP.
     pub(crate) converting: Arc<tokio::sync::Mutex<()>>,
+    /// Turns to make a test payment.
+    pub(crate) trials: tokio::sync::Semaphore,
     pub(crate) snapshots: Snapshots,
     /// The built web UI.
     pub(crate) files: Files,
@@ -270,6 +275,7 @@ impl App {
             known: Known::default(),
             sent: Sent::default(),
             converting: Arc::default(),
+            trials: tokio::sync::Semaphore::new(crate::merchants::trial::AT_ONCE_MAX),
             snapshots: Snapshots::default(),
             files: Files::default(),
             stopping: AtomicBool::new(false),

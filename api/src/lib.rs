@@ -25,6 +25,7 @@
 //! | `door/` | tickets scanned, online and late, and passed on |
 //! | `moving/` | tickets that were sold in another ticket system |
 //! | `payments` `tasks` | what the payment provider says; what is to be done in the outside world |
+//! | `merchants/` | organizations' own Stripe accounts, and disputes |
 //! | `accounts/` | users, sessions, members |
 //! | `letters/` | what people are told by mail |
 //! | `contacts/` `push/` | how else they are reached; notifications of browsers |
@@ -68,6 +69,7 @@ mod letters;
 mod lists;
 mod live;
 mod looking;
+mod merchants;
 mod metrics;
 mod mismatch;
 mod money;
@@ -156,6 +158,7 @@ impl Api {
         tokio::select! {
             served = serve::serve(self.app.clone(), self.router.clone(), listener, shutdown) => served,
             never = issuer::ring::keep(&self.app) => match never {},
+            never = Box::pin(merchants::sealing::keep(&self.app)) => match never {},
             never = certificate::keep(&self.app) => match never {},
             never = keys::tell_used(&self.app) => match never {},
             never = audit::forget_old(&self.app) => match never {},
@@ -202,6 +205,11 @@ impl Api {
     /// Forgets the browser that a letter goes to, because its push service knows it no longer.
     pub async fn forget_browser(&self, mail: &booking::letters::Mail) {
         push::gone(&self.app, mail).await;
+    }
+
+    /// The keys of an organization's Stripe account; none if this node cannot decrypt them.
+    pub fn stripe_keys(&self, account: booking::merchants::AccountId) -> Option<payments::Keys> {
+        merchants::sealing::keys(&self.app, account)
     }
 
     /// Live sockets open now.

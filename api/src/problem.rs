@@ -125,6 +125,8 @@ kinds! {
         "The voucher does not exist, is not valid now, or does not apply to these tickets. To protect codes from being guessed, the response does not say which." "Check the code, or continue without it.";
     Internal 500 "internal" "Internal error":
         "Something went wrong on this node. Its log has details under the request id." "Repeat the request once with the same idempotency key; if it fails again, tell the operator.";
+    ProviderUnreachable 502 "provider-unreachable" "Payment provider unreachable":
+        "The payment provider had to be asked and gave no usable answer. Nothing was changed." "Repeat the request later.";
     NoLeader 503 "no-leader" "No leader":
         "The cluster cannot accept changes at the moment." "Repeat the request after `Retry-After` seconds with the same idempotency key, through any node.";
     NoMajority 503 "no-majority" "No majority":

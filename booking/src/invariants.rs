@@ -20,6 +20,7 @@ mod contacts;
 mod extra;
 mod issuer;
 mod letters;
+mod merchants;
 mod money;
 mod moving;
 mod rounds;
@@ -47,6 +48,7 @@ pub fn check(state: &State) -> Vec<String> {
     broken.extend(extra::check(state));
     broken.extend(rounds::check(state));
     broken.extend(moving::check(state));
+    broken.extend(merchants::check(state));
     check_digest(state, &mut broken);
     broken
 }

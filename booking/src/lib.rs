@@ -18,6 +18,7 @@
 //! | `payments/` `refunds/` `tasks` | money that comes and goes; what is to be done about it in the outside world |
 //! | `bank/` | orders that wait for a bank transfer, and the credits that pay them |
 //! | `books/` | the ledger, tills, gift vouchers, invoices and reports |
+//! | `merchants/` | organizations' own Stripe accounts, which order is paid to which, and disputes |
 //! | `prices/` `vouchers/` | what places cost: types, fees, taxes, rounding; codes that lower it |
 //! | `best_available` `orphans` | which seats are best; which must not be left over |
 //! | `organizations` `keys` | tenants and their API keys |
@@ -68,6 +69,7 @@ pub mod keys;
 mod layout;
 pub mod letters;
 pub mod limits;
+pub mod merchants;
 pub mod money;
 pub mod moving;
 pub mod orders;

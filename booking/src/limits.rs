@@ -374,6 +374,12 @@ pub const INVOICE_PREFIX_CHARS_MAX: usize = 20;
 pub const INVOICE_FOOTER_CHARS_MAX: usize = 1_000;
 /// Days to pay an invoice.
 pub const DUE_DAYS_MAX: u16 = 365;
+/// Stripe accounts of an organization, counting each mode and those that it no longer sells with.
+pub const MERCHANT_ACCOUNTS_MAX: usize = 16;
+/// Bytes of a sealed key.
+pub const SEALED_BYTES_MAX: usize = 512;
+/// Disputes of one order.
+pub const DISPUTES_PER_ORDER_MAX: usize = 16;
 /// Addresses that a report is sent to.
 pub const REPORT_READERS_MAX: usize = 10;
 /// A day, in ms.

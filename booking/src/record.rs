@@ -18,8 +18,8 @@ use crate::stored::Loading;
 use crate::table::{Owner, Stored};
 use crate::{
     accounts, alerts, audit, bank, blocks, books, catalogue, contacts, example, holds, idempotency, images, inventory,
-    issuer, keys, letters, moving, orders, organizations, plan, prices, privacy, reservations, rounds, tasks, vouchers,
-    waitlist,
+    issuer, keys, letters, merchants, moving, orders, organizations, plan, prices, privacy, reservations, rounds,
+    tasks, vouchers, waitlist,
 };
 
 macro_rules! records {
@@ -212,4 +212,10 @@ records! {
     PaymentReminder(at_ms: u64, order: OrderId) => bank.reminders: bank::Reminder,
     /// Which gift vouchers an organization sells online.
     GiftShop(id: OrganizationId) => books.shops: books::shop::GiftShop,
+    /// An organization's own Stripe accounts.
+    Merchant(id: OrganizationId) => merchants.all: merchants::Merchant,
+    /// The account that an order is paid to.
+    Payee(id: OrderId) => merchants.payees: merchants::Payee,
+    /// The disputes of an order.
+    Disputes(organization: OrganizationId, order: OrderId) => merchants.disputes: merchants::disputes::Disputes,
 }

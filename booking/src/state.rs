@@ -35,6 +35,7 @@ use crate::letters::consent;
 use crate::letters::quiet;
 use crate::letters::templates;
 use crate::limits;
+use crate::merchants::{self, Merchants, disputes};
 use crate::moving;
 use crate::orders::{awaits, desk, placing, reissuing, reseating};
 use crate::organizations;
@@ -141,6 +142,7 @@ pub struct State {
     pub(crate) messages: Messages,
     pub(crate) waitlists: Waitlists,
     pub(crate) extra_dates: ExtraDates,
+    pub(crate) merchants: Merchants,
 }
 
 impl State {
@@ -245,6 +247,8 @@ impl State {
             Command::RefundOrder(c) => refunds::refund(self, cx, actor, c, None),
             Command::ReportPayment(c) => reports::report(self, cx, actor, c),
             Command::ReportRefund(c) => refunds::reports::report(self, cx, actor, c),
+            Command::ChangeMerchant(c) => merchants::change(self, cx, c),
+            Command::ReportDispute(c) => disputes::report(self, cx, c),
             Command::ReportTrouble(c) => tasks::report_trouble(self, cx, c),
             Command::RetryTask(c) => tasks::retry(self, cx, c),
             Command::ResolveTask(c) => tasks::resolve(self, cx, actor, c),

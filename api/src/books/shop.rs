@@ -142,7 +142,7 @@ pub(crate) struct GiftOrderJson<'a> {
     request_body = GiftOrderBody, responses((status = 201, description = "The order and its token", body = GiftOrderJson)))]
 pub(crate) async fn order(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
     let GiftOrderBody { organization, amount, message, buyer, payment } = action.json()?;
-    let (codes, pay) = paying::remote(&app, payment)?;
+    let (codes, pay) = paying::remote(&app, payment, Some(organization))?;
     if !codes.is_empty() || pay == PayRest::Nothing {
         let why = "a gift voucher is paid through the payment provider or by transfer";
         return Err(Kind::RuleViolated.detail(why).with("pointer", "/payment"));
@@ -151,7 +151,7 @@ pub(crate) async fn order(Shared(app): Shared<App>, action: Action) -> Result<Re
     // No hold stands before it, so this is what bounds a caller.
     action.sends_letter(&app)?;
     if pay != PayRest::Transfer && amount > 0 {
-        costs::check_least(&app, Money { amount, currency })?;
+        costs::check_least(&app, organization, Money { amount, currency })?;
     }
     let ordered = Ordered { gift: gifts::new(&app, None), message: message.trim().into() };
     let order =

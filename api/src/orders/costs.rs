@@ -3,11 +3,13 @@
 
 use booking::State;
 use booking::command::{Pay, PayRest, PlaceOrder};
+use booking::ids::OrganizationId;
 use booking::money::Money;
 use booking::orders::Quote;
 
 use crate::action::Action;
 use crate::app::App;
+use crate::merchants::method;
 use crate::money::{MoneyJson, decimal};
 use crate::problem::{Kind, Problem};
 
@@ -24,7 +26,7 @@ pub(super) async fn check(app: &App, action: &Action, order: &PlaceOrder, is_fre
     let are_known = |state: &State| order.holds.iter().all(|id| state.hold(*id).is_some()).then_some(());
     app.find(are_known).await?;
     // The rules say what else is wrong; and a repeat, whose holds an order has by now, gets its answer from them.
-    let Some(cost) = due(&app.cluster.state(), order) else { return Ok(()) };
+    let Some((organization, cost)) = due(&app.cluster.state(), order) else { return Ok(()) };
     if cost.amount == 0 || matches!(order.pay, Pay::Remote { rest: PayRest::Transfer, .. }) {
         // Whoever pays nothing yet may name anybody's address.
         return if order.organization.is_some() { Ok(()) } else { action.sends_letter(app) };
@@ -33,21 +35,22 @@ pub(super) async fn check(app: &App, action: &Action, order: &PlaceOrder, is_fre
         let why = format!("this order is not free: it costs {}", told(cost));
         return Err(Kind::RuleViolated.detail(why).with("pointer", "/payment/method"));
     }
-    check_least(app, cost)
+    check_least(app, organization, cost)
 }
 
-/// What is left to pay of an order after gift vouchers; none if the rules would refuse it.
-fn due(state: &State, order: &PlaceOrder) -> Option<Money> {
+/// Whom an order pays, and what is left to pay after gift vouchers; none if the rules would refuse it.
+fn due(state: &State, order: &PlaceOrder) -> Option<(OrganizationId, Money)> {
     let Quote { organization, total, parts } =
         state.quote(&order.holds, order.organization, order.voucher.as_deref()).ok()?;
-    let Pay::Remote { gifts, .. } = &order.pay else { return Some(total) };
+    let Pay::Remote { gifts, .. } = &order.pay else { return Some((organization, total)) };
     let covered: i64 = state.gifts_for(organization, gifts, (total, &parts)).ok()?.iter().map(|one| one.amount).sum();
-    Some(Money { amount: total.amount - covered, ..total })
+    Some((organization, Money { amount: total.amount - covered, ..total }))
 }
 
 /// Refuses an amount that the provider does not take.
-pub(crate) fn check_least(app: &App, cost: Money) -> Result<(), Problem> {
-    let least = app.config.payments.iter().flat_map(|payments| &payments.least_amount);
+pub(crate) fn check_least(app: &App, organization: OrganizationId, cost: Money) -> Result<(), Problem> {
+    let online = method::online(app, &app.cluster.state(), organization);
+    let least = online.iter().flat_map(|online| online.least_amount);
     match least.copied().find(|least| least.currency == cost.currency && cost.amount < least.amount) {
         None => Ok(()),
         Some(least) => {

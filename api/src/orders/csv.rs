@@ -19,6 +19,7 @@ use crate::app::App;
 use crate::books::names::paid_by;
 use crate::edge::LOG_INDEX;
 use crate::lists::ListQuery;
+use crate::merchants::method::STRIPE;
 use crate::places::House;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Reading, fresh};
@@ -112,15 +113,18 @@ impl Rest {
             drop(state);
             return Some((Ok(lines.into()), self));
         }
-        let method = self.app.payment_method();
+        let methods: Vec<&str> = {
+            let (state, shared) = (self.app.cluster.state(), self.app.payment_method());
+            page.orders.iter().map(|order| state.payee(order.id).map_or(shared, |_| STRIPE)).collect()
+        };
         let houses: Vec<Vec<House>> = {
             let state = self.app.cluster.state();
             let answered = |order: &Order| order.asked.iter().any(|of| !of.answers.is_empty());
             let of = |order: &Arc<Order>| if answered(order) { houses(&state, order) } else { None };
             page.orders.iter().map(|order| of(order).unwrap_or_default()).collect()
         };
-        let lines: String =
-            page.orders.iter().zip(&houses).map(|(order, houses)| line(order, houses, method)).collect();
+        let orders = page.orders.iter().zip(&houses).zip(methods);
+        let lines: String = orders.map(|((order, houses), method)| line(order, houses, method)).collect();
         Some((Ok(lines.into()), self))
     }
 }

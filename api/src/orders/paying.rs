@@ -12,6 +12,7 @@ use super::view::BoxOfficeKind;
 use crate::action::Action;
 use crate::app::App;
 use crate::books::tenders::{TenderBody, tendering};
+use crate::merchants::method;
 use crate::names;
 use crate::problem::{Kind, Problem};
 use crate::time::Time;
@@ -90,7 +91,7 @@ pub(super) async fn pay(
         };
         return Ok((pay, Some(organization)));
     }
-    let (gifts, rest) = remote(app, body)?;
+    let (gifts, rest) = remote(app, body, method::seller(app, hold).await?)?;
     let pay = match rest {
         PayRest::Online { id, return_url, token } if gifts.is_empty() => Pay::Online { id, return_url, token },
         PayRest::Nothing if gifts.is_empty() && app.cluster.state().meta().rules_version >= Pay::FREE_SINCE => {
@@ -109,8 +110,12 @@ fn wrong(pointer: &str, detail: String) -> Problem {
 }
 
 /// How somebody pays from home: the codes of gift vouchers, and the way for the rest.
-pub(crate) fn remote(app: &App, body: PaymentBody) -> Result<(Vec<Box<str>>, PayRest), Problem> {
-    let ours = app.payment_method();
+pub(crate) fn remote(
+    app: &App,
+    body: PaymentBody,
+    seller: Option<OrganizationId>,
+) -> Result<(Vec<Box<str>>, PayRest), Problem> {
+    let ours = method::expected(app, seller, &body.method);
     if ![FREE, TRANSFER].contains(&&*body.method) && (ours.is_empty() || *body.method != *ours) {
         let only = "only box_office, transfer, or free for orders that cost nothing".to_owned();
         let takes = if ours.is_empty() { only } else { format!("{ours}, transfer and box_office") };

@@ -7,6 +7,7 @@ use booking::books::ledger::{Matter, Posting};
 use booking::books::tenders::Method;
 use booking::command::Actor;
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, RefundId, ShowtimeId, TicketId};
+use booking::merchants::Mode;
 use booking::orders::{Order, OrderState, OrderStep, Payment};
 use booking::payments::{Online, OnlineState};
 use booking::refunds::{Refund, RefundState};
@@ -19,6 +20,8 @@ use super::remote::{self, CreditedJson, GiftJson};
 use crate::app::App;
 use crate::audit::actor_name;
 use crate::books::tenders::TenderJson;
+use crate::merchants::disputes::DisputeJson;
+use crate::merchants::method::{STRIPE, account_of};
 use crate::money::MoneyJson;
 use crate::places::{self, AreaJson, House, ReceiptJson, SeatJson};
 use crate::reasons::readable;
@@ -244,6 +247,15 @@ pub(crate) struct OrderJson<'a> {
     /// The gift voucher that it is for. Such an order has no items and no tickets.
     #[serde(skip_serializing_if = "Option::is_none")]
     gift: Option<GiftJson<'a>>,
+    /// True if it is paid in Stripe's test mode, where no money moves.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    test: Option<bool>,
+    /// The organization's own Stripe account that it is paid to; staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    stripe_account: Option<String>,
+    /// Staff only.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    disputes: Vec<DisputeJson>,
     refunds: Vec<RefundJson<'a>>,
     tickets: Vec<TicketJson<'a>>,
     /// The questions and the buyer's answers.
@@ -431,6 +443,7 @@ fn refund<'a>(state: Option<&State>, order: &Order, refund: &'a Refund, reader: 
 /// An order in the words of its showtimes. Whoever calls it must not hold the cluster's state: names are looked up in it.
 pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], reader: For) -> OrderJson<'a> {
     let staff = reader == For::Staff;
+    let account = account_of(&app.cluster.state(), order.id).map(|account| (account.mode, account.reference.clone()));
     // Buyers who pay for tickets through the provider need neither names nor the ledger, until there is a refund.
     let is_plain = matches!(order.payment, Payment::Online(_)) && order.refunds.is_empty();
     let state = (staff || !is_plain).then(|| app.cluster.state());
@@ -468,7 +481,7 @@ pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], read
             .collect(),
         receipt,
         total: order.total.into(),
-        payments: payments(order, app.payment_method(), reader),
+        payments: payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, reader),
         rounding: if let Payment::Desk(paid) = &order.payment { unless_zero(paid.rounding) } else { None },
         unpaid: state.as_ref().and_then(|state| unless_zero(state.unpaid(order.organization, order.id))),
         invoice_payments: state.as_ref().map(|state| invoice_payments(state, order, reader)).unwrap_or_default(),
@@ -479,6 +492,12 @@ pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], read
             .and_then(|state| unless_zero(state.unused_for(order.id))),
         payer_iban: state.as_ref().filter(|_| staff).and_then(|state| remote::payer_iban(state, order)),
         gift: state.as_ref().and_then(|state| remote::gift(state, order)),
+        test: matches!(account, Some((Mode::Test, _))).then_some(true),
+        stripe_account: account.filter(|_| staff).map(|(_, reference)| reference.into()),
+        disputes: (state.iter().filter(|_| staff))
+            .flat_map(|state| state.disputes_of(order.organization, order.id))
+            .map(DisputeJson::of)
+            .collect(),
         refunds: order
             .refunds
             .iter()

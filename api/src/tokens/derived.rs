@@ -39,6 +39,8 @@ pub(crate) struct Derived {
     challenges: Keyed,
     /// What signing keys are sealed with.
     sealing: [u8; 32],
+    /// What Stripe keys are sealed with.
+    payment_sealing: [u8; 32],
     /// Signs notifications.
     push: Option<Signer>,
     /// Names the secret.
@@ -80,6 +82,7 @@ impl Derived {
             second_factors: keyed(&derive(secret, "usher second factors 1")),
             challenges: keyed(&derive(secret, "usher passkey challenges 1")),
             sealing: derive(secret, "usher signing keys 1"),
+            payment_sealing: derive(secret, "usher payment keys 1"),
             push: Signer::new(derive(secret, "usher notifications 1")),
             key_id,
             ticket_series: TICKET_SERIES | u16::from_be_bytes([high, low]) << 4 & !TICKET_SERIES,
@@ -277,6 +280,11 @@ impl Derived {
     /// What signing keys are sealed with.
     pub(crate) fn sealing(&self) -> &[u8; 32] {
         &self.sealing
+    }
+
+    /// What Stripe keys are sealed with.
+    pub(crate) fn payment_sealing(&self) -> &[u8; 32] {
+        &self.payment_sealing
     }
 
     /// A hash of a request with secrets in it, from which nobody who reads the log can find them by trying.

@@ -23,9 +23,11 @@ async fn what_others_reckon_with_goes_by_their_clocks() {
         hear.store(call.now_ms, Ordering::Relaxed);
         Ok(Heard::Nothing)
     });
-    let node =
-        Node::start_with(clock.clone(), Some(Payments { method: "mock".into(), listen, least_amount: Vec::new() }))
-            .await;
+    let node = Node::start_with(
+        clock.clone(),
+        Some(Payments { method: "mock".into(), listen, least_amount: Vec::new(), is_test: false }),
+    )
+    .await;
     let till = registered(&node).await;
     clock.jump(WALL_MS);
     clock.pass(1);

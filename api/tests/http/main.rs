@@ -24,6 +24,7 @@ mod issuer;
 mod letters;
 mod limits;
 mod live;
+mod merchants;
 mod messages;
 mod moving;
 mod openid;

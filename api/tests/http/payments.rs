@@ -43,7 +43,7 @@ struct Shop {
 impl Shop {
     async fn open(clock: Arc<dyn raft::Clock>) -> Self {
         let least_amount = vec![Money { amount: 50, currency: "EUR".parse().unwrap() }];
-        let payments = Payments { method: "mock".into(), listen: Arc::new(listen), least_amount };
+        let payments = Payments { method: "mock".into(), listen: Arc::new(listen), least_amount, is_test: false };
         let node = Node::start_with(clock, Some(payments)).await;
         let house = House::build(&node).await;
         Self { node, house }

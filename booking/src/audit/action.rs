@@ -231,4 +231,8 @@ actions! {
     CreditDecided = "bank_credit_decided",
     /// Changed which gift vouchers are sold online.
     GiftShopChanged = "gift_shop_changed",
+    /// Saved keys for a Stripe account.
+    PaymentKeysSaved = "payment_keys_saved",
+    /// Changed where new online payments go.
+    PaymentModeChanged = "payment_mode_changed",
 }

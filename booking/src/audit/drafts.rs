@@ -6,11 +6,13 @@ use crate::audit::{Action, CLUSTER};
 use crate::books;
 use crate::catalogue::ShowtimeState;
 use crate::command::{
-    Actor, BeginSession, Command, FollowLink, Overrides, Pay, PlaceOrder, RefundOrder, SetRole, UpdateShowtime,
+    Actor, BeginSession, ChangeMerchant, Command, FollowLink, MerchantChange, Overrides, Pay, PlaceOrder, RefundOrder,
+    SetRole, UpdateShowtime,
 };
 use crate::contacts::ContactId;
 use crate::holds::HoldState;
 use crate::ids::{BlockId, ClientId, EventId, GrantId, HoldId, OrderId, OrganizationId, ShowtimeId, UserId, VenueId};
+use crate::merchants::Mode;
 use crate::state::{MESSAGES, State};
 
 /// A deed before it is done.
@@ -210,6 +212,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         }
         // Only that it was done, and once.
         Command::EraseBuyer(c) if c.after == OrderId(0) => of(c.organization, Action::BuyerErased, c.organization),
+        Command::ChangeMerchant(c) => merchant(c)?,
         Command::SetRetention(c) => of(c.organization, Action::RetentionChanged, c.organization),
         Command::ImportOrders(c) => of(c.organization, Action::OrdersImported, c.first)
             .named(&c.source)
@@ -270,6 +273,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         | Command::TransferHeldTicket(_)
         | Command::ReportPayment(_)
         | Command::ReportRefund(_)
+        | Command::ReportDispute(_)
         | Command::ReportTrouble(_)
         | Command::AskLink(_)
         | Command::TrySecondFactor(_)
@@ -293,6 +297,18 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
 
 fn named(role: Option<Role>) -> &'static str {
     Role::NAMES.iter().find(|(one, _)| Some(*one) == role).map_or("", |(_, name)| name)
+}
+
+/// Names the account and the mode, and nothing of the keys.
+fn merchant(c: &ChangeMerchant) -> Option<Draft> {
+    let draft = |action| of(c.organization, action, c.organization);
+    match &c.change {
+        MerchantChange::SaveKeys { mode, reference, .. } => {
+            Some(draft(Action::PaymentKeysSaved).named(&format!("{reference} ({})", mode.name())))
+        }
+        MerchantChange::Sell(mode) => Some(draft(Action::PaymentModeChanged).named(mode.map_or("off", Mode::name))),
+        MerchantChange::Heard { .. } | MerchantChange::Reseal { .. } => None,
+    }
 }
 
 fn blocked(state: &State, id: BlockId) -> usize {

@@ -23,6 +23,7 @@ mod handling;
 mod images;
 mod issuer;
 mod letters;
+mod merchants;
 mod moving;
 mod orders;
 mod privacy;
@@ -57,6 +58,7 @@ pub use letters::{
     AskAlert, FindOrders, ReportLetter, ReportTemplate, RetryLetter, SaveTemplate, SendTickets, SetQuietHours,
     Subscribe, TryTemplate, UseTemplate,
 };
+pub use merchants::{ChangeMerchant, MerchantChange, ReportDispute};
 pub use moving::{ImportOrders, OldOrder, OldShowtime, OldTicket, SendImported};
 pub use orders::{
     CancelOrder, Fact, GivenAnswer, Pay, PayRest, PlaceOrder, RefundFact, RefundOrder, RefundShowtime, ReportPayment,
@@ -381,6 +383,10 @@ pub enum Command {
     OrderGift(Box<OrderGift>),
     /// Gives tickets back for a gift voucher instead of money.
     RefundToGift(Box<RefundToGift>),
+    /// Changes an organization's own Stripe accounts.
+    ChangeMerchant(Box<ChangeMerchant>),
+    /// Records what the provider says about a dispute.
+    ReportDispute(Box<ReportDispute>),
 }
 
 /// See [`Command::AddImage`].

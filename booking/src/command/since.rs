@@ -4,6 +4,7 @@ use crate::admission::HOLDERS_ACT;
 use crate::books;
 use crate::catalogue::{briefings, intervals};
 use crate::command::{Command, Pay};
+use crate::merchants;
 use crate::payments::remote;
 use crate::state::{FIRST_RULES_VERSION, MESSAGES, WAITLISTS};
 
@@ -69,6 +70,7 @@ impl Command {
             | Self::OrderGift(_)
             | Self::RefundToGift(_) => remote::SINCE,
             Self::TransferHeldTicket(_) => HOLDERS_ACT,
+            Self::ChangeMerchant(_) | Self::ReportDispute(_) => merchants::SINCE,
             Self::Tick
             | Self::RaiseRulesVersion(_)
             | Self::CreateOrganization(_)

@@ -16,6 +16,7 @@ use crate::holds::{self, HoldState};
 use crate::ids::{EntryId, HoldId, MailId, RefundId};
 use crate::inventory::PlaceState;
 use crate::limits;
+use crate::merchants;
 use crate::orders::tickets::nth;
 use crate::orders::{Order, Ticket, owning};
 use crate::payments::{Input, OnlineState, reports};
@@ -220,6 +221,7 @@ fn forget(state: &mut State, cx: &mut Context, order: &Arc<Order>) {
     }
     contacts::forget(state, cx, ContactId::Order(order.id));
     ledger::forget(state, cx, order.id);
+    merchants::forget(state, cx, order.id);
     state.sales.imports.remove(&mut cx.journal, order.id);
     state.sales.orders.remove(&mut cx.journal, order.id);
 }

@@ -6,6 +6,7 @@ use crate::chunks::ChunkMap;
 use crate::contacts::{ContactId, changing as contacts};
 use crate::ids::{GiftId, OrderId, OrganizationId, ShowtimeId};
 use crate::limits;
+use crate::merchants;
 use crate::orders::{Order, OrderState};
 use crate::payments::{Online, OnlineState};
 use crate::refunds::RefundState;
@@ -143,6 +144,7 @@ pub(crate) fn forget_unpaid(state: &mut State, cx: &mut Context) {
             return;
         }
         contacts::forget(state, cx, ContactId::Order(id));
+        merchants::forget(state, cx, id);
         state.sales.orders.remove(&mut cx.journal, id);
     }
 }

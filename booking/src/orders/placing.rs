@@ -12,6 +12,7 @@ use crate::holds::{self, Hold, HoldState};
 use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::letters::{self, Letter};
 use crate::limits;
+use crate::merchants;
 use crate::money::Money;
 use crate::orders::draft::Draft;
 use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, answers, owning, tickets};
@@ -83,6 +84,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
 
 /// Keeps a new order, and tells its buyer what there is to tell.
 pub(crate) fn keep(state: &mut State, cx: &mut Context, order: Order) -> Reply {
+    merchants::tie(state, cx, &order);
     let (id, order) = (order.id, Arc::new(order));
     state.sales.orders.insert(&mut cx.journal, id, order.clone());
     cx.changes.push(Change::OrderChanged(id));

@@ -178,4 +178,6 @@ reasons! {
     CreditSettled => "this credit has already been dealt with",
     GiftsNotOffered => "gift vouchers are not sold online here",
     GiftInUse => "this gift voucher has been used, so it cannot be given back",
+    PaymentKeysMissing => "save a secret key and a webhook secret for this mode first",
+    NewAccountNeedsBothKeys => "a Stripe account that is new here needs both its secret key and its webhook secret",
 }

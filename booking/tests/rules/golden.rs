@@ -46,6 +46,7 @@ mod frozen;
 mod images;
 mod issuer;
 mod letters;
+mod merchants;
 mod moving;
 mod orders;
 mod organizations;
@@ -64,6 +65,7 @@ use extra::{extra_commands, extra_records};
 use images::{image_commands, image_records};
 use issuer::{CLIENT, GRANT, SIGNING_KEY, issuer_commands, issuer_records};
 use letters::{letter_commands, letter_records, telling};
+use merchants::{merchant_commands, merchant_records};
 use moving::{moving_commands, moving_records};
 use orders::{TASK, order, order_commands, task};
 use organizations::{organization, update_organization};
@@ -471,7 +473,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(waitlist_commands()).chain(contact_commands()).chain(image_commands());
     let more = more.chain(extra_commands()).chain(round_commands()).chain(privacy_commands()).chain(example_commands());
     let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands());
-    for command in commands().into_iter().chain(more) {
+    for command in commands().into_iter().chain(more).chain(merchant_commands()) {
         pinned.pin("Command", &command);
     }
     for rejection in rejections() {
@@ -488,7 +490,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(waitlist_records()).chain(contact_records()).chain(image_records());
     let more = more.chain(extra_records()).chain(round_records()).chain(privacy_records()).chain([example_record()]);
     let more = more.chain(moving_records()).chain(book_records()).chain(bank_records());
-    for (key, record) in records().into_iter().chain(more) {
+    for (key, record) in records().into_iter().chain(more).chain(merchant_records()) {
         pinned.pin("RecordKey", &key);
         pinned.pin("Record", &record);
     }

@@ -11,6 +11,7 @@
 //! |---|---|
 //! | `lib` | while this node leads |
 //! | `provider` | what a payment provider can do, and say |
+//! | `payees` | which account the calls about an order go to |
 //! | `outbox` `turns` | what is to be done, of any kind: attempts, back-off; whose turn it is |
 //! | `tasks` `duties` | tasks at the payment provider; one of them, from call to report |
 //! | `letters` | letters sent, or held back for the night |
@@ -19,6 +20,7 @@
 mod duties;
 mod letters;
 mod outbox;
+mod payees;
 pub mod provider;
 mod reconcile;
 mod tasks;
@@ -32,6 +34,7 @@ use booking::contacts::Way;
 use booking::letters::Mail;
 use raft::Cluster;
 
+pub use payees::Payees;
 pub use provider::{Failure, Intent, IntentStatus, NewIntent, NewRefund, Provider, RefundStatus, Refunded};
 
 /// How eager it is. Everything has a bound here.
@@ -103,22 +106,27 @@ impl Pace {
     };
 }
 
-/// Carries tasks out whenever this node leads, until it is dropped.
+/// Carries out the tasks at the cluster's provider whenever this node leads, until it is dropped.
 pub async fn run<P: Provider>(cluster: Cluster, provider: Arc<P>, pace: Pace) {
-    let provider = &*provider;
-    let tasks = tasks::Tasks { cluster: &cluster, provider, pace: &pace };
+    run_for(cluster, Payees::Cluster(provider), pace).await;
+}
+
+/// The same for any accounts.
+pub async fn run_for<P: Provider>(cluster: Cluster, payees: Payees<P>, pace: Pace) {
+    let payees = &payees;
+    let tasks = tasks::Tasks { cluster: &cluster, payees, pace: &pace };
     loop {
         wait_to_lead(&cluster, &pace).await;
         let lead = async {
             tokio::join!(
                 outbox::work(&cluster, &tasks, &pace),
-                reconcile::ask_after(&cluster, provider, &pace),
-                reconcile::end_strays(&cluster, provider, &pace),
+                reconcile::ask_after(&cluster, payees, &pace),
+                reconcile::end_strays(&cluster, payees, &pace),
             )
         };
         tokio::select! {
             biased;
-            _ = cluster.leadership_changed() => {}
+            () = cluster.wait_until_leads(false) => {}
             _ = lead => {}
         }
     }
@@ -139,7 +147,7 @@ where
         wait_to_lead(&cluster, &pace).await;
         tokio::select! {
             biased;
-            _ = cluster.leadership_changed() => {}
+            () = cluster.wait_until_leads(false) => {}
             () = outbox::work(&cluster, &letters, &pace) => {}
         }
     }
@@ -148,9 +156,7 @@ where
 /// Waits until this node leads, and knows what whoever led before has reported.
 async fn wait_to_lead(cluster: &Cluster, pace: &Pace) {
     loop {
-        while !cluster.leads() {
-            cluster.leadership_changed().await;
-        }
+        cluster.wait_until_leads(true).await;
         if cluster.linearizable().await.is_ok() {
             return;
         }

@@ -1,41 +1,61 @@
 //! What the provider never told, or told in vain: payments are asked after, intents that nobody knows are ended.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::StreamExt;
 
-use booking::ids::{OrderId, TaskId};
+use booking::State;
+use booking::ids::{OrderId, OrganizationId, TaskId};
 use booking::orders::Order;
 use booking::payments::{Online, OnlineState};
 use booking::tasks::Duty;
 use raft::Cluster;
 
 use crate::Pace;
-use crate::duties;
+use crate::duties::{self, Attempt};
+use crate::payees::Payees;
 use crate::provider::{Failure, Intent, IntentStatus, Provider};
 
 /// Orders looked at at one time: the state cannot be written meanwhile.
 const READ_AT_ONCE: usize = 1_000;
 
-/// Asks after payments that buyers should have made by now: the provider's call may have been lost.
-pub(crate) async fn ask_after(cluster: &Cluster, provider: &impl Provider, pace: &Pace) {
-    let mut before_ms = cluster.now_ms();
-    loop {
-        tokio::time::sleep(pace.ask_every).await;
-        let now_ms = cluster.now_ms();
-        let awaited = awaited(cluster, |since_ms| {
-            is_asked_after(pace.ask_first, before_ms.saturating_sub(since_ms), now_ms.saturating_sub(since_ms))
-        });
-        // However long a round takes, the next begins where this one did.
-        before_ms = now_ms;
-        let asked = futures_util::stream::iter(awaited).map(|order| ask(cluster, provider, order));
-        asked.buffer_unordered(pace.asks_max).collect::<()>().await;
+/// Whose turn it is to be asked after.
+#[derive(Default)]
+struct Rounds {
+    /// When the last round began, in ms. A new leader does not know what its predecessor still got to ask, so its first
+    /// round makes up for every moment that has passed.
+    before_ms: u64,
+    /// Orders whose answer was lost in the last round. Their next moment may be as far away as they are old.
+    unanswered: BTreeSet<OrderId>,
+}
+
+impl Rounds {
+    fn is_due(&self, first: Duration, (order, placed_at_ms): (OrderId, u64), now_ms: u64) -> bool {
+        let ages = (self.before_ms.saturating_sub(placed_at_ms), now_ms.saturating_sub(placed_at_ms));
+        self.unanswered.contains(&order) || is_asked_after(first, ages.0, ages.1)
     }
 }
 
-/// Orders that the provider may know more of, of those that were placed at a time that `is_due`.
-fn awaited(cluster: &Cluster, is_due: impl Fn(u64) -> bool) -> Vec<OrderId> {
+/// Asks after payments that buyers should have made by now: the provider's call may have been lost.
+pub(crate) async fn ask_after<P: Provider>(cluster: &Cluster, payees: &Payees<P>, pace: &Pace) {
+    let mut rounds = Rounds::default();
+    loop {
+        tokio::time::sleep(pace.ask_every).await;
+        let now_ms = cluster.now_ms();
+        let awaited = awaited(cluster, |state, order| {
+            rounds.is_due(pace.ask_first, (order.id, order.placed_at_ms), now_ms) && payees.have(state, order.id)
+        });
+        let asked = futures_util::stream::iter(awaited).map(|order| ask(cluster, payees, order));
+        let unanswered = asked.buffer_unordered(pace.asks_max).filter_map(std::future::ready).collect().await;
+        // However long a round takes, the next begins where this one did.
+        rounds = Rounds { before_ms: now_ms, unanswered };
+    }
+}
+
+/// Orders that the provider may know more of, of those that are due.
+fn awaited(cluster: &Cluster, is_due: impl Fn(&State, &Order) -> bool) -> Vec<OrderId> {
     let mut all = Vec::new();
     let mut from = None;
     loop {
@@ -44,7 +64,7 @@ fn awaited(cluster: &Cluster, is_due: impl Fn(u64) -> bool) -> Vec<OrderId> {
         for (deadline, order) in state.orders_to_be_paid(from).take(READ_AT_ONCE) {
             looked_at += 1;
             from = Some(deadline);
-            if is_due(order.placed_at_ms) && all.last() != Some(&order.id) {
+            if is_due(&state, order) && all.last() != Some(&order.id) {
                 all.push(order.id);
             }
         }
@@ -54,18 +74,21 @@ fn awaited(cluster: &Cluster, is_due: impl Fn(u64) -> bool) -> Vec<OrderId> {
     }
 }
 
-async fn ask(cluster: &Cluster, provider: &impl Provider, id: OrderId) {
-    let Some(order) = of(cluster, id) else { return };
-    let intent =
-        order.online().filter(|o| o.state() == OnlineState::Awaiting).and_then(|o| o.intent().map(Box::<str>::from));
-    let Some(intent) = intent else { return };
-    match provider.read(&intent).await {
+/// Returns the order if the answer did not arrive, or did not reach the log.
+async fn ask<P: Provider>(cluster: &Cluster, payees: &Payees<P>, id: OrderId) -> Option<OrderId> {
+    let order = of(cluster, id)?;
+    let intent = order.online().filter(|online| online.state() == OnlineState::Awaiting)?.intent()?;
+    match payees.of(cluster, id).ok()?.read(intent).await {
         Ok(now) if now.status != IntentStatus::Awaiting => {
             tracing::info!(order = %id, status = ?now.status, "the provider says that a payment has changed");
-            duties::report(cluster, &order, Some(now.id.clone()), now.fact()).await;
+            let reported = duties::report(cluster, &order, Some(now.id.clone()), now.fact()).await;
+            matches!(reported, Attempt::Failed(_)).then_some(id)
         }
-        Ok(_) => {}
-        Err(failure) => tracing::debug!(order = %id, %failure, "cannot ask the payment provider about a payment"),
+        Ok(_) => None,
+        Err(failure) => {
+            tracing::debug!(order = %id, %failure, "cannot ask the payment provider about a payment");
+            matches!(failure, Failure::Passing(_) | Failure::Busy(_)).then_some(id)
+        }
     }
 }
 
@@ -79,30 +102,40 @@ fn is_asked_after(first: Duration, before_ms: u64, now_ms: u64) -> bool {
 }
 
 /// Ends intents that no order waits for: of orders that a restored backup does not know, above all.
-pub(crate) async fn end_strays(cluster: &Cluster, provider: &impl Provider, pace: &Pace) {
+pub(crate) async fn end_strays<P: Provider>(cluster: &Cluster, payees: &Payees<P>, pace: &Pace) {
     loop {
-        let mut after: Option<Box<str>> = None;
-        loop {
-            let listed = match provider.open_intents(after.as_deref()).await {
-                Ok(listed) => listed,
-                Err(failure) => {
-                    tracing::debug!(%failure, "cannot list open payment intents");
-                    break;
-                }
-            };
-            let Some(last) = listed.last().map(|intent| intent.id.clone()) else { break };
-            for intent in &listed {
-                look_at(cluster, provider, pace, intent).await;
-            }
-            after = Some(last);
+        for (owner, provider) in payees.all(cluster) {
+            end_strays_at(cluster, (owner, &*provider), pace).await;
         }
-        look_after_staffs(cluster, provider).await;
+        look_after_staffs(cluster, payees).await;
         tokio::time::sleep(pace.strays_every).await;
     }
 }
 
+/// An organization's own account is believed only about that organization: its owner can write any metadata there.
+async fn end_strays_at(cluster: &Cluster, (owner, provider): (Option<OrganizationId>, &impl Provider), pace: &Pace) {
+    let is_its_own = |intent: &Intent| owner.is_none_or(|owner| intent.of.is_some_and(|(named, _)| named == owner));
+    let mut after: Option<Box<str>> = None;
+    loop {
+        let listed = match provider.open_intents(after.as_deref()).await {
+            Ok(listed) => listed,
+            Err(failure) => {
+                tracing::debug!(%failure, "cannot list open payment intents");
+                return;
+            }
+        };
+        let Some(last) = listed.last().map(|intent| intent.id.clone()) else { return };
+        for intent in &listed {
+            if is_its_own(intent) {
+                look_at(cluster, provider, pace, intent).await;
+            }
+        }
+        after = Some(last);
+    }
+}
+
 /// What waits for staff may have come to its end by itself meanwhile: a promise that is not captured runs out.
-async fn look_after_staffs(cluster: &Cluster, provider: &impl Provider) {
+async fn look_after_staffs<P: Provider>(cluster: &Cluster, payees: &Payees<P>) {
     let mut from = TaskId(0);
     loop {
         let page: Vec<_> = cluster.state().tasks(from).take(READ_AT_ONCE).cloned().collect();
@@ -112,7 +145,8 @@ async fn look_after_staffs(cluster: &Cluster, provider: &impl Provider) {
             let Some(intent) = order.online().and_then(|online| online.intent().map(Box::<str>::from)) else {
                 continue;
             };
-            if let Ok(now) = provider.read(&intent).await
+            if let Ok(provider) = payees.of(cluster, task.order)
+                && let Ok(now) = provider.read(&intent).await
                 && matches!(now.status, IntentStatus::Captured | IntentStatus::Cancelled)
             {
                 duties::report(cluster, &order, Some(now.id.clone()), now.fact()).await;
@@ -168,5 +202,19 @@ mod tests {
         let first = Duration::from_secs(15);
         let asked: Vec<u64> = (1..=200).filter(|n| is_asked_after(first, (n - 1) * 5_000, n * 5_000)).collect();
         assert_eq!(asked, [3, 6, 12, 24, 48, 96, 192]);
+    }
+
+    #[test]
+    fn a_new_leader_makes_up_for_moments_that_passed_without_one() {
+        let (first, placed_ms) = (Duration::from_secs(15), 1_000_000);
+        let is_due = |age_ms| Rounds::default().is_due(first, (OrderId(1), placed_ms), placed_ms + age_ms);
+        assert_eq!((is_due(14_000), is_due(70_000)), (false, true));
+    }
+
+    #[test]
+    fn a_question_without_an_answer_is_repeated_in_the_next_round() {
+        let rounds = Rounds { before_ms: 65_000, unanswered: [OrderId(1)].into() };
+        let is_due = |order| rounds.is_due(Duration::from_secs(15), (OrderId(order), 0), 70_000);
+        assert_eq!((is_due(1), is_due(2)), (true, false));
     }
 }

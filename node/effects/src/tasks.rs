@@ -11,13 +11,14 @@ use tokio::time::Instant;
 use crate::Pace;
 use crate::duties::{self, Attempt};
 use crate::outbox::{Kind, pause};
+use crate::payees::Payees;
 use crate::provider::Provider;
 use crate::turns::Left;
 
 /// What carries them out.
 pub(crate) struct Tasks<'a, P> {
     pub(crate) cluster: &'a Cluster,
-    pub(crate) provider: &'a P,
+    pub(crate) payees: &'a Payees<P>,
     pub(crate) pace: &'a Pace,
 }
 
@@ -42,14 +43,18 @@ impl<P: Provider> Kind for Tasks<'_, P> {
     fn lane(&self, state: &State, id: TaskId) -> Option<(OrganizationId, ())> {
         // What cannot be done waits for staff.
         let task = state.task(id).filter(|task| task.trouble.as_ref().is_none_or(|trouble| !trouble.for_good));
-        task.map(|task| (task.organization, ()))
+        task.filter(|task| self.payees.have(state, task.order)).map(|task| (task.organization, ()))
     }
 
     async fn attempt(&self, id: TaskId, (since, nth): (Instant, u32)) -> Left {
-        let Self { cluster, provider, pace } = self;
+        let Self { cluster, payees, pace } = self;
         // It may be done, or no longer to be done, though the news of that is still on its way here.
         let Some(task) = cluster.state().task(id).cloned() else { return Left::Nothing };
-        let why = match duties::attempt(cluster, *provider, &task).await {
+        let attempt = match payees.of(cluster, task.order) {
+            Ok(provider) => duties::attempt(cluster, &*provider, &task).await,
+            Err(why) => Attempt::Failed(why),
+        };
+        let why = match attempt {
             Attempt::Done if cluster.state().task(id).is_none() => return Left::Nothing,
             Attempt::Done => "the provider's response does not complete the task".to_owned(),
             Attempt::UnderWay => {

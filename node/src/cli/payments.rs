@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::{Globals, catalogue, try_stripe};
 use crate::config;
-use crate::payments::stripe::{self, Stripe};
+use crate::payments::stripe::{self, Mode, Stripe};
 
 /// Lines of the provider's ledger asked for at a time.
 const LEDGER_PAGE: usize = 100;
@@ -78,6 +78,22 @@ impl Ledger {
             }
             address => Ok(Self::Stripe(Box::new(Stripe::new(address.unwrap_or(stripes), key, "")?))),
         }
+    }
+
+    /// Takes out the orders that are paid to another account than this one, and returns them.
+    async fn select(&self, orders: &mut Vec<Value>) -> anyhow::Result<Vec<Value>> {
+        let account_of =
+            |order: &Value| Some((order.get("stripe_account")?.as_str()?.to_owned(), order["test"] == true));
+        let mut this = None;
+        if let Self::Stripe(stripe) = self
+            && orders.iter().any(|order| account_of(order).is_some())
+        {
+            let account = stripe.account().await.map_err(anyhow::Error::msg)?;
+            this = Some((account.into(), stripe.mode == Mode::Test));
+        }
+        // An account that no order names is taken for the cluster's.
+        let this = this.filter(|this| orders.iter().any(|order| account_of(order).as_ref() == Some(this)));
+        Ok(orders.extract_if(.., |order| account_of(order) != this).collect())
     }
 
     async fn read(self, organization: &str) -> anyhow::Result<BTreeMap<String, Money>> {
@@ -156,13 +172,16 @@ async fn mine(rest: &mut Rest, orders: &[Value]) -> anyhow::Result<String> {
 }
 
 async fn compare(rest: &mut Rest, provider: Ledger, organization: Option<String>) -> anyhow::Result<Value> {
-    let orders = rest.list("/api/v1/orders").await?;
+    let mut orders = rest.list("/api/v1/orders").await?;
     let organization = match organization {
         Some(named) => named,
         None => mine(rest, &orders).await?,
     };
+    let others = provider.select(&mut orders).await.context("the payment provider's account")?;
     // Their side is read second: what was captured meanwhile is theirs alone for a moment, and told as such.
     let mut theirs = provider.read(&organization).await.context("the payment provider's ledger")?;
+    // An organization's own account may also be the cluster's.
+    orders.extend(others.into_iter().filter(|order| theirs.contains_key(&text(order, "id"))));
     let (mut pending, mut sums, mut differences) = (0, Money::default(), Vec::new());
     for order in &orders {
         let id = text(order, "id");

@@ -222,6 +222,10 @@ pub(crate) struct Payments {
     pub(crate) webhook_secret_file: PathBuf,
     /// The least that it takes, such as `0.50 EUR`: one for each currency.
     pub(crate) least_amount: Vec<String>,
+    /// Whether organizations can set up Stripe accounts of their own.
+    pub(crate) own_accounts: bool,
+    /// Base URL of Stripe's API.
+    pub(crate) stripe_url: String,
 }
 
 /// The interface of a payment provider.
@@ -459,6 +463,8 @@ impl Default for Payments {
             provider_key_file: PathBuf::new(),
             webhook_secret_file: PathBuf::new(),
             least_amount: Vec::new(),
+            own_accounts: false,
+            stripe_url: crate::payments::stripe::API_URL.to_owned(),
         }
     }
 }

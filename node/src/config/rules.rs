@@ -210,13 +210,16 @@ fn payments(config: &Config, c: &mut Checked) {
         c.rule(is_amount, "payments.least_amount", format!("{least:?}"), "must be amounts such as \"0.50 EUR\"");
     }
     let (url, is_stripe) = (&payments.provider_url, payments.provider == ProviderKind::Stripe);
+    let is_here = |host: &str| host == "localhost" || host.parse::<std::net::IpAddr>().is_ok_and(|ip| ip.is_loopback());
+    let in_clear = |url: &str| url.parse::<client::Address>().is_ok_and(|to| !to.tls && !is_here(&to.host));
+    let stripe = &payments.stripe_url;
+    let rule = "must be https://, or http:// to this machine (localhost)";
+    c.rule(is_base_url(stripe) && !in_clear(stripe), "payments.stripe_url", stripe, rule);
     if url.is_empty() && !is_stripe {
         return;
     }
-    let is_here = |host: &str| host == "localhost" || host.parse::<std::net::IpAddr>().is_ok_and(|ip| ip.is_loopback());
-    let in_clear = url.parse::<client::Address>().is_ok_and(|address| !address.tls && !is_here(&address.host));
     let rule = "must be empty for Stripe, or https://, or http:// to this machine (localhost)";
-    c.rule(!(is_stripe && in_clear), "payments.provider_url", url, rule);
+    c.rule(!(is_stripe && in_clear(url)), "payments.provider_url", url, rule);
     c.rule(
         url.is_empty() || is_base_url(url),
         "payments.provider_url",
@@ -420,6 +423,8 @@ mod tests {
         for good in ["", "https://proxy.example", "http://127.0.0.1:1"] {
             assert_eq!(at(good), Vec::<String>::new());
         }
+        let in_clear = mistakes(|c| c.payments.stripe_url = "http://proxy.example".to_owned());
+        assert!(in_clear[0].starts_with("payments.stripe_url"));
         assert!(at("http://proxy.example")[0].starts_with("payments.provider_url"));
     }
 

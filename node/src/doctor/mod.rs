@@ -115,7 +115,7 @@ fn payment_provider(config: &Config) -> Option<Finding> {
     Some(match payments::set_up(&config.payments, &config.home_url()).transpose()? {
         Err(Mistakes(mistakes)) => Finding::error(CHECK, mistakes.join("; "), "see deploy/provider.md"),
         Ok((Chosen::Generic(_), _)) => Finding::ok(CHECK, format!("through {}", config.payments.provider_url)),
-        Ok((Chosen::Stripe(stripe, _), _)) => match stripe.mode {
+        Ok((Chosen::Stripe(stripe), _)) => match stripe.mode {
             Mode::Live => Finding::ok(CHECK, "Stripe in live mode"),
             Mode::Test => {
                 Finding::warning(CHECK, "Stripe in test mode: test cards buy real tickets", "use a live key to sell")

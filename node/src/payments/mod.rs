@@ -21,19 +21,19 @@ use api::payments::{Call, Heard, Payments, Unheard};
 use client::Address;
 use effects::Pace;
 use raft::Cluster;
-use tokio::sync::mpsc;
 
 use crate::config::{self, Mistakes, ProviderKind, read_private, read_secret};
 
 use http::HttpProvider;
 use signature::WebhookSecret;
-use stripe::webhooks::{self, Dispute, Webhooks};
+use stripe::accounts::Accounts;
+use stripe::webhooks::Webhooks;
 use stripe::{Mode, Stripe};
 
 /// The provider that the configuration chose.
 pub(crate) enum Chosen {
     Generic(HttpProvider),
-    Stripe(Stripe, mpsc::Receiver<Dispute>),
+    Stripe(Arc<Stripe>),
 }
 
 impl Chosen {
@@ -41,14 +41,12 @@ impl Chosen {
     pub(crate) async fn work(self, cluster: Cluster) {
         match self {
             Self::Generic(provider) => Box::pin(effects::run(cluster, Arc::new(provider), Pace::DEFAULT)).await,
-            Self::Stripe(stripe, disputes) => {
+            Self::Stripe(stripe) => {
                 match stripe.mode {
                     Mode::Live => tracing::info!("payments go to Stripe in live mode"),
                     Mode::Test => tracing::warn!("payments go to Stripe in test mode: test cards buy real tickets"),
                 }
-                let stripe = Arc::new(stripe);
-                let saga = Box::pin(effects::run(cluster, stripe.clone(), Pace::DEFAULT));
-                tokio::join!(saga, webhooks::log_disputes(&stripe, disputes));
+                Box::pin(effects::run(cluster, stripe, Pace::DEFAULT)).await;
             }
         }
     }
@@ -63,6 +61,17 @@ pub(crate) fn set_up(config: &config::Payments, home: &str) -> Result<Option<(Ch
         ProviderKind::Stripe => set_up_stripe(config, home),
     };
     set_up.map(Some).map_err(|why| Mistakes(vec![why]))
+}
+
+/// Stripe for organizations' own accounts; none unless the configuration turns them on.
+pub(crate) fn own_accounts(config: &config::Payments, home: &str) -> Result<Option<Arc<Accounts>>, Mistakes> {
+    if !config.own_accounts {
+        return Ok(None);
+    }
+    let address = config.stripe_url.parse().map_err(|why| Mistakes(vec![format!("payments.stripe_url: {why}")]))?;
+    // The configured minimums are those of the cluster's account.
+    let least_amount = stripe::amounts::least(Vec::new());
+    Ok(Some(Arc::new(Accounts { address, home: home.to_owned(), least_amount })))
 }
 
 fn address(url: &str) -> Result<Address, String> {
@@ -83,24 +92,27 @@ fn set_up_generic(config: &config::Payments) -> Result<(Chosen, Payments), Strin
         method: config.method.as_str().into(),
         listen: Arc::new(move |call| listen(&secret, call)),
         least_amount: least_amount(config),
+        is_test: false,
     };
     Ok((Chosen::Generic(HttpProvider::new(address, &key)), payments))
 }
 
 fn set_up_stripe(config: &config::Payments, home: &str) -> Result<(Chosen, Payments), String> {
-    let address = address(if config.provider_url.is_empty() { stripe::API_URL } else { &config.provider_url })?;
+    let address = address(if config.provider_url.is_empty() { &config.stripe_url } else { &config.provider_url })?;
     let key = read_private("payments.provider_key_file", &config.provider_key_file)?;
     let stripe = Stripe::new(address, &key, home).map_err(|why| format!("payments.provider_key_file: {why}"))?;
     let secret = read_private("payments.webhook_secret_file", &config.webhook_secret_file)?;
-    let (webhooks, disputes) = Webhooks::new(&secret, stripe.mode)
+    let stripe = Arc::new(stripe);
+    let webhooks = Webhooks::new(&secret, stripe.clone())
         .ok_or("payments.webhook_secret_file: expected the signing secret of a Stripe webhook endpoint (whsec_…)")?;
     let payments = Payments {
         // The default name would tell staff that no money moves.
         method: if config.method == "mock" { "stripe" } else { config.method.as_str() }.into(),
         listen: Arc::new(move |call| webhooks.listen(call)),
         least_amount: stripe::amounts::least(least_amount(config)),
+        is_test: stripe.mode == Mode::Test,
     };
-    Ok((Chosen::Stripe(stripe, disputes), payments))
+    Ok((Chosen::Stripe(stripe), payments))
 }
 
 fn listen(secret: &WebhookSecret, call: &Call<'_>) -> Result<Heard, Unheard> {

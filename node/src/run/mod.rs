@@ -79,14 +79,19 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
     let status = cluster.status();
     tracing::info!(node = status.id, role = status.role.name(), applied = status.applied, "Raft has started");
     let (provider, payments) = crate::payments::set_up(&config.payments, &config.home_url())?.unzip();
+    let accounts = crate::payments::own_accounts(&config.payments, &config.home_url())?;
+    let stripe = accounts.clone().map(|accounts| -> Arc<dyn api::payments::Gateway> { accounts });
     let takers = Takers::set_up(config)?;
-    let api = Api::new(api::Config { payments, ..api_config(config, secrets) }, cluster.clone())?;
+    let api = Api::new(api::Config { payments, stripe, ..api_config(config, secrets) }, cluster.clone())?;
     let listen = config.http.listen;
     let listener = TcpListener::bind(listen).await.with_context(|| format!("http.listen = {listen}"))?;
     tracing::info!(http = %listen, peers = %config.peers.listen, "the node is ready");
     let duties = Tasks::default();
     if let Some(provider) = provider {
         duties.spawn(provider.work(cluster.clone()));
+    }
+    if let Some(accounts) = accounts {
+        duties.spawn(accounts.work(cluster.clone(), api.clone()));
     }
     takers.work(&duties, &cluster, &api);
     let (stop, stopping) = oneshot::channel::<()>();

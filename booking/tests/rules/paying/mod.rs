@@ -8,6 +8,7 @@ mod explorer;
 mod holders;
 mod late;
 mod letters;
+mod merchants;
 mod refunds;
 mod shares;
 mod takings;

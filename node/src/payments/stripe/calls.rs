@@ -11,9 +11,11 @@ use crate::payments::connections::Connections;
 use crate::payments::form;
 
 /// Every call asks for this version, whatever the account's default is.
-const API_VERSION: &str = "2026-12-16.endive";
+pub(super) const API_VERSION: &str = "2026-12-16.endive";
 /// Confirming a payment waits for the buyer's bank.
 const CALL_WITHIN: Duration = Duration::from_secs(30);
+
+pub(super) const WRONG_KEY: &str = "Stripe does not accept the secret key";
 
 /// Whether a key moves real money.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,6 +70,8 @@ impl Answer {
                     && !matches!(field("/error/code"), Some("rate_limit" | "lock_timeout" | "idempotency_key_in_use"));
                 Err(if is_verdict { Failure::Refused(form::error(&self.body)) } else { passing() })
             }
+            // Stripe's own message quotes a part of the key.
+            401 => Err(Failure::Passing(WRONG_KEY.to_owned())),
             _ => Err(passing()),
         }
     }
@@ -102,7 +106,13 @@ impl Calls {
 
     /// Every call is safe to repeat, so a lost connection or a server error gets a second try at once. Longer pauses,
     /// which a rate limit needs, are left to the caller.
-    async fn send(&self, method: &str, path: &str, key: Option<&str>, body: &str) -> Result<Answer, Failure> {
+    pub(super) async fn send(
+        &self,
+        method: &str,
+        path: &str,
+        key: Option<&str>,
+        body: &str,
+    ) -> Result<Answer, Failure> {
         let key = key.map_or_else(String::new, |key| format!("idempotency-key: {key}\r\n"));
         let headers = format!("{}{key}", self.headers);
         let (mut connection, _) = self.connections.take();

@@ -12,15 +12,21 @@
 //! | `calls` | HTTP, the key, and which failures are final |
 //! | `requests` `objects` | what is sent, and what comes back |
 //! | `amounts` | Stripe's units and minimums |
-//! | `webhooks` | signatures, events and disputes |
+//! | `webhooks` `disputes` | signatures and events; disputes |
+//! | `accounts` | organizations' own accounts |
+//! | `trial` | the test payment |
 
+pub(crate) mod accounts;
 pub(super) mod amounts;
 mod calls;
+mod disputes;
 mod objects;
 mod requests;
+pub(crate) mod trial;
 pub(super) mod webhooks;
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use booking::ids::{OrderId, PaymentId, RefundId};
 use client::{Address, items};
@@ -41,6 +47,9 @@ const SESSION_KEYS: u32 = 4;
 const CANCEL_ROUNDS: u32 = 3;
 /// How far back open payments are looked for. Older sessions have expired, and older authorizations run out by themselves.
 const OPEN_WITHIN_S: u64 = 2 * 24 * 3_600;
+
+/// For a call that a request to Usher's own API is waiting for.
+const ASKED_WITHIN: Duration = Duration::from_secs(10);
 
 /// A Stripe account.
 pub(crate) struct Stripe {
@@ -76,6 +85,16 @@ fn read_refund(object: &Value) -> Result<Refunded, Failure> {
 impl Stripe {
     pub(crate) fn new(address: Address, key: &str, home: &str) -> Result<Self, String> {
         Ok(Self { mode: Mode::of(key)?, calls: Calls::new(address, key), home: format!("{home}/") })
+    }
+
+    /// Stripe's id of the account. Refused if the key is wrong, or restricted so that it may not read this.
+    pub(crate) async fn account(&self) -> Result<Box<str>, Failure> {
+        let answer = self.calls.send("GET", "/v1/account", None, "").await?;
+        match answer.status {
+            401 => Err(Failure::Refused(calls::WRONG_KEY.to_owned())),
+            403 => Err(Failure::Refused("this key has no permission to read the details of its account".to_owned())),
+            _ => text(&answer.json()?, "/id").map(Box::from).ok_or_else(|| unreadable("an account without an id")),
+        }
     }
 
     async fn look(&self, name: &str) -> Result<Snapshot, Failure> {

@@ -1,5 +1,7 @@
 //! Stripe's webhooks: the `Stripe-Signature` header, and what each event means for an order.
 
+use std::sync::Arc;
+
 use api::payments::{Call, Heard, Unheard};
 use booking::Command;
 use booking::command::ReportPayment;
@@ -7,63 +9,41 @@ use effects::{Intent, IntentStatus};
 use hmac::{Hmac, KeyInit, Mac};
 use serde_json::Value;
 use sha2::Sha256;
-use tokio::sync::mpsc;
 
 use super::objects::{self, text};
-use super::{Mode, Stripe};
+use super::{Mode, Stripe, disputes};
 use crate::payments::form;
 
 /// How far a signature's time may be from ours, in seconds.
 const TOLERANCE_S: u64 = 300;
 /// A header has several signatures while a secret is being replaced.
 const SIGNATURES_MAX: usize = 8;
-/// Disputes that wait for their order to be looked up.
-const DISPUTES_MAX: usize = 256;
-
-/// A chargeback, or news of one.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Dispute {
-    id: String,
-    status: String,
-    reason: String,
-    payment_intent: String,
-}
-
-impl Dispute {
-    fn log(&self, order: &str) {
-        let Self { id, status, reason, payment_intent } = self;
-        tracing::warn!(
-            order,
-            dispute = id,
-            status,
-            reason,
-            payment_intent,
-            "a payment is disputed: see Stripe's Dashboard"
-        );
-    }
-}
-
-/// Logs each dispute with its order, which only Stripe can tell: the event does not name it.
-pub(in crate::payments) async fn log_disputes(stripe: &Stripe, mut disputes: mpsc::Receiver<Dispute>) {
-    while let Some(dispute) = disputes.recv().await {
-        let found = stripe.look(&dispute.payment_intent).await.ok().and_then(|payment| payment.intent.of);
-        dispute.log(&found.map_or_else(|| "unknown".to_owned(), |(_, order)| order.to_string()));
-    }
-}
+/// The events that an endpoint must be sent.
+pub(super) const EVENTS: &[&str] = &[
+    "checkout.session.completed",
+    "checkout.session.expired",
+    "payment_intent.amount_capturable_updated",
+    "payment_intent.succeeded",
+    "payment_intent.payment_failed",
+    "payment_intent.canceled",
+    "refund.created",
+    "refund.updated",
+    "refund.failed",
+    "charge.dispute.created",
+    "charge.dispute.updated",
+    "charge.dispute.closed",
+];
 
 pub(in crate::payments) struct Webhooks {
     secret: Hmac<Sha256>,
-    mode: Mode,
-    disputes: mpsc::Sender<Dispute>,
+    stripe: Arc<Stripe>,
 }
 
 impl Webhooks {
     /// None unless the secret looks like Stripe's. The whole text is the key, including `whsec_`.
-    pub(in crate::payments) fn new(secret: &str, mode: Mode) -> Option<(Self, mpsc::Receiver<Dispute>)> {
+    pub(in crate::payments) fn new(secret: &str, stripe: Arc<Stripe>) -> Option<Self> {
         secret.strip_prefix("whsec_").filter(|rest| rest.len() >= 16)?;
-        let secret = <Hmac<Sha256> as KeyInit>::new_from_slice(secret.as_bytes()).ok()?;
-        let (disputes, received) = mpsc::channel(DISPUTES_MAX);
-        Some((Self { secret, mode, disputes }, received))
+        Some(Self { secret: <Hmac<Sha256> as KeyInit>::new_from_slice(secret.as_bytes()).ok()?, stripe })
     }
 
     pub(in crate::payments) fn listen(&self, call: &Call<'_>) -> Result<Heard, Unheard> {
@@ -94,8 +74,8 @@ impl Webhooks {
         let Some(object) = event.pointer("/data/object").filter(|_| text(&event, "/account").is_none()) else {
             return Ok(Heard::Nothing);
         };
-        if event.get("livemode").and_then(Value::as_bool) != Some(self.mode == Mode::Live) {
-            return Err(format!("Usher has a {} key, and this event is from the other mode", self.mode));
+        if event.get("livemode").and_then(Value::as_bool) != Some(self.stripe.mode == Mode::Live) {
+            return Err(format!("Usher has a {} key, and this event is from the other mode", self.stripe.mode));
         }
         let is_ours = objects::order_of(object).is_some();
         match kind {
@@ -114,14 +94,8 @@ impl Webhooks {
                 Ok(report(&objects::payment_intent(object)?.intent))
             }
             "refund.created" | "refund.updated" | "refund.failed" if is_ours => form::heard_refund(object),
-            "charge.dispute.created" | "charge.dispute.closed" => {
-                let field = |pointer| text(object, pointer).unwrap_or_default().to_owned();
-                let (id, payment_intent) = (field("/id"), field("/payment_intent"));
-                let dispute = Dispute { id, status: field("/status"), reason: field("/reason"), payment_intent };
-                if let Err(full) = self.disputes.try_send(dispute) {
-                    full.into_inner().log("unknown");
-                }
-                Ok(Heard::Nothing)
+            "charge.dispute.created" | "charge.dispute.updated" | "charge.dispute.closed" => {
+                disputes::heard(self.stripe.clone(), &event, object)
             }
             _ => Ok(Heard::Nothing),
         }
@@ -153,26 +127,30 @@ mod tests {
     const SIGNATURE: &str = "efa92d0bf9601ca979782144799754f73cfce5269264515fca638fce4dcc7b12";
     const AT_MS: u64 = 1_700_000_000_000;
 
-    fn webhooks() -> (Webhooks, mpsc::Receiver<Dispute>) {
-        Webhooks::new("whsec_0123456789abcdef", Mode::Test).unwrap()
+    fn stripe() -> Arc<Stripe> {
+        Arc::new(Stripe::new("http://127.0.0.1:1".parse().unwrap(), "sk_test_1", "").unwrap())
+    }
+
+    fn webhooks() -> Webhooks {
+        Webhooks::new("whsec_0123456789abcdef", stripe()).unwrap()
     }
 
     #[test]
     fn one_good_signature_of_several_is_enough() {
         let header = format!("t=1700000000,v1=00,v1=é,v1={SIGNATURE},v0=11");
-        assert_eq!(webhooks().0.check(&header, BODY, AT_MS + 300_000), Ok(()));
+        assert_eq!(webhooks().check(&header, BODY, AT_MS + 300_000), Ok(()));
     }
 
     #[test]
     fn anything_else_is_refused() {
-        let (webhooks, good) = (webhooks().0, format!("t=1700000000,v1={SIGNATURE}"));
+        let (webhooks, good) = (webhooks(), format!("t=1700000000,v1={SIGNATURE}"));
         for header in ["", "t=1700000000,v1=", &good.replace("v1", "v0"), &good.replace("t=17", "t=017"), &good[..40]] {
             assert!(webhooks.check(header, BODY, AT_MS).is_err(), "{header}");
         }
         assert!(webhooks.check(&good, b"{}", AT_MS).is_err());
         assert!(webhooks.check(&good, BODY, AT_MS + 301_000).is_err());
         assert!(webhooks.check(&good, BODY, AT_MS - 301_000).is_err());
-        assert!(Webhooks::new("sk_test_0123456789abcdef", Mode::Test).is_none());
+        assert!(Webhooks::new("sk_test_0123456789abcdef", stripe()).is_none());
     }
 
     fn event(kind: &str, mut object: Value) -> Value {
@@ -181,7 +159,7 @@ mod tests {
     }
 
     fn fact(event: &Value) -> Result<Option<Fact>, String> {
-        let Heard::Command(_, command) = webhooks().0.heard(event.to_string().as_bytes())? else { return Ok(None) };
+        let Heard::Command(_, command) = webhooks().heard(event.to_string().as_bytes())? else { return Ok(None) };
         let Command::ReportPayment(report) = *command else { panic!("{command:?}") };
         Ok(Some(report.fact))
     }

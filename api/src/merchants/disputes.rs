@@ -1,0 +1,81 @@
+//! `/api/v1/disputes`: payments that cardholders have asked their banks to take back.
+
+use axum::extract::State as Shared;
+use booking::ids::OrderId;
+use booking::keys::Scope;
+use booking::merchants::disputes::{Dispute, DisputeState};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::app::App;
+use crate::lists::{ListQuery, Page, page};
+use crate::money::MoneyJson;
+use crate::problem::Problem;
+use crate::reading::{Consistency, Reading, fresh};
+use crate::reply::Reply;
+use crate::time::Time;
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Dispute)]
+pub(crate) struct DisputeJson {
+    /// Stripe's ID of the dispute.
+    reference: String,
+    /// `needs_response`, `under_review`, `won`, `lost`, or `closed` (without a chargeback).
+    state: &'static str,
+    amount: MoneyJson,
+    /// Stripe's code, such as `fraudulent`.
+    reason: String,
+    opened_at: Time,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    respond_by: Option<Time>,
+}
+
+impl DisputeJson {
+    pub(crate) fn of(dispute: &Dispute) -> Self {
+        Self {
+            reference: dispute.reference.to_string(),
+            state: match dispute.state {
+                DisputeState::NeedsResponse => "needs_response",
+                DisputeState::UnderReview => "under_review",
+                DisputeState::Closed => "closed",
+                DisputeState::Lost => "lost",
+                DisputeState::Won => "won",
+            },
+            amount: dispute.amount.into(),
+            reason: dispute.reason.to_string(),
+            opened_at: Time(dispute.opened_at_ms),
+            respond_by: dispute.respond_by_ms.map(Time),
+        }
+    }
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = DisputedOrder)]
+struct DisputedJson {
+    #[schema(value_type = String)]
+    order: OrderId,
+    disputes: Vec<DisputeJson>,
+}
+
+#[utoipa::path(get, path = "/api/v1/disputes", tag = "Holds and orders", summary = "List orders with disputes",
+    params(("state" = Option<String>, Query, description = "`open`: only those with an undecided dispute")),
+    responses((status = 200, description = "A page of orders, oldest first", body = Page<DisputedJson>)))]
+pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
+    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let query: ListQuery = reading.query()?;
+    fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let (limit, after) = (query.limit()?, query.after::<OrderId>()?);
+    query.only(&["state"])?;
+    let only_open = match query.state.as_deref() {
+        None => false,
+        Some("open") => true,
+        Some(_) => return Err(Problem::malformed("query", "state", "expected open")),
+    };
+    let state = app.cluster.state();
+    let from = after.map_or(OrderId(0), |after| OrderId(after.0.saturating_add(1)));
+    let orders = state.disputed_orders(organization, from);
+    let orders = orders.filter(|(_, all)| !only_open || all.iter().any(|dispute| dispute.state.is_open()));
+    let view =
+        |(order, all): (_, &[Dispute])| DisputedJson { order, disputes: all.iter().map(DisputeJson::of).collect() };
+    Ok(Reply::ok(&page(orders, limit, |(order, _)| *order, view))?.at(state.index()).hashed())
+}

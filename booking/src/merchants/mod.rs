@@ -1,0 +1,220 @@
+//! Merchants: organizations that take online payments into a Stripe account of their own.
+//!
+//! The command that places an order ties it to the account that is selling at that moment, and the tie never changes.
+//! Accounts are never removed and only ever get new keys for the same account and mode, so every later call about the
+//! order reaches the place where its money is. An order without a tie belongs to the cluster's provider.
+//!
+//! Deliberately not here: sealing and opening keys (`api`), calls to Stripe (`node`).
+
+pub mod disputes;
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::change::Reply;
+use crate::command::{ChangeMerchant, MerchantChange};
+use crate::ids::{OrderId, OrganizationId};
+use crate::limits;
+use crate::orders::Order;
+use crate::rejection::{Conflict, Rejection, Thing};
+use crate::state::{Context, State};
+use crate::table::Table;
+use crate::text;
+
+/// The rules version that brought merchants and disputes.
+pub const SINCE: u32 = 6;
+
+/// Whether payments move real money. Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Mode {
+    Test,
+    Live,
+}
+
+impl Mode {
+    /// What it is called in the API.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Test => "test",
+            Self::Live => "live",
+        }
+    }
+}
+
+/// A secret that is encrypted with a key derived from the cluster's secret.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Sealed(pub Box<[u8]>);
+
+/// Names one of an organization's accounts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct AccountId {
+    pub organization: OrganizationId,
+    /// Its position in [`Merchant::accounts`].
+    pub number: u8,
+}
+
+/// A Stripe account in one mode.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Account {
+    pub mode: Mode,
+    /// Stripe's id of the account.
+    pub reference: Box<str>,
+    pub key: Sealed,
+    pub webhook_secret: Sealed,
+    /// Whether new orders in its mode go here. Otherwise it only serves the orders that it already has.
+    pub is_current: bool,
+    /// When a secret was last saved, in ms.
+    pub saved_at_ms: u64,
+    /// When the first webhook signed with this secret arrived, in ms.
+    pub heard_at_ms: Option<u64>,
+}
+
+/// An organization's accounts.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Merchant {
+    /// Only ever appended to.
+    pub accounts: Vec<Account>,
+    /// The mode of new orders; none sends them to the cluster's provider.
+    pub selling: Option<Mode>,
+}
+
+impl Merchant {
+    /// All accounts with their numbers.
+    pub fn numbered(&self) -> impl Iterator<Item = (u8, &Account)> {
+        (0..=u8::MAX).zip(&self.accounts)
+    }
+
+    /// The account that takes new orders in a mode.
+    pub fn current(&self, mode: Mode) -> Option<(u8, &Account)> {
+        self.numbered().find(|(_, account)| account.mode == mode && account.is_current)
+    }
+}
+
+/// The account that an order is paid to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Payee(pub AccountId);
+
+/// The owners of all records about merchants.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Merchants {
+    pub(crate) all: Table<Merchant>,
+    pub(crate) payees: Table<Payee>,
+    pub(crate) disputes: Table<disputes::Disputes>,
+}
+
+/// Reading.
+impl State {
+    pub fn merchant(&self, organization: OrganizationId) -> Option<&Arc<Merchant>> {
+        self.merchants.all.get(&organization)
+    }
+
+    pub fn merchant_account(&self, id: AccountId) -> Option<&Account> {
+        self.merchant(id.organization)?.accounts.get(usize::from(id.number))
+    }
+
+    /// The accounts of all organizations.
+    pub fn merchant_accounts(&self) -> impl Iterator<Item = (AccountId, &Account)> {
+        self.merchants.all.iter().flat_map(|(&organization, merchant)| {
+            merchant.numbered().map(move |(number, account)| (AccountId { organization, number }, account))
+        })
+    }
+
+    /// The account that an organization's next order is paid to; none for the cluster's provider.
+    pub fn selling_account(&self, organization: OrganizationId) -> Option<(AccountId, &Account)> {
+        let merchant = self.merchant(organization)?;
+        let (number, account) = merchant.current(merchant.selling?)?;
+        Some((AccountId { organization, number }, account))
+    }
+
+    /// The account that an order is paid to; none for the cluster's provider.
+    pub fn payee(&self, order: OrderId) -> Option<AccountId> {
+        self.merchants.payees.get(&order).map(|payee| payee.0)
+    }
+}
+
+/// Ties a new order that is paid online to the account that is selling.
+pub(crate) fn tie(state: &mut State, cx: &mut Context, order: &Order) {
+    if let Some((id, _)) = order.online().and_then(|_| state.selling_account(order.organization)) {
+        state.merchants.payees.insert(&mut cx.journal, order.id, Arc::new(Payee(id)));
+    }
+}
+
+/// Forgets what belongs to an order that is about to be removed.
+pub(crate) fn forget(state: &mut State, cx: &mut Context, order: OrderId) {
+    let Some(organization) = state.order(order).map(|order| order.organization) else { return };
+    state.merchants.payees.remove(&mut cx.journal, order);
+    state.merchants.disputes.remove(&mut cx.journal, (organization, order));
+}
+
+pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMerchant) -> Result<Reply, Rejection> {
+    if !state.tenants.organizations.contains(&c.organization) {
+        return Err(Rejection::NotFound(Thing::Organization));
+    }
+    let before = state.merchant(c.organization).cloned().unwrap_or_default();
+    let mut merchant = Merchant::clone(&before);
+    match &c.change {
+        MerchantChange::SaveKeys { mode, reference, key, webhook_secret } => {
+            save(&mut merchant, (*mode, reference), (key.as_ref(), webhook_secret.as_ref()), cx.now_ms)?;
+        }
+        MerchantChange::Sell(mode) => {
+            if mode.is_some_and(|mode| merchant.current(mode).is_none()) {
+                return Err(Conflict::PaymentKeysMissing.into());
+            }
+            merchant.selling = *mode;
+        }
+        MerchantChange::Heard { webhook_secret } => {
+            for account in merchant.accounts.iter_mut().filter(|account| account.webhook_secret == *webhook_secret) {
+                account.heard_at_ms.get_or_insert(cx.now_ms);
+            }
+        }
+        MerchantChange::Reseal { old, new } => {
+            check_size(new)?;
+            let all = merchant.accounts.iter_mut().flat_map(|account| [&mut account.key, &mut account.webhook_secret]);
+            all.filter(|sealed| **sealed == *old).for_each(|sealed| sealed.clone_from(new));
+        }
+    }
+    if merchant != *before {
+        state.merchants.all.insert(&mut cx.journal, c.organization, Arc::new(merchant));
+    }
+    Ok(Reply::Done)
+}
+
+fn check_size(sealed: &Sealed) -> Result<(), Rejection> {
+    text::count("bytes of a sealed key", sealed.0.len(), 1, limits::SEALED_BYTES_MAX)
+}
+
+/// Replaces the secrets of a known account, or adds an account. Either way it becomes the current one of its mode.
+fn save(
+    merchant: &mut Merchant,
+    (mode, reference): (Mode, &str),
+    (key, webhook_secret): (Option<&Sealed>, Option<&Sealed>),
+    now_ms: u64,
+) -> Result<(), Rejection> {
+    text::name("account", reference)?;
+    key.into_iter().chain(webhook_secret).try_for_each(check_size)?;
+    for account in merchant.accounts.iter_mut().filter(|account| account.mode == mode) {
+        account.is_current = *account.reference == *reference;
+    }
+    if let Some(account) = merchant.accounts.iter_mut().find(|account| account.mode == mode && account.is_current) {
+        account.saved_at_ms = now_ms;
+        if let Some(key) = key {
+            account.key = key.clone();
+        }
+        if let Some(secret) = webhook_secret {
+            (account.webhook_secret, account.heard_at_ms) = (secret.clone(), None);
+        }
+        return Ok(());
+    }
+    let (Some(key), Some(webhook_secret)) = (key.cloned(), webhook_secret.cloned()) else {
+        return Err(Conflict::NewAccountNeedsBothKeys.into());
+    };
+    if merchant.accounts.len() >= limits::MERCHANT_ACCOUNTS_MAX {
+        return Err(text::too_many("Stripe accounts", limits::MERCHANT_ACCOUNTS_MAX));
+    }
+    let reference = reference.into();
+    let new =
+        Account { mode, reference, key, webhook_secret, is_current: true, saved_at_ms: now_ms, heard_at_ms: None };
+    merchant.accounts.push(new);
+    Ok(())
+}

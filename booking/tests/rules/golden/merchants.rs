@@ -1,0 +1,60 @@
+//! Samples of what is stored about organizations' own Stripe accounts and about disputes.
+
+use std::sync::Arc;
+
+use booking::command::{ChangeMerchant, MerchantChange, ReportDispute};
+use booking::merchants::disputes::{Dispute, DisputeState, Disputes};
+use booking::merchants::{Account, AccountId, Merchant, Mode, Payee, Sealed};
+use booking::money::Money;
+use booking::{Command, Record, RecordKey};
+
+use super::{ORDER, ORG};
+
+fn sealed(byte: u8) -> Sealed {
+    Sealed([byte].into())
+}
+
+fn dispute(state: DisputeState) -> Dispute {
+    Dispute {
+        reference: "d".into(),
+        state,
+        amount: Money { amount: 1, currency: "EUR".parse().unwrap() },
+        reason: "r".into(),
+        opened_at_ms: 2,
+        respond_by_ms: Some(3),
+        as_of_ms: 4,
+    }
+}
+
+pub(super) fn merchant_commands() -> Vec<Command> {
+    let (key, webhook_secret) = (Some(sealed(1)), Some(sealed(2)));
+    let changes = [
+        MerchantChange::SaveKeys { mode: Mode::Test, reference: "a".into(), key, webhook_secret },
+        MerchantChange::Sell(Some(Mode::Live)),
+        MerchantChange::Heard { webhook_secret: sealed(2) },
+        MerchantChange::Reseal { old: sealed(1), new: sealed(3) },
+    ];
+    let changes = changes.map(|change| Command::ChangeMerchant(Box::new(ChangeMerchant { organization: ORG, change })));
+    let report = ReportDispute { organization: ORG, order: ORDER, dispute: dispute(DisputeState::Lost) };
+    changes.into_iter().chain([Command::ReportDispute(Box::new(report))]).collect()
+}
+
+pub(super) fn merchant_records() -> Vec<(RecordKey, Record)> {
+    use DisputeState::{Closed, Lost, NeedsResponse, UnderReview, Won};
+    let account = Account {
+        mode: Mode::Live,
+        reference: "a".into(),
+        key: sealed(1),
+        webhook_secret: sealed(2),
+        is_current: true,
+        saved_at_ms: 3,
+        heard_at_ms: Some(4),
+    };
+    let merchant = Merchant { accounts: vec![account], selling: Some(Mode::Live) };
+    let disputes = Disputes([NeedsResponse, UnderReview, Closed, Lost, Won].map(dispute).into());
+    vec![
+        (RecordKey::Merchant(ORG), Record::Merchant(Arc::new(merchant))),
+        (RecordKey::Payee(ORDER), Record::Payee(Arc::new(Payee(AccountId { organization: ORG, number: 1 })))),
+        (RecordKey::Disputes(ORG, ORDER), Record::Disputes(Arc::new(disputes))),
+    ]
+}
