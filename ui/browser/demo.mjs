@@ -4,7 +4,8 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 
-const PORT = Number(process.env.USHER_UI_PORT ?? 9380);
+export const PORT = Number(process.env.USHER_UI_PORT ?? 9380);
+export const BINARY = process.env.USHER_BIN ?? new URL('../../target/debug/usher', import.meta.url).pathname;
 // An unoptimised program needs half a minute, and longer where others keep the cores busy.
 const STARTED_WITHIN_MS = 240_000;
 
@@ -32,8 +33,7 @@ function running() {
 
 export async function startDemo(port = PORT) {
   if (process.env.USHER_DEMO) return running();
-  const binary = process.env.USHER_BIN ?? new URL('../../target/debug/usher', import.meta.url).pathname;
-  const child = spawn(binary, ['demo', '--port', String(port)], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(BINARY, ['demo', '--port', String(port)], { stdio: ['ignore', 'pipe', 'inherit'] });
   const demo = { url: `http://127.0.0.1:${port}`, urls: [], pids: [], key: '', clerk: {}, folder: '', child, port };
   const late = setTimeout(() => child.kill('SIGINT'), STARTED_WITHIN_MS);
   await new Promise((ready, fail) => {
@@ -49,7 +49,7 @@ export async function startDemo(port = PORT) {
   };
   /** Starts a node that was killed, as the demo says that one does, and waits until it serves. */
   const start = (number) => {
-    const node = spawn(binary, ['node', '--config', `${demo.folder}/node-${number}/config.toml`], { stdio: 'ignore' });
+    const node = spawn(BINARY, ['node', '--config', `${demo.folder}/node-${number}/config.toml`], { stdio: 'ignore' });
     again.push(node);
     return node.pid;
   };

@@ -23,14 +23,16 @@
   import { listen } from './frame/shortcuts.svelte';
   import Side from './frame/Side.svelte';
   import { bringAllIn } from './late-scans';
+  import TestBand from './payments/TestBand.svelte';
   import { repeat } from './repeat.svelte';
-  import { known, works } from './session.svelte';
+  import { known, organization, works } from './session.svelte';
   import SignIn from './SignIn.svelte';
 
   const BRING_EVERY_MS = 5_000;
 
   const parts = $derived(routeOf(here.path).id.split('/'));
   const load = $derived(parts.length <= 2 && (parts[0] ?? '') in pages ? pages[parts[0] ?? ''] : undefined);
+  const house = $derived(organization());
   let online = $state(navigator.onLine);
   let main: HTMLElement | undefined = $state();
   let finding = $state(false);
@@ -57,6 +59,7 @@
 {#if works()}<Side at={parts[0] ?? ''} onfind={find} />{/if}
 <div class="page">
   {#if !online}<div class="band" role="status"><strong>{say('offline')}</strong></div>{/if}
+  {#if house}{#key house}<TestBand organization={house} />{/key}{/if}
   <main id="main" tabindex="-1" bind:this={main}>
     {#if !known()}
       <div class="skeleton" aria-hidden="true"><div></div><div></div></div>

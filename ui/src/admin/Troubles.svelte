@@ -14,6 +14,7 @@
   type Task = Schemas['Task'];
 
   let tasks: Task[] = $state.raw([]);
+  let disputed: { orders: Schemas['DisputedOrder'][]; more: boolean } | undefined = $state.raw();
   let more = $state(false);
   let refused: Problem | undefined = $state.raw();
   let asks: { task: Task; done: boolean } | undefined = $state.raw();
@@ -24,6 +25,8 @@
     // Whoever may not sell has nothing to do with it.
     const found = await given(client.GET('/api/v1/tasks', { params: { query: { state: 'trouble' } } })).catch(() => undefined);
     if (found) [tasks, more] = [found.items, Boolean(found.next_cursor)];
+    const open = found && (await given(client.GET('/api/v1/disputes', { params: { query: { state: 'open' } } })).catch(() => undefined));
+    if (open) disputed = { orders: open.items, more: Boolean(open.next_cursor) };
   }
   repeat(EVERY_MS, look);
 
@@ -42,6 +45,7 @@
 </script>
 
 {#if refused}<Refusal problem={refused} />{/if}
+{#if disputed?.orders.length}{#await import('./payments/Disputes.svelte') then { default: Disputes }}<Disputes {...disputed} />{/await}{/if}
 {#if tasks.length}
   <section class="note bad" aria-labelledby="troubles">
     <h2 id="troubles">{more ? tell('trouble.many', { n: tasks.length }) : tell('trouble', { n: tasks.length })}</h2>

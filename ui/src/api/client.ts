@@ -17,8 +17,8 @@ export const paymentMethod: string | undefined = meta('payment')[0];
 
 /** How long a node may take before another is asked. */
 const PATIENCE_MS = 8_000;
-/** The same with a picture, which may come by a slow line. */
-const PICTURE_MS = 60_000;
+/** The same with a picture, which may come by a slow line, and for a test payment, which makes many calls to Stripe. */
+const LONG_MS = 60_000;
 /** Rounds through all nodes while no leader is elected, and the pause between them: an election takes about a second. */
 const ROUNDS = 5;
 const PAUSE_MS = 700;
@@ -48,7 +48,7 @@ async function attempt(node: string, path: string, request: Request, body: Array
   // Not always at its own node: a request with this header cannot use what the head of the page has preloaded.
   const least = request.method === 'GET' && (node === location.origin ? written : seen);
   if (least) headers.set('x-min-log-index', String(least));
-  const cut = AbortSignal.timeout(headers.get('content-type')?.startsWith('image/') ? PICTURE_MS : PATIENCE_MS);
+  const cut = AbortSignal.timeout(headers.get('content-type')?.startsWith('image/') || path.endsWith('/test-payment') ? LONG_MS : PATIENCE_MS);
   const signal = request.signal ? AbortSignal.any([request.signal, cut]) : cut;
   return globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });
 }

@@ -2,7 +2,7 @@
      a second click all lead to the same hold and the same single charge. -->
 <script lang="ts">
   import { onMount, tick as tickOver } from 'svelte';
-  import { client, drawn, given, meta, paymentMethod, type Schemas } from '../api/client';
+  import { client, drawn, given, meta, type Schemas } from '../api/client';
   import { minutes, Skew } from '../api/clock';
   import { type Buyer, forget, holdToken, isSignedIn, keep, ofHold, rememberBuyer, rememberedBuyer, tokenIn } from '../api/kept';
   import { type Problem, problemOf, told } from '../api/problem';
@@ -21,6 +21,7 @@
   import { go, here } from '../router.svelte';
   import { alike, lacking } from '../seats/alike';
   import Halves from '../show/Halves.svelte';
+  import { PaymentMethod } from '../show/payment-method.svelte';
   import { inWords } from '../show/rows';
   import { readShow } from '../show/show';
 
@@ -38,6 +39,8 @@
   const token = tokenIn(here.hash) ?? kept?.token ?? '';
   const headers = holdToken(token);
   const skew = new Skew();
+  const online = new PaymentMethod();
+  const paymentMethod = $derived(online.name);
   let hold: Schemas['Hold'] | undefined = $state.raw();
   let showtime: Schemas['Showtime'] | undefined = $state.raw();
   let event: Schemas['Event'] | undefined = $state.raw();
@@ -122,6 +125,7 @@
       tick();
       if (!over && !options) void askWays();
       if (!showtime || !event) ({ showtime, event, venue } = await readShow(read.showtime));
+      void online.load(event.organization);
       // Told by the address alone, after another node went down: from now on this one knows whose seats they are.
       if (!over && !ofHold(id)) keep({ hold: id, token, showtime: showtime.id, title: event.title, startsAt: showtime.starts_at, zone });
       // Nothing is loaded later than now: a node with another build may answer then.
@@ -417,6 +421,7 @@
       {:else}<details bind:open={promoOpen}><summary>{say('voucher.have')}</summary><label class="field"><span>{say('voucher')}</span><input bind:value={voucher} maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" /></label></details>{/if}
       {#if ways && options?.transfer && due?.amount}<ways.Method bind:byTransfer={wantsTransfer} takesCards={!!paymentMethod} payBy={options.transfer.pay_by} {zone} buying="tickets" />{/if}
       {#if refusal}<ProblemBox problem={refusal} />{/if}
+      {#if online.test && byCard}<div class="note warn" data-test-mode><p><strong>{say('pay.test')}</strong></p></div>{/if}
       {#if byCard || byTransfer || covered || isFree || voucher.trim()}
         {@const label = busy ? say('paying') : ways && (byTransfer || covered) ? ways.tell(covered ? 'pay.gift' : 'pay.transfer') : say(byCard ? 'pay' : 'pay.free')}
         <button class="button main wide pay" disabled={busy}><span><Filled text={label} price={money(covered || !due ? hold.total : due)} /></span></button>

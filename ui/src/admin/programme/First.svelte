@@ -2,22 +2,22 @@
      button. Beside them an example to look around in. What is part of that counts for nothing. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { client, given, meta, type Schemas } from '../../api/client';
+  import { client, given, type Schemas } from '../../api/client';
   import { store, stored } from '../../api/storage';
   import { Work } from '../../parts/work.svelte';
   import { example, fill, isExample } from '../example/example.svelte';
   import { word as tell } from '../example/words';
+  import { method } from '../payments/method';
   import Refusal from '../Refusal.svelte';
-  import { organization } from '../session.svelte';
+  import { organization, role } from '../session.svelte';
   import { word } from './words';
 
   /** `onfilled`: once there is an example. */
   let { onfilled }: { onfilled: () => void } = $props();
   /** Of so many venues it is asked whether one has a plan. */
   const VENUES = 20;
-  const [method] = meta('payment');
   /** What a cluster takes besides cash: nothing, the play money of a mock payment company, or money. */
-  const takes = !method ? 'desk' : method === 'mock' ? 'mock' : 'online';
+  const takes = $derived(!method.name ? 'desk' : method.name === 'mock' || method.test ? 'mock' : 'online');
   const WITHOUT = `usher.desk-only.${organization()}`;
   const CONFIG = '[payments]\nprovider_url = "https://…"\nmethod = "…"\nprovider_key_file = "/etc/usher/provider.key"\nwebhook_secret_file = "/etc/usher/webhook.secret"';
 
@@ -74,7 +74,7 @@
         <li data-step={name}><span class="sign" class:ok={done} aria-hidden="true">{done ? '✓' : i + 1}</span>
           <span class="what"><b>{word(`programme.first.${name}`)}</b>{#if done}<span class="vh">, {word('programme.row.done')}</span>{/if}<br />
             <span class="dim small">{word(name === 'payment' ? `programme.first.pay.${takes}` : `programme.first.${name}.more`)}</span>
-            {#if name === 'payment' && takes !== 'online'}<details class="small"><summary>{word('programme.first.pay.how')}</summary><p>{word('programme.first.pay.config')}</p><pre translate="no">{CONFIG}</pre></details>{/if}</span>
+            {#if name === 'payment' && takes !== 'online'}{#if role() === 'owner'}<br /><a class="small" href="/admin/payments">{word('programme.first.pay.stripe')}</a>{/if}<details class="small"><summary>{word('programme.first.pay.how')}</summary><p>{word('programme.first.pay.config')}</p><pre translate="no">{CONFIG}</pre></details>{/if}</span>
           {#if !done && name === 'payment'}<button class="button" class:main={i === next} type="button" onclick={goOn}>{word(does)}</button>
           {:else if i === next}<a class="button main" {href}>{word(does)}</a>{/if}</li>
       {/each}

@@ -1,0 +1,117 @@
+//! An owner connects a Stripe account, tries it, sells in test mode, goes live, and sees a dispute. The demo has no Stripe, so
+//! this runs on a node of its own, which has no other payment provider.
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { promisify } from 'node:util';
+import { api, BINARY, houseOf, PORT, signIn, until } from './demo.mjs';
+import { newHouse } from './season.mjs';
+import { KEYS, startStripe } from './stripe-stand-in.mjs';
+import { barriers, DESK, fillIn, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
+
+/** Runs something with a cluster of one node and the stand-in that it takes for Stripe. */
+async function withNode(run) {
+  const [stripe, folder, url] = [await startStripe(), mkdtempSync(`${tmpdir()}/usher-stripe-`), `http://127.0.0.1:${PORT + 60}`];
+  const config = `${folder}/config.toml`;
+  writeFileSync(`${folder}/secret`, randomBytes(32).toString('hex'), { mode: 0o600 });
+  writeFileSync(config, `node.data_dir = "${folder}/data"\nhttp.listen = "127.0.0.1:${PORT + 60}"\nhttp.public_urls = ["${url}"]\npeers.listen = "127.0.0.1:${PORT + 61}"
+cluster.secret_file = "${folder}/secret"\npayments = { own_accounts = true, stripe_url = "${stripe.url}" }\n`);
+  const env = { PATH: process.env.PATH };
+  const node = spawn(BINARY, ['node', '--config', config, '--until-stdin-closes'], { env, stdio: ['pipe', 'ignore', 'ignore'] });
+  const ended = once(node, 'exit');
+  try {
+    await until('the node answers', async () => (await fetch(`${url}/healthz`)).ok, 60_000);
+    const { key } = JSON.parse((await promisify(execFile)(BINARY, ['cluster', 'init', '--json', '--config', config], { env })).stdout);
+    await run({ url, key }, stripe);
+  } finally {
+    node.kill('SIGKILL');
+    await ended;
+    stripe.stop();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+async function good(page, name) {
+  assert.deepEqual([await barriers(page), await tooWide(page), page.complaints], [[], '', []], name);
+  if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/stripe-${name}.png`, fullPage: true });
+}
+
+/** Buys two seats, and returns the order. */
+async function buy(house, showtime, isTest) {
+  const page = await visitor(PHONE);
+  await page.goto(`${house.url}/s/${showtime}`);
+  await takeBest(page);
+  await fillIn(page);
+  await page.getByRole('button', { name: /^Pay/ }).waitFor();
+  assert.equal(await page.locator('[data-test-mode]').count(), Number(isTest));
+  if (isTest) await good(page, 'checkout');
+  await page.getByRole('button', { name: /^Pay/ }).click();
+  await page.getByRole('button', { name: 'Pay at Stripe' }).click();
+  await state(page, 'paid');
+  return (await api(house, 'GET', '/api/v1/orders?sort=newest&limit=1')).items[0];
+}
+
+export const stripeAccounts = () => ({
+  'stripe: an owner connects an account, tries it, goes live and sees a dispute': () => withNode(async (cluster, stripe) => {
+    const { house, owner } = await newHouse(cluster, 'Neuhof');
+    const showtime = await houseOf(house, 200);
+    const page = await visitor(DESK);
+    await signIn(house, page, owner);
+    const button = (name) => page.getByRole('button', { name });
+    const save = async (mode, { key, secret }) => {
+      await page.locator(`[data-keys=${mode}]`).getByLabel('Secret key').fill(key);
+      await page.locator(`[data-keys=${mode}]`).getByLabel('Webhook secret').fill(secret);
+      await button(`Save ${mode} keys`).click();
+    };
+    const switchTo = async (name, mode) => {
+      await button(name).click();
+      await page.getByRole('dialog').getByRole('button', { name }).click();
+      await page.locator(`[data-stripe=${mode}]`).waitFor();
+    };
+
+    await page.goto(`${house.url}/admin/payments`);
+    stripe.hook = await page.locator('[data-webhook=url]').innerText();
+    await good(page, 'empty');
+    await save('test', KEYS.live);
+    await page.getByText('this is a live key').waitFor();
+    await save('test', { ...KEYS.test, key: 'sk_test_mistyped' });
+    await page.getByText('Stripe does not accept the secret key').waitFor();
+    await save('test', KEYS.test);
+    await page.getByText('acct_scenario').waitFor();
+    await button('Make a test payment').click();
+    await page.locator('[data-trial=passed]').waitFor();
+    await page.locator('[data-keys=test] [data-heard=true]').waitFor();
+    await switchTo('Switch to test mode', 'test');
+    await page.locator('[data-test-mode]').waitFor();
+    await good(page, 'test');
+    const tried = await buy(house, showtime, true);
+
+    await save('live', KEYS.live);
+    await switchTo('Go live', 'live');
+    await page.locator('[data-test-mode]').waitFor({ state: 'detached' });
+    const real = await buy(house, showtime, false);
+    await api(house, 'POST', `/api/v1/orders/${tried.id}/refunds`, {});
+    await until('the test order is refunded in test mode', () => [...stripe.objects.values()].some(({ id, mode, metadata }) => id.startsWith('re') && mode === 'test' && metadata.order === tried.id));
+    await page.goto(`${house.url}/admin/order/${tried.id}`);
+    await page.locator('[data-test-order]').waitFor();
+
+    const paid = stripe.objects.get(real.payments[0].reference).payment_intent;
+    const dispute = { id: 'du_1', mode: 'live', payment_intent: paid.id, status: 'needs_response', reason: 'fraudulent', amount: paid.amount, currency: 'eur', created: paid.created, evidence_details: { due_by: paid.created + 7 * 86_400 } };
+    assert.equal(await stripe.send('charge.dispute.created', dispute), 200);
+    await page.goto(`${house.url}/admin`);
+    await page.locator('[data-dispute=needs_response]').waitFor();
+    await good(page, 'today');
+    await page.locator(`[aria-labelledby=disputes] a[href$="${real.id}"]`).click();
+    await page.getByRole('heading', { name: 'The cardholder disputed this payment' }).waitFor();
+    await good(page, 'order');
+
+    const phone = await visitor({ ...PHONE, locale: 'de-DE' });
+    await signIn(house, phone, owner);
+    await phone.goto(`${house.url}/admin/payments`);
+    await phone.locator('[data-stripe=live]').waitFor();
+    await good(phone, 'phone');
+  }),
+});

@@ -1,0 +1,20 @@
+<!-- One dispute in a line: how much, how it stands, why, and until when to respond. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { date, money } from '../../i18n/format';
+  import { sayIf } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { word } from './words';
+
+  let { dispute }: { dispute: Schemas['Dispute'] } = $props();
+  const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
+</script>
+
+<span data-dispute={dispute.state}><strong><Exact text={money(dispute.amount)} />: {word(`dispute.${dispute.state}` as 'dispute.won')}</strong>
+  · {sayIf(`dispute.why.${dispute.reason}`) ?? dispute.reason.replaceAll('_', ' ')}
+  {#if dispute.state === 'needs_response' && dispute.respond_by}· {word('dispute.by', { when: at(dispute.respond_by) })}{/if}
+  <span class="small reference"><Exact text={dispute.reference} /></span></span>
+
+<style>
+  .reference { overflow-wrap: anywhere; }
+</style>

@@ -1,0 +1,20 @@
+<!-- What staff must know about an order's payment at Stripe: that it was a test, or that it is disputed. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import Dispute from './Dispute.svelte';
+  import { word } from './words';
+
+  let { order }: { order: Schemas['Order'] } = $props();
+  const disputes = $derived(order.disputes ?? []);
+  const isOpen = $derived(disputes.some(({ state }) => state === 'needs_response' || state === 'under_review'));
+  const isLost = $derived(disputes.some(({ state }) => state === 'lost'));
+</script>
+
+{#if order.test}<div class="note warn" data-test-order><p>{word('stripe.order.test')}</p></div>{/if}
+{#if disputes.length}
+  <section class="note" class:bad={isOpen || isLost} aria-labelledby="order-disputes">
+    <h2 id="order-disputes">{word('dispute')}</h2>
+    {#each disputes as dispute (dispute.reference)}<p><Dispute {dispute} /></p>{/each}
+    {#if isOpen || isLost}<p>{word(isOpen ? 'dispute.more' : 'dispute.lost.more')}</p>{/if}
+  </section>
+{/if}

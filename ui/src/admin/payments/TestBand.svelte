@@ -1,0 +1,19 @@
+<!-- Says above every staff page that online payments are in test mode. -->
+<script lang="ts">
+  import { tell } from '../frame/words';
+  import { repeat } from '../repeat.svelte';
+  import { role } from '../session.svelte';
+  import { method } from './method';
+
+  const EVERY_MS = 60_000;
+  let { organization }: { organization: string } = $props();
+  repeat(EVERY_MS, () => method.load(organization));
+</script>
+
+{#if method.test}
+  <p class="band no-print" data-test-mode><strong>{tell('band.test')}</strong> {tell('band.test.more')} {#if role() === 'owner'}<a href="/admin/payments">{tell('band.test.change')}</a>{/if}</p>
+{/if}
+
+<style>
+  .band { margin: 0; padding: var(--s2) var(--gutter); }
+</style>
