@@ -56,14 +56,14 @@ def expect(wanted, got, what):
         sys.exit(f"{what}: expected {wanted!r}, got {got!r}")
 
 
-def until(what, look):
-    end = time.monotonic() + WITHIN_S
+def until(what, look, within_s=WITHIN_S):
+    end = time.monotonic() + within_s
     while time.monotonic() < end:
         found = look()
         if found:
             return found
         time.sleep(0.05)
-    sys.exit(f"{what}: not within {WITHIN_S} s")
+    sys.exit(f"{what}: not within {within_s} s")
 
 
 def started(args, env=None, later=None):

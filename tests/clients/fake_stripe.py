@@ -26,8 +26,6 @@ from demo import call, free_port, raw, until
 from stripe import params
 from stripe.params import checkout
 
-KEY = "sk_test_" + secrets.token_hex(16)
-SECRET = "whsec_" + secrets.token_hex(16)
 GOOD_CARD, BAD_CARD = "pm_card_visa", "pm_card_chargeCustomerFail"
 # localstripe's own command listens on every interface and saves its state to a fixed path. This keeps it in memory.
 LOCALSTRIPE = """
@@ -91,7 +89,11 @@ def page(url, items, form, show):
 
 
 class FakeStripe:
-    def __init__(self, folder):
+    """One account in one mode, with a localstripe of its own. Accounts `beside` another share its address."""
+
+    def __init__(self, folder, mode="test", beside=None):
+        self.mode, self.id, self.secret = mode, "acct_" + secrets.token_hex(8), "whsec_" + secrets.token_hex(16)
+        self.hook = "/api/v1/payments/webhook"
         self.lock = threading.RLock()
         self.sessions, self.payments, self.intents, self.refunds, self.stored = {}, {}, {}, {}, {}
         self.nodes = []
@@ -99,20 +101,28 @@ class FakeStripe:
         self.failing = 0
         # Orders whose buyer pays just as the session is expired; that get no webhooks; whose first refund stays pending.
         self.racing, self.silent, self.slow_refunds = set(), set(), set()
-        self.counts = collections.Counter()
-        self.mistakes = []
+        self.counts, self.mistakes = (beside.counts, beside.mistakes) if beside else (collections.Counter(), [])
         port = free_port()
         self.local_url = f"http://127.0.0.1:{port}"
         self.child = subprocess.Popen([sys.executable, "-c", LOCALSTRIPE, str(port)], cwd=folder)
-        self.server = Server(("127.0.0.1", 0), Handler)
-        self.server.fake = self
+        self.server = beside.server if beside else Server(self.mistakes)
         self.url = f"http://127.0.0.1:{self.server.server_port}"
-        threading.Thread(target=self.server.serve_forever, daemon=True).start()
+        self.key = self.new_key()
+
+    def new_key(self):
+        key = f"sk_{self.mode}_{secrets.token_hex(16)}"
+        self.server.accounts[key] = self
+        return key
+
+    def replace_key(self, key):
+        del self.server.accounts[self.key]
+        self.key = key
 
     def connect(self, nodes):
         def answers():
             try:
-                return raw("POST", self.local_url + "/_config/webhooks/1", {"url": self.url + "/relay", "secret": SECRET})
+                relay = {"url": f"{self.url}/relay/{self.secret}", "secret": self.secret}
+                return raw("POST", self.local_url + "/_config/webhooks/1", relay)
             except OSError:
                 return None
 
@@ -123,10 +133,9 @@ class FakeStripe:
         self.nodes = []
         self.child.kill()
         self.child.wait()
-        self.server.shutdown()
 
     def local(self, method, path, body=None):
-        status, answer = call(method, self.local_url + path, body, {"authorization": f"Bearer {KEY}"})
+        status, answer = call(method, self.local_url + path, body, {"authorization": "Bearer sk_test_local"})
         if status != 200:
             raise Refusal(status, answer["error"].get("message", ""))
         return answer
@@ -136,7 +145,7 @@ class FakeStripe:
     def event(self, kind, of):
         if of["metadata"].get("order") not in self.silent:
             event = {"id": "evt_" + secrets.token_hex(8), "object": "event", "type": kind, "created": int(time.time())}
-            event |= {"livemode": False, "pending_webhooks": 1, "data": {"object": of}}
+            event |= {"livemode": self.mode == "live", "pending_webhooks": 1, "data": {"object": of}}
             threading.Thread(target=self.deliver, args=(json.dumps(event),), daemon=True).start()
 
     def deliver(self, body, signature=None):
@@ -144,9 +153,9 @@ class FakeStripe:
         if random.random() < self.failing:
             time.sleep(random.random() * 2)
         while nodes := self.nodes:
-            headers = {"stripe-signature": signature or stripe.WebhookSignature.generate_signature_header(body, SECRET)}
+            headers = {"stripe-signature": signature or stripe.WebhookSignature.generate_signature_header(body, self.secret)}
             try:
-                status, _, answer = raw("POST", random.choice(nodes) + "/api/v1/payments/webhook", body.encode(), headers)
+                status, _, answer = raw("POST", random.choice(nodes) + self.hook, body.encode(), headers)
             except (OSError, http.client.HTTPException):
                 status = 503
             if status == 200 and random.random() >= self.failing:
@@ -158,10 +167,10 @@ class FakeStripe:
             time.sleep(0.3)
 
     def relay(self, body, signature):
-        """An event of localstripe's. It goes on untouched, unless Usher needs the amounts that it lacks."""
+        """An event of localstripe's. It goes on untouched, unless Usher needs the amounts or the mode that it lacks."""
         event = json.loads(body)
         intent = event["data"]["object"]
-        if "flow" in intent["metadata"]:
+        if "flow" in intent["metadata"] or self.mode == "live":
             self.event(event["type"], self.completed(intent))
         else:
             threading.Thread(target=self.deliver, args=(body, signature), daemon=True).start()
@@ -233,7 +242,7 @@ class FakeStripe:
         self.sessions[id] = {
             "id": id, "object": "checkout.session", "mode": "payment", "status": "open", "payment_status": "unpaid",
             "amount_total": int(price["unit_amount"]), "currency": price["currency"], "payment_intent": None,
-            "created": created, "expires_at": created + 86_400, "livemode": False, "metadata": form["metadata"],
+            "created": created, "expires_at": created + 86_400, "livemode": self.mode == "live", "metadata": form["metadata"],
             "url": f"{self.url}/pay/{id}", "success_url": form.get("success_url"), "cancel_url": form.get("cancel_url"),
             "payment_method_types": ["card"], "automatic_tax": {"enabled": False}, "custom_fields": [], "custom_text": {},
             "shipping_options": [],
@@ -291,6 +300,7 @@ class FakeStripe:
         return page("/v1/refunds", ids, form, lambda id: dict(self.refunds[id]))
 
     ROUTES = [
+        ("GET /v1/account", params.AccountRetrieveCurrentParams, lambda self, form: {"id": self.id, "object": "account"}),
         ("POST /v1/checkout/sessions", checkout.SessionCreateParams, create_session),
         ("GET /v1/checkout/sessions", checkout.SessionListParams, list_sessions),
         (r"GET /v1/checkout/sessions/(\w+)", checkout.SessionRetrieveParams, session),
@@ -311,6 +321,8 @@ class FakeStripe:
                 try:
                     return 200, handle(self, form, *match.groups())
                 except Refusal as refusal:
+                    if refusal.status == 404:
+                        self.mistakes.append(f"{request} went to an account that does not have it")
                     return refusal.status, refusal.body
         self.mistakes.append(f"Stripe's library does not know {request} {form}")
         return 400, Refusal(400, "Unknown request.").body
@@ -341,10 +353,16 @@ class FakeStripe:
 class Server(http.server.ThreadingHTTPServer):
     request_queue_size = 256
 
+    def __init__(self, mistakes):
+        super().__init__(("127.0.0.1", 0), Handler)
+        # By their keys.
+        self.accounts, self.mistakes = {}, mistakes
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
     def handle_error(self, *_):
         # A node that is killed leaves its connections broken.
         if not isinstance(sys.exc_info()[1], OSError):
-            self.fake.mistakes.append(repr(sys.exc_info()[1]))
+            self.mistakes.append(repr(sys.exc_info()[1]))
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -352,17 +370,21 @@ class Handler(http.server.BaseHTTPRequestHandler):
     disable_nagle_algorithm = True
 
     def serve(self):
-        fake, (path, _, query) = self.server.fake, self.path.partition("?")
+        path, _, query = self.path.partition("?")
+        fake = self.server.accounts.get((self.headers["authorization"] or "").removeprefix("Bearer "))
         length = int(self.headers["content-length"] or 0)
         body = self.rfile.read(length).decode()
         if len(body) < length:
             answer = None
-        elif path == "/relay":
+        elif path.startswith("/relay/"):
+            fake = next(fake for fake in list(self.server.accounts.values()) if path.endswith(fake.secret))
             fake.relay(body, self.headers["stripe-signature"])
             answer = 200, {}, {}
+        elif not fake:
+            answer = 401, Refusal(401, "Invalid API Key provided.").body, {}
         else:
-            sent = [self.headers[name] for name in ("authorization", "stripe-version", "content-type")]
-            if sent != [f"Bearer {KEY}", stripe.api_version, "application/x-www-form-urlencoded"]:
+            sent = [self.headers[name] for name in ("stripe-version", "content-type")]
+            if sent != [stripe.api_version, "application/x-www-form-urlencoded"]:
                 fake.mistakes.append(f"wrong headers: {sent}")
             answer = fake.answer(f"{self.command} {path}", nested(body or query), self.headers["idempotency-key"])
         if answer is None:
