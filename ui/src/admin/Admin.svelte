@@ -23,7 +23,6 @@
   import { listen } from './frame/shortcuts.svelte';
   import Side from './frame/Side.svelte';
   import { bringAllIn } from './late-scans';
-  import TestBand from './payments/TestBand.svelte';
   import { repeat } from './repeat.svelte';
   import { known, organization, works } from './session.svelte';
   import SignIn from './SignIn.svelte';
@@ -59,7 +58,7 @@
 {#if works()}<Side at={parts[0] ?? ''} onfind={find} />{/if}
 <div class="page">
   {#if !online}<div class="band" role="status"><strong>{say('offline')}</strong></div>{/if}
-  {#if house}{#key house}<TestBand organization={house} />{/key}{/if}
+  {#if house}{#await import('./payments/TestBand.svelte').catch(() => undefined) then band}{#if band}{#key house}<band.default organization={house} />{/key}{/if}{/await}{/if}
   <main id="main" tabindex="-1" bind:this={main}>
     {#if !known()}
       <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
