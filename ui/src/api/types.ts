@@ -811,6 +811,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/disputes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List orders with disputes */
+        get: operations["get_disputes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/events": {
         parameters: {
             query?: never;
@@ -1942,6 +1959,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{organization}/payment-method": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get how an organization's buyers pay */
+        get: operations["get_organizations_organization_payment-method"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{organization}/quiet-hours": {
         parameters: {
             query?: never;
@@ -2170,6 +2204,26 @@ export interface paths {
          * @description Signed as in Standard Webhooks (`webhook-id`, `webhook-timestamp`, `webhook-signature`) and at most 5 minutes old. Events can arrive repeatedly, late or out of order.
          */
         post: operations["post_payments_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/payments/webhook/{organization}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Receive events from an organization's Stripe account
+         * @description Signed by Stripe (`Stripe-Signature`), for test and live mode alike.
+         */
+        post: operations["post_payments_webhook_organization"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2962,6 +3016,83 @@ export interface paths {
          * @description Offers people the tickets they want, in the order of the line, until none are left. They keep their place in line until they buy. Nobody is invited to the same date twice.
          */
         post: operations["post_showtimes_showtime_waitlist_invitations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/stripe": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get your Stripe settings */
+        get: operations["get_stripe"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/stripe/keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Save Stripe keys for a mode
+         * @description Stripe is asked whose key it is. For a known account, a secret that is left out is kept. A new account needs both, and takes the new orders of its mode; earlier orders stay with their account.
+         */
+        post: operations["post_stripe_keys"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/stripe/mode": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Switch between test and live
+         * @description Applies to new orders. Earlier orders are captured and refunded where they were paid.
+         */
+        put: operations["put_stripe_mode"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/stripe/test-payment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a test payment
+         * @description Creates, cancels, captures and refunds payments with your test key. No money moves.
+         */
+        post: operations["post_stripe_test-payment"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4387,7 +4518,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description Its current name; null if it no longer exists. */
@@ -4439,6 +4570,21 @@ export interface components {
             basis_points?: number | null;
             fixed_price?: components["schemas"]["Money"] | null;
             per?: components["schemas"]["Per"];
+        };
+        Dispute: {
+            amount: components["schemas"]["Money"];
+            opened_at: components["schemas"]["Time"];
+            /** @description Stripe's code, such as `fraudulent`. */
+            reason: string;
+            /** @description Stripe's ID of the dispute. */
+            reference: string;
+            respond_by?: components["schemas"]["Time"] | null;
+            /** @description `needs_response`, `under_review`, `won`, `lost`, or `closed` (without a chargeback). */
+            state: string;
+        };
+        DisputedOrder: {
+            disputes: components["schemas"]["Dispute"][];
+            order: string;
         };
         DoorList: {
             /** @description Get the next page with `?cursor=`; null on the last page. */
@@ -5522,6 +5668,8 @@ export interface components {
             /** @description The questions and the buyer's answers. */
             asked?: components["schemas"]["Asked"][];
             buyer: components["schemas"]["Buyer"];
+            /** @description Staff only. */
+            disputes?: components["schemas"]["Dispute"][];
             gift?: components["schemas"]["OrderedGift"] | null;
             history: components["schemas"]["OrderStep"][];
             id: string;
@@ -5542,6 +5690,10 @@ export interface components {
             rounding?: components["schemas"]["Money"] | null;
             /** @description `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`. */
             state: string;
+            /** @description The organization's own Stripe account that it is paid to; staff only. */
+            stripe_account?: string | null;
+            /** @description True if it is paid in Stripe's test mode, where no money moves. */
+            test?: boolean | null;
             tickets: components["schemas"]["Ticket"][];
             to_return?: components["schemas"]["Money"] | null;
             total: components["schemas"]["Money"];
@@ -5685,6 +5837,10 @@ export interface components {
         };
         Page_Deed: {
             items: components["schemas"]["Deed"][];
+            next_cursor?: string | null;
+        };
+        Page_DisputedOrder: {
+            items: components["schemas"]["DisputedOrder"][];
             next_cursor?: string | null;
         };
         Page_Event: {
@@ -5845,6 +6001,12 @@ export interface components {
          * @enum {string}
          */
         PaymentKind: "cash" | "comp" | "card" | "transfer" | "invoice" | "gift";
+        PaymentMethod: {
+            /** @description For `payment.method` of an order. Absent if there is no online payment. */
+            method?: string | null;
+            /** @description Whether Stripe is in test mode, where no money moves. */
+            test: boolean;
+        };
         PaymentOptions: {
             due: components["schemas"]["Money"];
             /** @description Those that are needed. */
@@ -6051,7 +6213,7 @@ export interface components {
         Problem: {
             areas?: components["schemas"]["NamedPlace"][];
             /** @enum {string} */
-            code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "voucher-invalid" | "internal" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown";
+            code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "voucher-invalid" | "internal" | "provider-unreachable" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown";
             column?: string;
             detail: string;
             errors?: {
@@ -6685,6 +6847,38 @@ export interface components {
             row: string;
             seats: string[];
         };
+        StripeAccount: {
+            /** @description Stripe's ID of the account. */
+            account: string;
+            /** @description False if it only serves the orders that it already has. */
+            current: boolean;
+            mode: components["schemas"]["StripeMode"];
+            /** @description False if the cluster's secret has changed and the keys must be saved again. */
+            readable: boolean;
+            saved_at: components["schemas"]["Time"];
+            webhook_seen_at?: components["schemas"]["Time"] | null;
+        };
+        StripeKeys: {
+            mode: components["schemas"]["StripeMode"];
+            secret_key?: string | null;
+            webhook_secret?: string | null;
+        };
+        /** @enum {string} */
+        StripeMode: "test" | "live";
+        StripeModeChoice: {
+            mode: components["schemas"]["StripeMode"] | null;
+        };
+        StripeSettings: {
+            accounts: components["schemas"]["StripeAccount"][];
+            /** @description Whether the operator lets organizations have their own accounts. */
+            available: boolean;
+            /** @description The name of the cluster's provider, if it has one. */
+            fallback?: string | null;
+            mode?: components["schemas"]["StripeMode"] | null;
+            webhook_api_version: string;
+            webhook_events: string[];
+            webhook_url: string;
+        };
         /** @description Whether the address gets e-mails that are not about an order. */
         Subscription: {
             name: string;
@@ -6834,6 +7028,19 @@ export interface components {
             method: components["schemas"]["Method"];
             /** @description The terminal's receipt number, for example; for `gift`, the voucher's code. */
             reference?: string;
+        };
+        TestPayment: {
+            /** @description Up to the first that failed. */
+            steps: components["schemas"]["TestPaymentStep"][];
+        };
+        TestPaymentRequest: {
+            amount: components["schemas"]["Money"];
+        };
+        TestPaymentStep: {
+            /** @description Why it failed. */
+            failure?: string | null;
+            /** @description `page`, `release`, `decline` or `refund`. */
+            step: string;
         };
         /** @description Part of a text. Escape it before you put it on a page. */
         TextPiece: {
@@ -7721,13 +7928,13 @@ export interface components {
                 "application/json": components["schemas"]["TicketKeys"];
             };
         };
-        /** @description The plan */
+        /** @description Received */
         "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Plan"];
+                "application/json": components["schemas"]["TakenJson"];
             };
         };
         /** @description The account */
@@ -7739,8 +7946,17 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description The schedule */
+        /** @description The plan */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Plan"];
+            };
+        };
+        /** @description The schedule */
+        "200-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7749,7 +7965,7 @@ export interface components {
             };
         };
         /** @description The briefing */
-        "200-21": {
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7758,7 +7974,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-22": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7767,7 +7983,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-23": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7775,8 +7991,17 @@ export interface components {
                 "application/json": components["schemas"]["Waitlist"];
             };
         };
+        /** @description The settings */
+        "200-25": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["StripeSettings"];
+            };
+        };
         /** @description The subscription */
-        "200-24": {
+        "200-26": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7785,7 +8010,7 @@ export interface components {
             };
         };
         /** @description The notes */
-        "200-25": {
+        "200-27": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7794,7 +8019,7 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-26": {
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -7803,30 +8028,12 @@ export interface components {
             };
         };
         /** @description The views */
-        "200-27": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Views"];
-            };
-        };
-        /** @description A confirmation page */
-        "200-28": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "text/html": string;
-            };
-        };
-        /** @description The claims */
         "200-29": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": unknown;
+                "application/json": components["schemas"]["Views"];
             };
         };
         /** @description A page of orders */
@@ -7836,6 +8043,24 @@ export interface components {
             };
             content: {
                 "application/json": components["schemas"]["Page_Order"];
+            };
+        };
+        /** @description A confirmation page */
+        "200-30": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "text/html": string;
+            };
+        };
+        /** @description The claims */
+        "200-31": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": unknown;
             };
         };
         /** @description A page of the audit log */
@@ -8021,7 +8246,7 @@ export interface components {
                 "application/json": components["schemas"]["TokenRefusal"];
             };
         };
-        /** @description A problem; `code` says which. 400: `malformed-request`. 401: `token-missing`, `token-invalid`, `token-expired`, `sign-in-failed`, `code-missing`. 403: `role-required`, `second-factor-required`, `cross-origin`. 404: `not-found`. 405: `method-not-allowed`. 406: `not-acceptable`. 408: `request-timeout`. 409: `seats-taken`, `not-enough-places`, `seats-available`, `already-waiting`, `orphan-seat`, `not-on-sale`, `voucher-used-up`, `conflict`. 410: `hold-expired`. 412: `precondition-failed`. 413: `too-large`. 415: `unsupported-media-type`. 422: `idempotency-key-reused`, `too-many-places`, `too-many-for-buyer`, `amount-too-small`, `answer-wrong`, `invalid-plan`, `invalid-image`, `rule-violated`, `voucher-invalid`. 429: `rate-limited`. 500: `internal`. 503: `no-leader`, `no-majority`, `node-behind`. 504: `outcome-unknown`. */
+        /** @description A problem; `code` says which. 400: `malformed-request`. 401: `token-missing`, `token-invalid`, `token-expired`, `sign-in-failed`, `code-missing`. 403: `role-required`, `second-factor-required`, `cross-origin`. 404: `not-found`. 405: `method-not-allowed`. 406: `not-acceptable`. 408: `request-timeout`. 409: `seats-taken`, `not-enough-places`, `seats-available`, `already-waiting`, `orphan-seat`, `not-on-sale`, `voucher-used-up`, `conflict`. 410: `hold-expired`. 412: `precondition-failed`. 413: `too-large`. 415: `unsupported-media-type`. 422: `idempotency-key-reused`, `too-many-places`, `too-many-for-buyer`, `amount-too-small`, `answer-wrong`, `invalid-plan`, `invalid-image`, `rule-violated`, `voucher-invalid`. 429: `rate-limited`. 500: `internal`. 502: `provider-unreachable`. 503: `no-leader`, `no-majority`, `node-behind`. 504: `outcome-unknown`. */
         default: {
             headers: {
                 ETag: components["headers"]["ETag"];
@@ -9322,6 +9547,38 @@ export interface operations {
         requestBody?: never;
         responses: {
             201: components["responses"]["200-8"];
+        };
+    };
+    get_disputes: {
+        parameters: {
+            query?: {
+                /** @description `open`: only those with an undecided dispute */
+                state?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of orders, oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_DisputedOrder"];
+                };
+            };
         };
     };
     get_events: {
@@ -11367,6 +11624,35 @@ export interface operations {
             200: components["responses"]["200-15"];
         };
     };
+    "get_organizations_organization_payment-method": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization-3"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The method */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentMethod"];
+                };
+            };
+        };
+    };
     "get_organizations_organization_quiet-hours": {
         parameters: {
             query?: {
@@ -11779,15 +12065,29 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Received */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["TakenJson"];
-                };
+            200: components["responses"]["200-19"];
+        };
+    };
+    post_payments_webhook_organization: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization-3"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": Record<string, never>;
+            };
+        };
+        responses: {
+            200: components["responses"]["200-19"];
         };
     };
     get_payouts: {
@@ -11830,7 +12130,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     delete_plans_plan: {
@@ -11924,7 +12224,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     "put_report-schedule": {
@@ -11943,7 +12243,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     get_reports: {
@@ -12626,7 +12926,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -12648,7 +12948,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     "get_showtimes_showtime_door-list": {
@@ -12872,7 +13172,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -12894,7 +13194,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-22"];
+            201: components["responses"]["200-23"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -13093,7 +13393,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -13139,7 +13439,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -13255,6 +13555,97 @@ export interface operations {
             };
         };
     };
+    get_stripe: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The settings, without any key */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StripeSettings"];
+                };
+            };
+        };
+    };
+    post_stripe_keys: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StripeKeys"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-25"];
+        };
+    };
+    put_stripe_mode: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StripeModeChoice"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-25"];
+        };
+    };
+    "post_stripe_test-payment": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TestPaymentRequest"];
+            };
+        };
+        responses: {
+            /** @description What worked */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TestPayment"];
+                };
+            };
+        };
+    };
     get_subscriptions_token: {
         parameters: {
             query?: {
@@ -13273,7 +13664,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-26"];
         };
     };
     put_subscriptions_token: {
@@ -13295,7 +13686,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-26"];
         };
     };
     get_tasks: {
@@ -13776,7 +14167,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-27"];
         };
     };
     put_venues_venue_notes: {
@@ -13798,7 +14189,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-27"];
         };
     };
     get_venues_venue_plans: {
@@ -13860,8 +14251,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
-            201: components["responses"]["200-19"];
+            200: components["responses"]["200-28"];
+            201: components["responses"]["200-20"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -13886,8 +14277,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
-            201: components["responses"]["200-19"];
+            200: components["responses"]["200-28"];
+            201: components["responses"]["200-20"];
         };
     };
     get_venues_venue_views: {
@@ -13908,7 +14299,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-29"];
         };
     };
     put_venues_venue_views: {
@@ -13930,7 +14321,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-29"];
         };
     };
     get_vouchers: {
@@ -14399,7 +14790,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-30"];
         };
     };
     post_oauth_logout: {
@@ -14415,7 +14806,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-30"];
         };
     };
     post_oauth_revoke: {
@@ -14473,7 +14864,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-31"];
         };
     };
     post_oauth_userinfo: {
@@ -14489,7 +14880,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-31"];
         };
     };
     get_problems_code: {
