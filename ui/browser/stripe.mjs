@@ -58,6 +58,7 @@ export const stripeAccounts = () => ({
   'stripe: an owner connects an account, tries it, goes live and sees a dispute': () => withNode(async (cluster, stripe) => {
     const { house, owner } = await newHouse(cluster, 'Neuhof');
     const showtime = await houseOf(house, 200);
+    await api(house, 'PATCH', `/api/v1/showtimes/${showtime}`, { hold_ttl_seconds: 600 });
     const page = await visitor(DESK);
     await signIn(house, page, owner);
     const button = (name) => page.getByRole('button', { name });

@@ -15,5 +15,5 @@
 {/if}
 
 <style>
-  .band { margin: 0; padding: var(--s2) var(--gutter); }
+  .band { max-inline-size: none; margin: 0; padding: var(--s2) var(--gutter); }
 </style>
