@@ -13,6 +13,7 @@
   import Webhook from './Webhook.svelte';
   import { word } from './words';
 
+  let { id: _ }: { id: string } = $props();
   const EVERY_MS = 5_000;
   const work = new Work();
   let settings: Schemas['StripeSettings'] | undefined = $state.raw();
