@@ -12,7 +12,6 @@
   import Advance from './programme/Advance.svelte';
   import Evening from './programme/Evening.svelte';
   import { seats, sold, takings } from './programme/events';
-  import First from './programme/First.svelte';
   import { dayOf } from './programme/months';
   import Needs from './programme/Needs.svelte';
   import { type Sales, SalesOfToday } from './programme/sales';
@@ -99,7 +98,7 @@
 {#if problem}<Refusal {problem} />{/if}
 <Troubles />
 {#if staff}<Example ongone={anew} />{/if}
-{#if all && fresh}<section class="card first"><First onfilled={anew} /></section>{/if}
+{#if all && fresh}{#await import('./programme/First.svelte') then { default: First }}<section class="card first"><First onfilled={anew} /></section>{/await}{/if}
 {#if all && (all.length || !fresh)}
   <div class="day" class:alone={!staff}>
     <section class="card">

@@ -30,8 +30,6 @@
   const SOON_MS = 60_000;
   /** What is spoken when so much is left, in seconds. */
   const SPOKEN_S = [300, 120, 60, 30];
-  /** Domains that people mean when they type something close. */
-  const DOMAINS = ['gmail.com', 'outlook.com', 'hotmail.com', 'yahoo.com', 'icloud.com', 'gmx.de', 'gmx.at', 'web.de'];
 
   // The page is made anew for each hold.
   // svelte-ignore state_referenced_locally
@@ -87,23 +85,8 @@
   const tickets = $derived([...(hold?.places ?? []).map((p) => p.label), ...(hold?.areas ?? []).flatMap((a) => Array<string>(a.quantity).fill(a.label))]);
   const fields = $derived(event ? fieldsOf(event.id, event.questions ?? [], tickets.map((label, number) => ({ number, label }))) : []);
   const names = $derived([...inWords((hold?.places ?? []).map((p) => p.label)), ...(hold?.areas ?? []).map((a) => `${a.quantity} × ${a.label}`)]);
-  const hint = $derived.by(() => {
-    const [name, typed] = buyer.email.toLowerCase().split('@');
-    // Only what begins alike and is misspelt before its dot: gmx.net is not gmx.de, nor mail.com gmail.com.
-    const domain = typed?.replace(/\.(con|cmo|vom|ocm)$/, '.com');
-    const near = domain && (DOMAINS.find((known) => known === domain) ?? DOMAINS.find((known) => known[0] === domain[0] && known.split('.')[0] !== domain.split('.')[0] && distance(known, domain) <= 2));
-    return near && near !== typed ? `${name}@${near}` : undefined;
-  });
-
-  function distance(a: string, b: string): number {
-    let row = Array.from({ length: b.length + 1 }, (_, j) => j);
-    for (let i = 1; i <= a.length; i++) {
-      const next = [i];
-      for (let j = 1; j <= b.length; j++) next[j] = Math.min((row[j] as number) + 1, (next[j - 1] as number) + 1, (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1));
-      row = next;
-    }
-    return row[b.length] as number;
-  }
+  let meant: typeof import('../parts/misspelt').meant | undefined = $state.raw();
+  const hint = $derived(meant?.(buyer.email));
 
   async function load(): Promise<void> {
     problem = undefined;
@@ -130,6 +113,7 @@
       if (!over && !ofHold(id)) keep({ hold: id, token, showtime: showtime.id, title: event.title, startsAt: showtime.starts_at, zone });
       // Nothing is loaded later than now: a node with another build may answer then.
       void import('./Order.svelte');
+      import('../parts/misspelt').then((loaded) => (meant = loaded.meant), () => undefined);
     } catch (error) {
       problem = problemOf(error);
     }

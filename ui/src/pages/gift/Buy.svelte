@@ -1,7 +1,7 @@
 <!-- Buying a gift voucher: its value, its message, who buys and how they pay, beside the voucher as it will look. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { client, drawn, given, paymentMethod, type Schemas } from '../../api/client';
+  import { client, drawn, given, type Schemas } from '../../api/client';
   import { keep, rememberedBuyer } from '../../api/kept';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { money } from '../../i18n/format';
@@ -15,6 +15,7 @@
   import Voucher from '../../paying/Voucher.svelte';
   import { explained, tell } from '../../paying/words';
   import { go } from '../../router.svelte';
+  import { PaymentMethod } from '../../show/payment-method.svelte';
 
   let { organization, offer }: { organization: string; offer: Schemas['GiftShopOffer'] } = $props();
   type Field = 'amount' | 'message' | 'email' | 'name';
@@ -34,6 +35,10 @@
   let busy = $state(false);
   /** What was asked for last and not answered: asked for again, it is the same order. */
   let unanswered = { body: '', key: '' };
+
+  const online = new PaymentMethod();
+  const paymentMethod = $derived(online.name);
+  $effect(() => void online.load(organization));
 
   const priced = (amount: number): Schemas['Money'] => ({ amount, currency: offer.currency });
   const range = $derived({ min: money(priced(offer.min), true), max: money(priced(offer.max), true) });
@@ -122,6 +127,7 @@
     <div class="panel stack">
       {#if offer.transfer}<Method bind:byTransfer={wantsTransfer} takesCards={!!paymentMethod} payBy={offer.transfer.pay_by} {zone} buying="gift" />{/if}
       {#if refusal}<ProblemBox problem={refusal} />{/if}
+      {#if online.test && method !== 'transfer'}<div class="note warn" data-test-mode><p><strong>{say('pay.test')}</strong></p></div>{/if}
       {#if method}
         <button class="button main wide" disabled={busy}>{#if busy}{say('paying')}{:else}<span><Filled text={!value ? tell('shop.buy') : method === 'transfer' ? tell('pay.transfer') : say('pay')} price={value ? money(value) : ''} /></span>{/if}</button>
         {#if method !== 'transfer'}<p class="small dim">{tell('shop.pay.more')}</p>{/if}
