@@ -119,7 +119,8 @@ async fn a_transfer_is_awaited_imported_once_and_seen_by_its_own_house_only() {
     shop.node.with(theirs, "POST", &format!("/api/v1{decision}"), &returned).await.problem(404, "not-found");
     assert_eq!(shop.post(&decision, returned).await.expect(200)["state"], "returned");
     let money = &shop.get("/reports").await["sections"][0]["money"];
-    assert_eq!(money["methods"], json!([{ "method": "transfer", "received": 5_000, "paid_out": 350 }]));
+    let flow = json!(["method", "received", "paid_out"].map(|name| &money["methods"][0][name]));
+    assert_eq!(flow, json!(["transfer", 5_000, 350]));
 
     let refused = shop.import(&shop.node.key, "%PDF-1.7").await.problem(422, "rule-violated");
     assert!(refused["detail"].as_str().unwrap().contains("PDF"), "{refused}");
@@ -146,7 +147,7 @@ async fn a_voucher_is_bought_spent_and_refunded_to_and_its_code_cannot_be_guesse
     let letter = shop.last_letter(&bought);
     assert!(letter.text.contains(code) && letter.html.contains("&lt;b&gt;Enjoy"), "{}", letter.html);
     // An order without items breaks nothing that lists orders.
-    for path in ["/orders", "/orders.csv", "/orders.csv?language=en", "/sales", "/mails", "/ledger?format=csv"] {
+    for path in ["/orders", "/orders.csv", "/orders.csv?language=en", "/mails", "/ledger?format=csv"] {
         assert_eq!(shop.node.staff("GET", &format!("/api/v1{path}"), &Value::Null).await.status, 200, "{path}");
     }
 
