@@ -168,7 +168,12 @@ pub async fn run(plan: Plan) {
         println!("packets, or pieces of streams: {:?}", switch.counts());
     }
     for node in &cluster.nodes {
-        assert!(!node.log_text().contains("panicked at"), "node {} panicked: see {}", node.number, node.log.display());
+        assert!(
+            !node.log_text().lines().any(is_fatal_panic),
+            "node {} panicked: see {}",
+            node.number,
+            node.log.display()
+        );
     }
     let recorded = history.recorded();
     let verdict = checker::judge(&recorded);
@@ -232,4 +237,10 @@ pub fn judge(file: &Path) -> bool {
     let verdict = checker::judge(&recorded);
     println!("{verdict}");
     verdict.good()
+}
+
+/// Whether a line of a node's log tells of a panic that must not happen. When a disk fails, sled may panic as it is dropped.
+/// `storage` drops it on a thread of its own for such reasons, and the node goes on.
+fn is_fatal_panic(line: &str) -> bool {
+    line.contains("panicked at") && !(line.contains("thread 'state-discard'") && line.contains("/sled-"))
 }
