@@ -354,6 +354,7 @@ export const paying = (demo) => ({
       const response = await route.fetch();
       return route.fulfill({ response, body: (await response.text()).replace(/(name="usher-payment" content=")[^"]+/, '$1') });
     });
+    await page.route('**/payment-method', (route) => route.fulfill({ json: { test: false } }));
     await toCheckout(page, demo, id);
     await fillIn(page, 'Ada at cheap.com');
     await page.getByRole('button', { name: 'Order for free' }).click();

@@ -78,6 +78,7 @@ export const transfer = (demo) => ({
     const page = await visitor({ ...DESK, serviceWorkers: 'block' });
     // The page of a cluster without one names none.
     await page.addInitScript(() => new MutationObserver(() => document.querySelector('meta[name=usher-payment]')?.remove()).observe(document, { childList: true, subtree: true }));
+    await page.route('**/payment-method', (route) => route.fulfill({ json: { test: false } }));
     await page.goto(url);
     await takeBest(page);
     await fillIn(page, 'Ada Lovelace', 'ada.cellar@example.org');
