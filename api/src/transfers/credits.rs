@@ -133,7 +133,7 @@ pub(crate) struct BankCreditBody {
 }
 
 #[utoipa::path(post, path = "/api/v1/bank-credits", tag = "Desk and books", summary = "Record a transfer by hand",
-    description = "The same amount for the same order in a later statement is recognised, and does not count again.",
+    description = "It is recognised in a later statement, and does not count again.",
     request_body = BankCreditBody, responses((status = 201, description = "The credit", body = CreditJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.staff(Scope::Sell)?.organization;

@@ -135,7 +135,7 @@ impl Instructions {
         let (amount, pay_by_ms) = if order.awaits_transfer() {
             (order.due().amount - received, order.transfer().map(|transfer| transfer.pay_by_ms))
         } else {
-            let invoice = state.invoices_of(order.id).filter(|invoice| invoice.corrects.is_none()).last();
+            let invoice = state.current_invoice(order.id);
             let to_pay = if account.currency == order.total.currency { state.still_to_pay(order) } else { 0 };
             (to_pay, invoice.and_then(|invoice| invoice.due_at_ms()))
         };

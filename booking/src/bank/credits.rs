@@ -183,13 +183,10 @@ fn take_in(state: &mut State, cx: &mut Context, actor: Actor, organization: Orga
     let named = named.filter(|order| order.total.currency == booked.amount.currency);
     let orders: Vec<OrderId> = named.map(|order| order.id).collect();
     let (credit, payer) = (unmatched(booked.id, organization, booked.amount, cx.now_ms), Some(booked.payer.clone()));
-    if let Some(known) = orders.iter().find_map(|order| by_hand(state, *order, booked.amount)) {
-        state.bank.credits.update(&mut cx.journal, known, |known| (known.is_by_hand, known.payer) = (false, payer));
-        let repeated = Credit { standing: Standing::Repeated, ..credit };
-        state.bank.credits.insert(&mut cx.journal, booked.id, Arc::new(repeated));
+    state.bank.credits.insert(&mut cx.journal, booked.id, Arc::new(Credit { payer, ..credit }));
+    if confirm(state, cx, booked.id, &orders).is_some() {
         return false;
     }
-    state.bank.credits.insert(&mut cx.journal, booked.id, Arc::new(Credit { payer, ..credit }));
     for order in orders {
         assign(state, cx, actor, booked.id, order);
         if state.credit(booked.id).is_none_or(|credit| !matches!(state.status_of(credit), Status::ToReturn(_))) {
@@ -200,9 +197,43 @@ fn take_in(state: &mut State, cx: &mut Context, actor: Actor, organization: Orga
     true
 }
 
-/// A credit of this amount that staff recorded for an order, and that no file has had yet.
-fn by_hand(state: &State, order: OrderId, amount: Money) -> Option<CreditId> {
-    state.credits_of(order).find(|credit| credit.is_by_hand && credit.amount == amount).map(|credit| credit.id)
+/// Sets a statement's credit against what staff recorded by hand for these orders, so that no money counts twice.
+///
+/// If all of it was known, returns the credit that stands for it. Otherwise only its new part is left of it.
+fn confirm(state: &mut State, cx: &mut Context, id: CreditId, orders: &[OrderId]) -> Option<CreditId> {
+    let listed = state.credit(id)?.clone();
+    // Another amount can only be part of a transfer that had been booked when staff looked.
+    let may_be = |known: &&Arc<Credit>| {
+        known.is_by_hand && (known.amount == listed.amount || listed.booked_ms() <= known.recorded_at_ms)
+    };
+    let recorded = orders.iter().flat_map(|order| state.credits_of(*order)).filter(may_be);
+    let mut recorded: Vec<Arc<Credit>> = recorded.cloned().collect();
+    recorded.sort_by_key(|known| (known.amount != listed.amount, known.id));
+    recorded.dedup_by_key(|known| known.id);
+    let (credits, mut left) = (&mut state.bank.credits, listed.amount.amount);
+    for known in recorded {
+        if known.amount.amount > left {
+            // Staff recorded several transfers as one. This one takes its part, and the others may still come.
+            let others = known.amount.amount - left;
+            let rest = (known.rest - others).max(0);
+            credits.update(&mut cx.journal, known.id, |of| (of.amount.amount, of.rest) = (others, of.rest - rest));
+            credits.update(&mut cx.journal, id, |of| {
+                (of.amount.amount, of.rest) = (left, rest);
+                (of.standing, of.orders) = (known.standing, known.orders.clone());
+            });
+            return Some(id);
+        }
+        credits.update(&mut cx.journal, known.id, |of| (of.is_by_hand, of.payer) = (false, listed.payer.clone()));
+        left -= known.amount.amount;
+        if left == 0 {
+            credits.update(&mut cx.journal, id, |of| (of.standing, of.payer) = (Standing::Repeated, None));
+            return Some(known.id);
+        }
+    }
+    if left != listed.amount.amount {
+        credits.update(&mut cx.journal, id, |of| of.amount.amount = left);
+    }
+    None
 }
 
 /// Staff have seen a transfer in the account.
@@ -238,11 +269,7 @@ pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &Deci
                 return Err(Conflict::OrderAwaitsNoTransfer.into());
             }
             text::count("orders of a credit", credit.orders.len() + 1, 1, 2 * limits::ORDERS_PER_CREDIT_MAX)?;
-            if let Some(known) = by_hand(state, id, credit.amount).filter(|_| is_unassigned) {
-                let payer = credit.payer.clone();
-                let credits = &mut state.bank.credits;
-                credits.update(&mut cx.journal, known, |known| (known.is_by_hand, known.payer) = (false, payer));
-                credits.update(&mut cx.journal, c.credit, |of| (of.standing, of.payer) = (Standing::Repeated, None));
+            if is_unassigned && let Some(known) = confirm(state, cx, c.credit, &[id]) {
                 return reply(state, known);
             }
             assign(state, cx, actor, c.credit, id);
@@ -291,19 +318,22 @@ fn assign(state: &mut State, cx: &mut Context, actor: Actor, id: CreditId, to: O
     let Some(order) = state.order(to).cloned() else { return };
     let there = state.unused_for(to);
     if transfers::can_be_paid(state, &order, cx.now_ms) && there >= order.due().amount {
-        use_up(state, cx, to, order.due().amount);
+        use_up(state, cx, (to, id), order.due().amount);
         transfers::pay(state, cx, actor, &order);
     } else if state.still_to_pay(&order) > 0 {
-        pay_invoice(state, cx, actor, &order, there.min(state.still_to_pay(&order)));
+        let amount = there.min(state.still_to_pay(&order));
+        use_up(state, cx, (to, id), amount);
+        pay_invoice(state, cx, actor, &order, amount);
     } else {
         // Its page says what has arrived.
         change(state, cx, to, |_, _| {});
     }
 }
 
-/// Takes an amount from the credits of an order, the oldest first.
-fn use_up(state: &mut State, cx: &mut Context, order: OrderId, mut amount: i64) {
-    let credits: Vec<CreditId> = state.unused_credits(order).map(|credit| credit.id).collect();
+/// Takes an amount from the credits of an order. What is left over stays with the one that has just come.
+fn use_up(state: &mut State, cx: &mut Context, (order, newest): (OrderId, CreditId), mut amount: i64) {
+    let mut credits: Vec<CreditId> = state.unused_credits(order).map(|credit| credit.id).collect();
+    credits.sort_by_key(|id| *id == newest);
     for id in credits {
         state.bank.credits.update(&mut cx.journal, id, |credit| {
             let taken = credit.rest.min(amount);
@@ -313,7 +343,6 @@ fn use_up(state: &mut State, cx: &mut Context, order: OrderId, mut amount: i64) 
 }
 
 fn pay_invoice(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, amount: i64) {
-    use_up(state, cx, order.id, amount);
     let posting = Posting::of(Matter::InvoicePaid(order.id), actor, order.total.currency);
     let posting = Posting { tenders: Tender::only(Method::Invoice, -amount), owed: -amount, ..posting };
     post(state, cx, order.organization, cx.now_ms, posting);

@@ -32,7 +32,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         state.bank.reminders.remove(&mut cx.journal, (at_ms, id));
         let Some(order) = state.order(id).cloned() else { continue };
         // A corrected invoice has a day of its own.
-        let invoice = state.invoices_of(id).filter(|invoice| invoice.corrects.is_none()).last();
+        let invoice = state.current_invoice(id);
         let invoice = invoice.filter(|invoice| invoice.remind_at_ms() == Some(at_ms)).map(|invoice| invoice.id);
         if order.awaits_transfer() {
             transfers::write(state, cx, id, Told::DueSoon);

@@ -325,6 +325,11 @@ impl State {
         self.books.invoices.range(ids).rev().map(|(_, invoice)| invoice)
     }
 
+    /// The newest invoice of an order that is not a credit note.
+    pub fn current_invoice(&self, order: OrderId) -> Option<&Arc<Invoice>> {
+        self.invoices_of(order).filter(|invoice| invoice.corrects.is_none()).last()
+    }
+
     /// The documents of an order, oldest first.
     pub fn invoices_of(&self, order: OrderId) -> impl Iterator<Item = &Arc<Invoice>> {
         self.books.invoices.index().0.range((order, 0)..=(order, u32::MAX)).filter_map(|(_, id)| self.invoice(*id))

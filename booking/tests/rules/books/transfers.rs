@@ -126,6 +126,16 @@ fn too_little_waits_for_the_rest_and_too_much_goes_back() {
 }
 
 #[test]
+fn what_is_too_much_stays_with_the_credit_that_came_last() {
+    // Credits of one day have ids in any order.
+    let mut office = Office::taking_transfers();
+    let order = office.order_by_transfer(1).unwrap();
+    office.import(vec![booked(2, 4_000, &[order])]);
+    assert_eq!(office.import(vec![booked(1, 1_000, &[order])]), Tally { to_return: 1, ..Tally::default() });
+    assert_eq!(office.letters(order).last(), Some(&Letter::Transfer(order, Told::Returning)));
+}
+
+#[test]
 fn late_money_buys_the_seats_if_they_are_free_and_else_goes_back() {
     let mut office = Office::taking_transfers();
     let [lost, kept] = [1, 1].map(|count| office.order_by_transfer(count).unwrap());
@@ -179,6 +189,40 @@ fn a_transfer_that_staff_recorded_counts_once() {
     assert_eq!(tally, Tally { known: 1, unmatched: 1, to_return: 1, ..Tally::default() });
     office.decide(CreditId(2), Decision::Assign(unnamed)).unwrap();
     assert_eq!(office.bank_money(), (3 * TICKET, 0, TICKET), "the third is a second payment");
+}
+
+#[test]
+fn it_counts_once_however_staff_divided_it() {
+    // What staff recorded for each of two orders, and the transfers that the bank then lists for both.
+    let cases: [(&[i64], &[i64]); 4] = [
+        (&[TICKET, TICKET], &[2 * TICKET]),
+        (&[TICKET], &[2 * TICKET]),
+        (&[TICKET, TICKET], &[1_000, 2 * TICKET - 1_000]),
+        (&[TICKET, 700], &[TICKET + 300, TICKET - 300]),
+    ];
+    for (by_hand, listed) in cases {
+        let mut office = Office::taking_transfers();
+        let orders = [1, 1].map(|count| office.order_by_transfer(count).unwrap());
+        for ((id, order), amount) in (8..).zip(orders).zip(by_hand) {
+            let record = RecordCredit { id: CreditId(id), organization: SHOP, order, amount: *amount };
+            office.ask(Command::RecordCredit(record.into())).unwrap();
+        }
+        office.import((1..).zip(listed).map(|(id, amount)| booked(id, *amount, &orders)).collect());
+        assert_eq!(orders.map(|order| office.order_state(order)), [OrderState::Paid; 2], "{by_hand:?} {listed:?}");
+        assert_eq!(office.bank_money(), (2 * TICKET, 0, 0), "{by_hand:?} {listed:?}");
+    }
+}
+
+#[test]
+fn a_transfer_of_a_later_day_is_not_the_one_that_staff_recorded() {
+    let mut office = Office::taking_transfers();
+    let order = office.order_by_transfer(1).unwrap();
+    let record = RecordCredit { id: CreditId(8), organization: SHOP, order, amount: 4_000 };
+    office.ask(Command::RecordCredit(record.into())).unwrap();
+    office.pass(DAY_MS);
+    let rest = booked(CreditId::mint(office.house.now_ms, 1).0, TICKET - 4_000, &[order]);
+    assert_eq!(office.import(vec![rest]).paid, 1);
+    assert_eq!(office.bank_money(), (TICKET, 0, 0));
 }
 
 #[test]
