@@ -125,13 +125,6 @@ impl Cluster {
         me != 0 && self.0.leadership.borrow().leader == Some(me)
     }
 
-    /// Waits until this node leads or ceases to, and returns whether it does.
-    pub async fn leadership_changed(&self) -> bool {
-        let wanted = !self.leads();
-        self.wait_until_leads(wanted).await;
-        wanted
-    }
-
     /// Waits until this node leads, or until it does not. Unlike asking first and then waiting for a change, this cannot
     /// miss a change in between.
     pub async fn wait_until_leads(&self, wanted: bool) {
