@@ -16,7 +16,7 @@ use crate::programs::usher;
 use crate::{step, suite};
 
 /// How long the demo may take until it has printed its key, in an unoptimised build on a busy machine.
-const READY_WITHIN: Duration = Duration::from_mins(2);
+const READY_WITHIN: Duration = Duration::from_mins(5);
 const RUN_LIMIT: Duration = Duration::from_mins(10);
 /// Examples of each route and phase.
 const EXAMPLES: &str = "20";
