@@ -19,6 +19,7 @@ use crate::caller::Caller;
 use crate::edge::RequestId;
 use crate::idempotency;
 use crate::mismatch::plainly;
+use crate::peer::Peer;
 use crate::problem::{Kind, Problem};
 use crate::reading::query;
 use crate::visit::Visit;
@@ -77,13 +78,17 @@ impl Action {
 
     /// Where it came from.
     pub(crate) fn peer(&self) -> Option<IpAddr> {
-        Visit::of(&self.parts)?.peer.map(|peer| peer.address)
+        self.sender().map(|peer| peer.address)
+    }
+
+    /// The same, with whether that is a proxy.
+    pub(crate) fn sender(&self) -> Option<Peer> {
+        Visit::of(&self.parts)?.peer
     }
 
     /// Counts a letter that it has sent to whatever address it names, without any payment; refuses one too many.
     pub(crate) fn sends_letter(&self, app: &App) -> Result<(), Problem> {
-        let peer = Visit::of(&self.parts).and_then(|visit| visit.peer);
-        peer.map_or(Ok(()), |peer| app.rates.of_letter(peer))
+        self.sender().map_or(Ok(()), |peer| app.rates.of_letter(peer))
     }
 
     /// Its once-only mark.

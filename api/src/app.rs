@@ -31,6 +31,7 @@ use crate::plans::geometry::Geometries;
 use crate::plans::labels::Oddities;
 use crate::problem::{Kind, Problem};
 use crate::push::Push;
+use crate::queues::Lobby;
 use crate::rates::{Quotas, Rates};
 use crate::readers::Readers;
 use crate::seats::Snapshots;
@@ -187,6 +188,7 @@ pub(crate) struct Inner {
     pub(crate) hashers: Readers,
     pub(crate) attempts: Attempts,
     pub(crate) rates: Rates,
+    pub(crate) lobby: Lobby,
     /// Connections and live sockets, by address.
     pub(crate) connections: Arc<Shares>,
     pub(crate) sockets: Arc<Shares>,
@@ -263,6 +265,7 @@ impl App {
             hashers: Readers::of("passwords", PASSWORDS_WAITING_MAX),
             attempts: Attempts::default(),
             rates: Rates::new(&config.quotas),
+            lobby: Lobby::default(),
             connections: Shares::of(config.connections_per_address),
             sockets: Shares::of(config.sockets_per_address),
             certificate,

@@ -1,8 +1,9 @@
 //! `/api/v1/showtimes/{showtime}/availability`: how many places are free, exact at a log index.
 
 use axum::extract::State as Shared;
+use booking::catalogue::Showtime;
 use booking::ids::ShowtimeId;
-use booking::inventory::{Counts, PlaceState};
+use booking::inventory::{Counts, Inventory, PlaceState};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -80,6 +81,17 @@ pub(crate) struct AvailabilityJson<'a> {
     waitlist: SummaryJson,
 }
 
+/// The places of a price tier, by its index.
+pub(crate) fn of_tier(showtime: &Showtime, inventory: &Inventory, tier: u16) -> Counts {
+    let mut counts = Counts::default();
+    for (of, category) in showtime.tier_of_category.iter().zip(inventory.by_category()) {
+        if *of == Some(tier) {
+            counts.add(category);
+        }
+    }
+    counts
+}
+
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/availability", tag = "Availability",
     summary = "Count places by state", responses((status = 200, description = "The counts", body = AvailabilityJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, reading: Reading) -> Result<Reply, Problem> {
@@ -91,12 +103,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     let plan = inventory.plan();
     let now_ms = app.now_ms();
     let tiers = (0_u16..).zip(&showtime.details.prices.tiers).map(|(i, tier)| {
-        let mut counts = Counts::default();
-        for (of, category) in showtime.tier_of_category.iter().zip(inventory.by_category()) {
-            if of.is_some_and(|t| t == i) {
-                counts.add(category);
-            }
-        }
+        let counts = of_tier(showtime, inventory, i);
         let (from, to) = prices::range(&showtime.details, i, now_ms);
         TierJson { id: &tier.id, name: &tier.name, counts: CountsJson::of(&counts), from, to }
     });

@@ -95,7 +95,8 @@ pub(crate) async fn answer(app: &App, router: &mut Router, mut request: Request,
     }
     let took = started.elapsed();
     app.metrics.request(class, response.status().as_u16(), took);
-    if let Some(method) = logged {
+    // A full waiting room asks thousands of times a second.
+    if let Some(method) = logged.filter(|_| !(reads && class == Class::Queue && response.status().is_success())) {
         let bytes = response.body().size_hint().lower();
         visit.log(&method, (response.status().as_u16(), bytes), took.as_micros(), &id);
     }
@@ -241,7 +242,8 @@ fn preflight() -> Response {
     headers.insert(
         header::ACCESS_CONTROL_ALLOW_HEADERS,
         HeaderValue::from_static(
-            "authorization, content-type, idempotency-key, if-match, if-none-match, x-hold-token, x-min-log-index, x-organization",
+            "authorization, content-type, idempotency-key, if-match, if-none-match, x-altcha, x-hold-token, x-min-log-index, \
+             x-organization, x-queue-ticket",
         ),
     );
     headers.insert(header::ACCESS_CONTROL_MAX_AGE, HeaderValue::from_static("600"));

@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use axum::extract::State as Shared;
 use booking::command::{
-    AreaQuantity, AreaTickets, BestAvailable, ExtendHold, Overrides, PlaceHold, PlaceStaffHold, ReleaseHold, SeatType,
-    TypeQuantity,
+    AreaQuantity, AreaTickets, BestAvailable, ExtendHold, Overrides, PlaceHold, PlaceQueuedHold, PlaceStaffHold,
+    ReleaseHold, SeatType, TypeQuantity,
 };
 use booking::holds::{Hold, HoldState};
 use booking::ids::{HoldId, OrderId, OrganizationId, ShowtimeId};
@@ -27,6 +27,7 @@ use crate::names;
 use crate::outcome::Outcome;
 use crate::places::{self, AreaJson, House, ReceiptJson, SeatJson};
 use crate::problem::{Kind, Problem};
+use crate::queues::gate::{self, Terms};
 use crate::reading::{Consistency, Id, Reading};
 use crate::reply::Reply;
 use crate::time::Time;
@@ -348,7 +349,7 @@ fn command(
     action: &Action,
     house: &House,
     body: &HoldBody,
-    inventory: Option<Arc<Inventory>>,
+    (inventory, terms): (Option<Arc<Inventory>>, Terms),
 ) -> Result<Command, Problem> {
     let staff = if body.overrides.is_empty() { None } else { Some(action.caller.staff(Scope::Sell)?.organization) };
     let [before_sale, after_sale, group] =
@@ -369,20 +370,21 @@ fn command(
         (Some(best), Some(inventory)) => Some(pick(&inventory, house, best, &seats, most)?),
         _ => None,
     };
-    let id = app.mint(HoldId::mint);
+    let id = if let Terms::Proved(id) = terms { id } else { app.mint(HoldId::mint) };
     let (showtime, plan, voucher) = (house.showtime.id, house.plan.id, code(body.voucher.clone())?);
     let hold = PlaceHold { id, showtime, plan, seats, best, areas, types, voucher };
     let overrides = Overrides { before_sale, after_sale, group };
-    Ok(match staff {
-        None => Command::PlaceHold(hold),
-        Some(organization) => Command::PlaceStaffHold(Box::new(PlaceStaffHold { organization, hold, overrides })),
+    Ok(match (staff, terms) {
+        (None, Terms::Open | Terms::Proved(_)) => Command::PlaceHold(hold),
+        (None, Terms::Admitted(entrance)) => Command::PlaceQueuedHold(Box::new(PlaceQueuedHold { hold, entrance })),
+        (Some(organization), _) => Command::PlaceStaffHold(Box::new(PlaceStaffHold { organization, hold, overrides })),
     })
 }
 
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/holds", tag = "Holds and orders", summary = "Hold seats",
     description = "All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 \
         while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says \
-        which.", request_body = HoldBody, responses((status = 201, description = "The hold", body = HoldJson)))]
+        which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue.", request_body = HoldBody, responses((status = 201, description = "The hold", body = HoldJson)))]
 pub(crate) async fn place(
     Shared(app): Shared<App>,
     Id(showtime): Id<ShowtimeId>,
@@ -402,13 +404,16 @@ pub(crate) async fn place(
         if action.caller.works_for() != Some(organization) {
             app.rates.of_organization(organization)?;
         }
-        let command = command(&app, &action, &house, &body, inventory)?;
+        let terms = gate::check(&app, &action, &house.showtime).await?;
+        let command = command(&app, &action, &house, &body, (inventory, terms))?;
         let answer = app.propose(&action, organization.0, command).await?;
         if let Err(Rejection::PlanChanged) = &answer.outcome {
             app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;
             continue;
         }
-        answer.accepted_or(|rejection| Problem::rejected(rejection, Some(&house.plan)))?;
+        answer.accepted_or(|why| {
+            gate::refusal(&app, showtime, why).unwrap_or_else(|| Problem::rejected(why, Some(&house.plan)))
+        })?;
         let hold = answer.hold()?;
         // Prices or the plan may have changed since, and a voucher's code is looked up.
         let house = if house.suits(&hold.places) {

@@ -19,6 +19,7 @@
 //! | `availability` `seats` `live/` | counts, snapshots, the live feed |
 //! | `search/` | finding events |
 //! | `holds` `orders/` `tickets/` `vouchers` `waitlist/` `reservations` | selling |
+//! | `queues/` | the waiting room, and proofs of work |
 //! | `books/` | tills, gift vouchers, invoices, reports |
 //! | `transfers/` | the bank account, bank statements, and the credits in them |
 //! | `spreadsheet` `printing` | tables as CSV and Excel files; pages of a PDF |
@@ -91,6 +92,7 @@ mod privacy;
 mod problem;
 mod programme;
 mod push;
+mod queues;
 mod rates;
 mod readers;
 mod reading;
@@ -130,6 +132,7 @@ pub use error::Error;
 pub use letters::{LOGO_ID, QR_ID, Written, held_until};
 pub use peer::Network;
 pub use push::{Endpoint, Notification, Push};
+pub use queues::draw::{places as drawn_places, seed_hash};
 pub use rates::{Quota, Quotas};
 pub use time::moment_ms;
 pub use tokens::{secret_name, secrets_clash};
@@ -159,6 +162,7 @@ impl Api {
             served = serve::serve(self.app.clone(), self.router.clone(), listener, shutdown) => served,
             never = issuer::ring::keep(&self.app) => match never {},
             never = Box::pin(merchants::sealing::keep(&self.app)) => match never {},
+            never = Box::pin(queues::pacing::keep(&self.app)) => match never {},
             never = certificate::keep(&self.app) => match never {},
             never = keys::tell_used(&self.app) => match never {},
             never = audit::forget_old(&self.app) => match never {},

@@ -24,10 +24,10 @@ macro_rules! classes {
 classes! {
     PlaceHold "place_hold", ChangeHold "change_hold", PlaceOrder "place_order", Read "read", Change "change",
     Seats "seats", Search "search", Live "live", Cluster "cluster", Operation "operation", Other "other",
-    SignIn "sign_in", LookUp "look_up",
+    SignIn "sign_in", LookUp "look_up", Queue "queue",
 }
 
-const CLASSES: usize = 13;
+const CLASSES: usize = 14;
 /// Statuses counted apart; the last slot is for all others.
 const STATUSES: [u16; 24] = [
     101, 200, 201, 204, 304, 400, 401, 403, 404, 405, 406, 408, 409, 410, 412, 413, 415, 422, 429, 500, 503, 504, 426,

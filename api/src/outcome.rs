@@ -15,6 +15,7 @@ use booking::ids::{KeyId, LinkId, OrganizationId, PlanId, RoundId, SessionId, Sh
 use booking::images::Image;
 use booking::issuer::Client;
 use booking::orders::Order;
+use booking::queues::Joined;
 use booking::tasks::Task;
 use booking::vouchers::Voucher;
 use booking::waitlist::{Entry, Waitlist};
@@ -63,6 +64,7 @@ answers! {
     hold         Hold         Arc<Hold>,
     image        Image        Arc<Image>,
     invoice      Invoice      Arc<Invoice>,
+    joined       Joined       [Joined],
     key          ApiKey       KeyId,
     link         Link         LinkId,
     message      Message      RoundId,

@@ -121,6 +121,12 @@ kinds! {
         "The request breaks a rule; `detail` says which." "Correct the request.";
     RateLimited 429 "rate-limited" "Too many requests":
         "You, or all callers together, have reached a limit. The `RateLimit-Policy` header names it." "Repeat the request after `Retry-After` seconds with the same idempotency key.";
+    QueueRequired 429 "queue-required" "Queue required":
+        "There is a queue for this showtime, and it is not your turn. `queue` is its address in the API, and `page` its page for buyers." "Join the queue, wait until your ticket is admitted, and send it as `X-Queue-Ticket`.";
+    AddressLimit 429 "address-limit" "Too many people from one address":
+        "As many people as are allowed have joined this queue from your network address." "Sign in, ask for a link by e-mail, or use another network.";
+    ProofRequired 403 "proof-required" "Proof of work required":
+        "This request needs a proof of work. `challenge` is an ALTCHA challenge that is good for four minutes." "Solve it, and repeat the request with the payload as `X-Altcha`; or sign in.";
     VoucherInvalid 422 "voucher-invalid" "Voucher not valid":
         "The voucher does not exist, is not valid now, or does not apply to these tickets. To protect codes from being guessed, the response does not say which." "Check the code, or continue without it.";
     Internal 500 "internal" "Internal error":

@@ -111,6 +111,11 @@ rows! {
     search::suggestions                      Nothing   Search,
 
     // From a hold to a ticket, and back.
+    queues::read                             Nothing   Queue,
+    queues::joining::join                    Nothing   Queue,
+    queues::links::ask                       Nothing   Change,
+    queues::settings::read                   ORDERS    Read,
+    queues::settings::write                  SELL      Change,
     holds::place                             Nothing   PlaceHold,
     showtimes::voucher::look                 Nothing   PlaceHold,
     holds::active::list                      ORDERS    Read,

@@ -187,6 +187,9 @@ pub(crate) struct ShowtimeJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     moved_at: Option<Time>,
     waitlist: SummaryJson,
+    /// `true` if buyers have to queue.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    queue: Option<bool>,
     created_at: Time,
     /// Categories that were matched to the plan's although they were spelled differently. Only returned when you save.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -317,6 +320,7 @@ fn view(state: &booking::State, s: &Showtime, staff: bool, now_ms: u64) -> Showt
         moved_from: s.moved.map(|moved| Time(moved.from_ms)),
         moved_at: s.moved.map(|moved| Time(moved.at_ms)),
         waitlist: SummaryJson::of(state, s, now_ms),
+        queue: state.has_queue(s.id).then_some(true),
         created_at: Time(s.created_at_ms),
         warnings: Vec::new(),
     }
@@ -370,7 +374,8 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     let body = view(&state, showtime, staff, now_ms);
     let reply = Reply::ok(&body)?.at(state.index());
     let doors = body.doors_at.map(|at| format!("d{}", at.0));
-    let variants = [prices::variant(&showtime.details, staff, now_ms), body.waitlist.variant(), doors];
+    let queue = body.queue.map(|_| "q".to_owned());
+    let variants = [prices::variant(&showtime.details, staff, now_ms), body.waitlist.variant(), doors, queue];
     let variant: String = variants.into_iter().flatten().collect();
     Ok(if variant.is_empty() { reply.version(showtime.version) } else { reply.variant(showtime.version, &variant) })
 }

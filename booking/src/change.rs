@@ -20,6 +20,7 @@ use crate::images::Image;
 use crate::inventory::PlaceState;
 use crate::issuer::Client;
 use crate::orders::Order;
+use crate::queues::Joined;
 use crate::record::RecordKey;
 use crate::rejection::Rejection;
 use crate::reservations::Reservation;
@@ -128,6 +129,8 @@ pub enum Reply {
     Credits(Tally),
     /// The credit as it is now.
     Credit(Arc<Credit>),
+    /// What became of each person who wanted to join a queue.
+    Joined(Box<[Joined]>),
 }
 
 /// What happened, past tense.

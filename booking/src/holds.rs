@@ -13,7 +13,9 @@ use crate::books::{following, schedule};
 use crate::catalogue::{EventState, Showtime, ShowtimeState};
 use crate::change::{Change, Reply};
 use crate::chunks::ChunkMap;
-use crate::command::{Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, PlaceStaffHold, ReleaseHold};
+use crate::command::{
+    Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, PlaceQueuedHold, PlaceStaffHold, ReleaseHold,
+};
 use crate::deadlines::{Deadlines, Due};
 use crate::example;
 use crate::holds::choice::{Choice, Chooser};
@@ -25,6 +27,7 @@ use crate::limits;
 use crate::payments::reports;
 use crate::prices::places::PricedPlaces;
 use crate::privacy;
+use crate::queues::{self, Entrance, turns};
 use crate::refunds;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::reservations;
@@ -178,7 +181,16 @@ pub(crate) fn own<'a>(
 }
 
 pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceHold) -> Result<Reply, Rejection> {
-    place_with(state, cx, actor, c, Overrides::default())
+    place_with(state, cx, (actor, None), c, Overrides::default())
+}
+
+pub(crate) fn place_queued(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &PlaceQueuedHold,
+) -> Result<Reply, Rejection> {
+    place_with(state, cx, (actor, Some(c.entrance)), &c.hold, Overrides::default())
 }
 
 pub(crate) fn place_for_staff(
@@ -190,19 +202,20 @@ pub(crate) fn place_for_staff(
     if state.showtime(c.hold.showtime).is_none_or(|showtime| showtime.organization != c.organization) {
         return Err(Rejection::NotFound(Thing::Showtime));
     }
-    place_with(state, cx, actor, &c.hold, c.overrides)
+    place_with(state, cx, (actor, None), &c.hold, c.overrides)
 }
 
 fn place_with(
     state: &mut State,
     cx: &mut Context,
-    actor: Actor,
+    (actor, entrance): (Actor, Option<Entrance>),
     c: &PlaceHold,
     overrides: Overrides,
 ) -> Result<Reply, Rejection> {
     expire_due(state, cx, c.showtime);
     let showtime = state.catalogue.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     on_sale_with(state, &showtime, cx.now_ms, overrides)?;
+    let allowance = turns::allowance(state, &showtime, (actor, entrance), cx.now_ms)?;
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
     }
@@ -221,6 +234,9 @@ fn place_with(
         redemption: redemption.as_ref(),
     };
     let Choice { places, from_block } = chooser.choose(c)?;
+    if let Some(allowance) = allowance {
+        allowance.spend(state, cx, c.id, places.count())?;
+    }
 
     let details = &showtime.details;
     let serial = state.next_serial();
@@ -447,6 +463,7 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, id: HoldId, how: HoldStat
         hold.ended_at_ms = Some(cx.now_ms);
     });
     state.seating.reservations.remove(&mut cx.journal, id);
+    turns::hold_ended(state, cx, id, how);
     joining::offer_ended(state, cx, id, how);
 }
 
@@ -511,7 +528,11 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) -> Reply {
         schedule::tick(state, cx);
         reminders::tick(state, cx);
         credits::tick(state, cx);
-        let more = joining::tick(state, cx) || state.extra_dates.next().is_some() || following::is_opening(state);
+        queues::forgetting::go_on(state, cx);
+        let more = joining::tick(state, cx)
+            || state.extra_dates.next().is_some()
+            || following::is_opening(state)
+            || queues::forgetting::is_due(state);
         return Reply::Ticked { more };
     }
     reply

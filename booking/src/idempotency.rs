@@ -82,3 +82,10 @@ impl Answers {
         }
     }
 }
+
+impl crate::State {
+    /// Whether a request with this mark would get a recorded answer.
+    pub fn has_answered(&self, mark: Idempotency) -> bool {
+        self.answers.answer_to(mark, self.now_ms()).is_some()
+    }
+}

@@ -23,6 +23,7 @@ mod letters;
 mod merchants;
 mod money;
 mod moving;
+mod queues;
 mod rounds;
 mod waitlist;
 
@@ -49,6 +50,7 @@ pub fn check(state: &State) -> Vec<String> {
     broken.extend(rounds::check(state));
     broken.extend(moving::check(state));
     broken.extend(merchants::check(state));
+    broken.extend(queues::check(state));
     check_digest(state, &mut broken);
     broken
 }

@@ -31,6 +31,7 @@
 //! | `privacy` | erasing buyers, and forgetting them some months after their last show |
 //! | `audit/` | who did what to what, when, from where |
 //! | `rounds/` | reminders, thanks, and what staff write to people with tickets |
+//! | `queues/` | the waiting room of a busy on-sale: who is let in to hold seats, and when |
 //! | `waitlist/` | who waits for seats that come back, and who is offered them |
 //! | `issuer/` | what tokens for programs rest on: signing keys, clients, grants |
 //! | `idempotency` | recorded answers |
@@ -79,6 +80,7 @@ pub mod payments;
 pub mod plan;
 pub mod prices;
 pub mod privacy;
+pub mod queues;
 pub mod record;
 pub mod refunds;
 pub mod rejection;

@@ -380,6 +380,20 @@ pub const MERCHANT_ACCOUNTS_MAX: usize = 16;
 pub const SEALED_BYTES_MAX: usize = 512;
 /// Disputes of one order.
 pub const DISPUTES_PER_ORDER_MAX: usize = 16;
+/// People who join one queue.
+pub const QUEUE_PEOPLE_MAX: u32 = 1_000_000;
+/// People in all queues together, until their sales end: about 100 bytes each.
+pub const QUEUED_MAX: usize = 3_000_000;
+/// People whom one command numbers, and whom one tick forgets.
+pub const JOINERS_MAX: usize = 1_000;
+/// People admitted from a queue per minute.
+pub const QUEUE_PACE_MAX: u32 = 60_000;
+/// The shortest turn in a queue, in seconds.
+pub const TURN_S_MIN: u64 = 10;
+/// The longest.
+pub const TURN_S_MAX: u64 = 3_600;
+/// How long before the opening people can join a queue: a week.
+pub const GATHER_MINUTES_MAX: u64 = 10_080;
 /// Addresses that a report is sent to.
 pub const REPORT_READERS_MAX: usize = 10;
 /// A day, in ms.

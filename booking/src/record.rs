@@ -18,8 +18,8 @@ use crate::stored::Loading;
 use crate::table::{Owner, Stored};
 use crate::{
     accounts, alerts, audit, bank, blocks, books, catalogue, contacts, example, holds, idempotency, images, inventory,
-    issuer, keys, letters, merchants, moving, orders, organizations, plan, prices, privacy, reservations, rounds,
-    tasks, vouchers, waitlist,
+    issuer, keys, letters, merchants, moving, orders, organizations, plan, prices, privacy, queues, reservations,
+    rounds, tasks, vouchers, waitlist,
 };
 
 macro_rules! records {
@@ -218,4 +218,14 @@ records! {
     Payee(id: OrderId) => merchants.payees: merchants::Payee,
     /// The disputes of an order.
     Disputes(organization: OrganizationId, order: OrderId) => merchants.disputes: merchants::disputes::Disputes,
+    /// The queue of a showtime, without its people.
+    Queue(id: ShowtimeId) => queues.all: queues::Queue,
+    /// People who joined a queue together.
+    Arrivals(serial: u64, before: u32) => queues.arrivals: queues::Arrivals,
+    /// People who were admitted together.
+    Wave(serial: u64, line: queues::Line, first: u32) => queues.waves: queues::Wave,
+    /// What a hold counts against while a queue is on.
+    Claim(id: HoldId) => queues.claims: queues::Claim,
+    /// A queue whose people are being forgotten.
+    Retired(serial: u64) => queues.retired: queues::Retired,
 }

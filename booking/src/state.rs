@@ -41,6 +41,7 @@ use crate::orders::{awaits, desk, placing, reissuing, reseating};
 use crate::organizations;
 use crate::payments::reports;
 use crate::privacy;
+use crate::queues::{self, Queues};
 use crate::record::RecordKey;
 use crate::refunds;
 use crate::rejection::Rejection;
@@ -59,7 +60,7 @@ mod reading;
 use owners::{Accounts, Catalogue, Issuer, Messages, Sales, Seating, Tenants};
 
 /// The newest rules version that this program knows.
-pub const RULES_VERSION: u32 = 6;
+pub const RULES_VERSION: u32 = 7;
 /// From these rules on, what a voucher's bearer had out of a block goes back there when a ticket is given back.
 pub(crate) const BLOCKS_GET_BACK: u32 = 2;
 /// From these rules on there are waitlists.
@@ -143,6 +144,7 @@ pub struct State {
     pub(crate) waitlists: Waitlists,
     pub(crate) extra_dates: ExtraDates,
     pub(crate) merchants: Merchants,
+    pub(crate) queues: Queues,
 }
 
 impl State {
@@ -343,6 +345,11 @@ impl State {
             Command::SetGiftShop(c) => shop::set(self, cx, c),
             Command::OrderGift(c) => shop::order(self, cx, actor, c),
             Command::RefundToGift(c) => refunds::refund(self, cx, actor, &c.refund, Some(&c.gift)),
+            Command::SetQueue(c) => queues::set(self, cx, c),
+            Command::JoinQueue(c) => queues::join(self, cx, c),
+            Command::MoveQueue(c) => queues::move_on(self, cx, c),
+            Command::PlaceQueuedHold(c) => holds::place_queued(self, cx, actor, c),
+            Command::AskQueueLink(c) => queues::ask_link(self, cx, c),
         }
     }
 
@@ -405,7 +412,11 @@ impl State {
 fn answer_kept(command: &Command, reply: &Result<Reply, Rejection>, now_ms: u64) -> (u64, bool) {
     let is_hold = matches!(
         command,
-        Command::PlaceHold(_) | Command::PlaceStaffHold(_) | Command::ExtendHold(_) | Command::ReleaseHold(_)
+        Command::PlaceHold(_)
+            | Command::PlaceStaffHold(_)
+            | Command::PlaceQueuedHold(_)
+            | Command::ExtendHold(_)
+            | Command::ReleaseHold(_)
     );
     if !is_hold {
         return (now_ms + limits::IDEMPOTENCY_MS, true);

@@ -148,7 +148,7 @@ impl RaftSnapshotBuilder<Types> for Builder {
     async fn build_snapshot(&mut self) -> Result<Snapshot, io::Error> {
         let held = self.held.take().ok_or_else(|| io::Error::other("there is already a snapshot"))?;
         let Stored { snapshots, log } = self.parts.clone();
-        let made = snapshot::make(&self.node.parts.work, &snapshots, &log, held).await?;
+        let made = Box::pin(snapshot::make(&self.node.parts.work, &snapshots, &log, held)).await?;
         count(&self.node.counters.snapshots_made);
         Ok(made)
     }

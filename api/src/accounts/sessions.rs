@@ -111,7 +111,7 @@ pub(super) async fn begin(
 }
 
 /// Whether buyers reach this cluster by TLS, which the cookie then insists on.
-fn is_secure(app: &App) -> bool {
+pub(crate) fn is_secure(app: &App) -> bool {
     app.config.public_urls.iter().any(|url| url.starts_with("https://"))
 }
 
@@ -137,7 +137,11 @@ pub(crate) fn forget(app: &App, headers: &mut HeaderMap) {
 
 /// What the session's cookie says.
 pub(crate) fn shown<'a>(app: &App, headers: &'a HeaderMap) -> Option<&'a str> {
-    let name = name(app);
+    cookie(headers, name(app))
+}
+
+/// The value of a cookie, unless it is empty.
+pub(crate) fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let cookies = headers.get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
     let mut pairs = cookies.flat_map(|text| text.split(';')).filter_map(|pair| pair.trim().split_once('='));
     pairs.find(|(key, value)| *key == name && !value.is_empty()).map(|(_, value)| value)

@@ -11,7 +11,7 @@
 //! | `short` | as a text message and a notification |
 //! | `editor` | organizations write their own |
 //! | `messages` `settings` | what staff write to people with tickets; reminders and thanks |
-//! | `sale` | being told when tickets go on sale |
+//! | `sale` `queue` | being told when tickets go on sale; the link to join a queue with |
 //! | `unsubscribing` | the way out of what is part of no order |
 //! | `night` `quiet_hours` | what waits for the morning, and when that is |
 //!
@@ -26,6 +26,7 @@ pub(crate) mod messages;
 mod night;
 mod originals;
 pub(crate) mod outbox;
+mod queue;
 pub(crate) mod quiet_hours;
 pub(crate) mod sale;
 pub(crate) mod settings;
@@ -248,6 +249,7 @@ fn letter(mail: &Mail) -> LetterJson {
         Letter::Message(_) => "message",
         Letter::Reservation(_) => "reservation",
         Letter::Report(_) => "report",
+        Letter::QueueLink(..) => "queue",
     };
     let (to, way, delivery) = (mail.to.clone(), WayJson::of(mail), DeliveryJson::of(mail));
     LetterJson { id: mail.id, to, way, about, at: Time(mail.at_ms), delivery }

@@ -48,6 +48,7 @@ impl Matter {
             | Letter::Trial(..)
             | Letter::Orders(_)
             | Letter::Report(_)
+            | Letter::QueueLink(..)
             | Letter::Gift(_)
             | Letter::Invoice(..)
             | Letter::Transfer(_, transfers::Told::Awaited | transfers::Told::Short | transfers::Told::Returning)

@@ -27,7 +27,7 @@ use super::templates::{self, Fact};
 use super::unsubscribing::{Exit, exit};
 use super::wording::spoken;
 use super::words::{Words, fill};
-use super::{desk, sale, waitlist};
+use super::{desk, queue, sale, waitlist};
 use crate::app::App;
 use crate::orders::view::houses;
 use crate::places::{House, ReceiptJson};
@@ -104,6 +104,7 @@ impl Sheet {
             Letter::Waitlist(entry, told) => waitlist::sheet(app, state, (*entry, *told), links),
             Letter::Reservation(message) => desk::reservation(state, message),
             Letter::Report(report) => desk::report(app, state, report),
+            Letter::QueueLink(id, language) => queue::sheet(app, state, (*id, language.as_deref()), (&mail.to, links)),
             Letter::Trial(template, order) => Self::example(app, state, *template, *order),
             Letter::SaleOpens(showtime, language) => sale::sheet(app, state, *showtime, language.as_deref()),
             Letter::Link(..)
@@ -171,6 +172,7 @@ impl Sheet {
             | Letter::Waitlist(..)
             | Letter::Reservation(_)
             | Letter::Report(_)
+            | Letter::QueueLink(..)
             | Letter::Trial(..) => None,
         }?;
         let from = state.organization(desk.order.organization).map(|of| of.name.to_string()).unwrap_or_default();
@@ -463,6 +465,7 @@ fn account(app: &App, state: &State, mail: &Mail, links: Links) -> Option<Sheet>
         | Letter::Message(_)
         | Letter::Reservation(_)
         | Letter::Report(_)
+        | Letter::QueueLink(..)
         | Letter::Transfer(..)
         | Letter::Gift(_)
         | Letter::Repaid(..)

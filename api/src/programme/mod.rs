@@ -32,6 +32,8 @@ pub(crate) struct Showing {
     pub(crate) changed_at_ms: u64,
     /// Whether any place is free.
     pub(crate) free: bool,
+    /// Whether buyers have to queue.
+    pub(crate) queue: bool,
     /// Lowest and highest price of a ticket, every fee and tax in it, in minor units.
     pub(crate) prices: Option<(i64, i64, Currency)>,
 }
@@ -77,7 +79,14 @@ fn on_stage(state: &State, event: &Arc<Event>) -> OnStage {
             let free = inventory.total().of(PlaceState::Free) > 0;
             let prices = prices(&showtime.details, state.now_ms());
             let changed_at_ms = showtime.changed_at_ms.max(state.venue_changed_at_ms(venue.id).unwrap_or_default());
-            Some(Showing { showtime: showtime.clone(), venue, changed_at_ms, free, prices })
+            Some(Showing {
+                showtime: showtime.clone(),
+                venue,
+                changed_at_ms,
+                free,
+                queue: state.has_queue(showtime.id),
+                prices,
+            })
         })
         .collect();
     // What is over comes last.

@@ -38,10 +38,12 @@ fn row(showing: &Showing, out: &mut String) {
         .prices
         .map_or_else(String::new, |(low, _, currency)| format!("from {} {currency}", decimal(low, currency)));
     let note = if details.reason.is_empty() { String::new() } else { format!(": {}", details.reason) };
+    let queue = showing.queue.then(|| format!(": <a href=\"/q/{}/plain\">join the queue</a>", showing.showtime.id));
+    let queue = queue.unwrap_or_default();
     // Writing to a text cannot fail.
     let _ = writeln!(
         out,
-        "<tr id=\"{}\"><td><time datetime=\"{when}\">{}</time> ({})</td><td>{}</td><td>{price}</td><td>{}</td></tr>",
+        "<tr id=\"{}\"><td><time datetime=\"{when}\">{}</time> ({})</td><td>{}</td><td>{price}</td><td>{}{queue}</td></tr>",
         showing.showtime.id,
         markup(&shown),
         markup(&details.zone),

@@ -37,6 +37,7 @@ pub(crate) struct Derived {
     refreshing: Keyed,
     second_factors: Keyed,
     challenges: Keyed,
+    queues: Keyed,
     /// What signing keys are sealed with.
     sealing: [u8; 32],
     /// What Stripe keys are sealed with.
@@ -81,6 +82,7 @@ impl Derived {
             refreshing: keyed(&derive(secret, "usher refresh tokens 1")),
             second_factors: keyed(&derive(secret, "usher second factors 1")),
             challenges: keyed(&derive(secret, "usher passkey challenges 1")),
+            queues: keyed(&derive(secret, "usher queues 1")),
             sealing: derive(secret, "usher signing keys 1"),
             payment_sealing: derive(secret, "usher payment keys 1"),
             push: Signer::new(derive(secret, "usher notifications 1")),
@@ -270,6 +272,11 @@ impl Derived {
         let bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
         let (asked, hash) = bytes.split_at_checked(24)?;
         same(&self.challenge_hash(asked, user), hash).then(|| asked.first_chunk().map(|at| u64::from_be_bytes(*at)))?
+    }
+
+    /// Signs what belongs to queues. All parts but the last must have a fixed length.
+    pub(crate) fn queue_tag(&self, parts: &[&[u8]]) -> [u8; 32] {
+        parts.iter().fold(self.queues.clone(), Mac::chain_update).finalize().into_bytes().into()
     }
 
     /// What signs notifications; there is always one but for a chance of none.

@@ -14,13 +14,15 @@ pub(crate) use files::Files;
 
 use crate::app::App;
 use crate::problem::{Kind, Problem};
+use crate::queues::plain;
 
 /// Pages whose address is a word.
 const WORDS: [&str; 6] = ["account", "find", "help", "accessibility", "terms", "privacy"];
 /// Pages whose address names a thing: its letter, and the prefix of the thing's id.
-const OF_THINGS: [(&str, &str); 9] = [
+const OF_THINGS: [(&str, &str); 10] = [
     ("e", "evt_"),
     ("s", "sht_"),
+    ("q", "sht_"),
     ("c", "hld_"),
     ("o", "ord_"),
     ("t", "tkt_"),
@@ -54,6 +56,10 @@ fn wants_a_page(headers: &HeaderMap) -> bool {
 /// Answers what no route does: files and pages of the UI, else 404.
 pub(crate) async fn answer(Shared(app): Shared<App>, request: Request) -> Result<Response, Problem> {
     let nothing = || Kind::NotFound.detail("there is nothing at this address");
+    let is_form = request.method() == Method::POST;
+    if let Some(id) = plain::showtime_at(request.uri().path()).filter(|_| is_form || request.method() == Method::GET) {
+        return Box::pin(plain::answer(&app, id, request)).await;
+    }
     let (parts, _) = request.into_parts();
     let path = parts.uri.path();
     if !matches!(parts.method, Method::GET | Method::HEAD) || path.starts_with("/api/") {

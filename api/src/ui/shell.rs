@@ -24,7 +24,7 @@ use crate::programme::escape::{in_script, markup};
 use crate::programme::{base, jsonld, one};
 use crate::reading::{Id, Reading};
 use crate::reply::Reply;
-use crate::{brand, events, images, search, showtimes, venues};
+use crate::{brand, events, images, search, showtimes, venues, visibility};
 
 /// Events of the first page, and showtimes of an event; `ui/src` asks for as many.
 const EVENTS: u32 = 24;
@@ -104,6 +104,12 @@ impl Content {
                 markup(&files.join(", "))
             );
         }
+    }
+
+    /// Sends a browser without JavaScript to another page.
+    fn without_scripts(&mut self, address: &str) {
+        let address = markup(address);
+        let _ = write!(self.head, "<noscript><meta http-equiv=\"refresh\" content=\"0; url={address}\"></noscript>");
     }
 
     fn hide(&mut self) {
@@ -237,6 +243,10 @@ pub(super) async fn page(app: &App, request: &Parts, found: bool) -> Option<Resp
             Ok(id) => of_event(app, id, &mut content).await,
             Err(_) => false,
         };
+    } else if let Some(id) = queued_at(app, path) {
+        of_showtime(app, id, &mut content).await;
+        let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
+        content.without_scripts(&format!("/q/{id}/plain{query}"));
     } else if let Some(id) = path.strip_prefix("/s/").and_then(|id| id.parse::<ShowtimeId>().ok()) {
         if let Some(plan) = of_showtime(app, id, &mut content).await {
             // The largest that the map waits for.
@@ -245,7 +255,7 @@ pub(super) async fn page(app: &App, request: &Parts, found: bool) -> Option<Resp
                 "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"/api/v1/plans/{plan}/geometry\">"
             );
         }
-    } else if let Some(id) = path.strip_prefix("/w/").and_then(|id| id.parse::<ShowtimeId>().ok()) {
+    } else if let Some(id) = ["/w/", "/q/"].iter().find_map(|page| path.strip_prefix(page)?.parse().ok()) {
         of_showtime(app, id, &mut content).await;
     } else if let Some(id) = path.strip_prefix("/gift/").and_then(|id| id.parse().ok()) {
         gift_shop(app, id, &mut content).await;
@@ -292,12 +302,23 @@ pub(super) async fn page(app: &App, request: &Parts, found: bool) -> Option<Resp
     Some(response)
 }
 
+/// The showtime whose seats or queue a page is about, if it has a queue.
+fn queued_at(app: &App, path: &str) -> Option<ShowtimeId> {
+    let id = ["/s/", "/q/"].iter().find_map(|page| path.strip_prefix(page)?.parse().ok())?;
+    let state = app.cluster.state();
+    let is_public = state.showtime(id).is_some_and(|showtime| visibility::showtime_is_public(&state, showtime));
+    (is_public && state.has_queue(id)).then_some(id)
+}
+
 async fn of_event(app: &App, id: EventId, content: &mut Content) -> bool {
     if !event(app, id, content).await {
         return false;
     }
     let widths = {
         let state = app.cluster.state();
+        if state.showtimes_of(id).any(|showtime| state.has_queue(showtime.id)) {
+            content.without_scripts(&format!("/events/{id}"));
+        }
         let first = state.event(id).and_then(|event| event.details.images.first());
         first.map_or_else(Vec::new, |shown| images::widths(shown, &state))
     };

@@ -21,6 +21,7 @@ use crate::orders::view::BuyerJson;
 use crate::outcome::Outcome;
 use crate::places::House;
 use crate::problem::{Kind, Problem};
+use crate::queues::gate;
 use crate::reading::{Consistency, Id, Reading};
 use crate::reply::Reply;
 use crate::time::Time;
@@ -268,6 +269,7 @@ pub(crate) async fn join(
     let house = app.must_find(|state| House::of(state, showtime)).await?;
     let organization = house.showtime.organization;
     let wishes = body.wishes.read(&house)?;
+    gate::check_waitlist(&app, &action, &house.showtime).await?;
     let is_staff = action.caller.organization_with(&[Scope::Sell]) == Some(organization);
     let is_theirs = action.caller.signed_in().is_some_and(|who| who.user.has(&buyer.email));
     if !is_staff && !is_theirs {

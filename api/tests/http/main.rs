@@ -38,6 +38,7 @@ mod privacy;
 mod problems;
 mod programme;
 mod public;
+mod queues;
 mod refusals;
 mod reseating;
 mod roles;

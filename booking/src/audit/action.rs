@@ -235,4 +235,6 @@ actions! {
     PaymentKeysSaved = "payment_keys_saved",
     /// Changed where new online payments go.
     PaymentModeChanged = "payment_mode_changed",
+    /// Set up or steered the queue of a showtime.
+    QueueChanged = "queue_changed",
 }

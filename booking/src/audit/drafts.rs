@@ -258,6 +258,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::RecordCredit(c) => of(c.organization, Action::CreditDecided, c.id),
         Command::DecideCredit(c) => of(c.organization, Action::CreditDecided, c.credit),
         Command::SetGiftShop(c) => of(c.organization, Action::GiftShopChanged, c.organization),
+        Command::SetQueue(c) => of(c.organization, Action::QueueChanged, c.showtime).named(state.title_of(c.showtime)),
         Command::ReportAction(c) => match c.user {
             Some(user) => about(state, user, c.action),
             None => of(CLUSTER, c.action, &c.object),
@@ -290,6 +291,10 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         | Command::DelayOffer(_)
         | Command::EraseBuyer(_)
         | Command::OrderGift(_)
+        | Command::JoinQueue(_)
+        | Command::MoveQueue(_)
+        | Command::PlaceQueuedHold(_)
+        | Command::AskQueueLink(_)
         | Command::SendImported(_)
         | Command::SetImageLook(_) => return None,
     })

@@ -12,6 +12,7 @@ use crate::holds::expire_due;
 use crate::ids::{BlockId, PlanId, RoundId, ShowtimeId};
 use crate::plan::Plan;
 use crate::prices::PricesId;
+use crate::queues::forgetting;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::rounds::timetable;
 use crate::state::{Context, State};
@@ -58,6 +59,7 @@ pub(crate) fn take_out(state: &mut State, cx: &mut Context, showtime: &Showtime)
         state.messages.rounds.all.remove(&mut cx.journal, round);
     }
     state.catalogue.briefings.remove(&mut cx.journal, id);
+    forgetting::showtime_deleted(state, cx, id);
     state.extra_dates.forget_showtime(&mut cx.journal, id);
     state.waitlists.lists.remove(&mut cx.journal, WaitlistId(id));
     state.seating.inventories.close(&mut cx.journal, id);

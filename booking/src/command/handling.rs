@@ -50,12 +50,15 @@ impl Command {
             | Self::DeleteShowtime(_) => (Errand::Begins, ENTRY_WEIGHT_MAX),
             Self::BlockPlaces(_) | Self::SendImported(_) => (Errand::Begins, 64),
             Self::UnblockPlaces(_) => (Errand::GoesOn, 64),
+            Self::JoinQueue(c) => (Errand::Begins, (4 + c.people.len() / 4).min(ENTRY_WEIGHT_MAX.into()) as u16),
             Self::PlaceStaffHold(_)
+            | Self::MoveQueue(_)
             | Self::IssueInvoice(_)
             | Self::SetWaitlist(_)
             | Self::OfferSeats(_)
             | Self::ChangeEntry(_) => (Errand::Begins, 16),
             Self::PlaceOrder(_)
+            | Self::PlaceQueuedHold(_)
             | Self::Reserve(_)
             | Self::PayOut(_)
             | Self::PayInvoice(_)
@@ -155,6 +158,8 @@ impl Command {
             | Self::EraseBuyer(_)
             | Self::SetRetention(_)
             | Self::ChangeMerchant(_)
+            | Self::SetQueue(_)
+            | Self::AskQueueLink(_)
             | Self::OpenTill(_)
             | Self::MoveCash(_)
             | Self::CloseTill(_)

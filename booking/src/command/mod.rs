@@ -27,6 +27,7 @@ mod merchants;
 mod moving;
 mod orders;
 mod privacy;
+mod queues;
 mod rounds;
 mod since;
 mod vouchers;
@@ -66,6 +67,7 @@ pub use orders::{
     UpdateOrder,
 };
 pub use privacy::{EraseBuyer, SetRetention};
+pub use queues::{AskQueueLink, JoinQueue, Joiner, MoveQueue, PlaceQueuedHold, SetQueue};
 pub use rounds::{SendMessage, SetMessages, StopMessage};
 pub use vouchers::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 pub use waitlist::{ChangeEntry, DelayOffer, InviteWaiting, JoinWaitlist, LeaveWaitlist, OfferSeats, SetWaitlist};
@@ -387,6 +389,16 @@ pub enum Command {
     ChangeMerchant(Box<ChangeMerchant>),
     /// Records what the provider says about a dispute.
     ReportDispute(Box<ReportDispute>),
+    /// Sets up or steers the queue of a showtime.
+    SetQueue(Box<SetQueue>),
+    /// Gives people numbers in a queue.
+    JoinQueue(JoinQueue),
+    /// Makes the draw of a queue when it is due, and admits as many as can be.
+    MoveQueue(MoveQueue),
+    /// Holds places for somebody whose turn it is.
+    PlaceQueuedHold(Box<PlaceQueuedHold>),
+    /// Sends somebody a link to join a queue with.
+    AskQueueLink(Box<AskQueueLink>),
 }
 
 /// See [`Command::AddImage`].

@@ -6,6 +6,7 @@ use crate::catalogue::{briefings, intervals};
 use crate::command::{Command, Pay};
 use crate::merchants;
 use crate::payments::remote;
+use crate::queues;
 use crate::state::{FIRST_RULES_VERSION, MESSAGES, WAITLISTS};
 
 impl Command {
@@ -71,6 +72,11 @@ impl Command {
             | Self::RefundToGift(_) => remote::SINCE,
             Self::TransferHeldTicket(_) => HOLDERS_ACT,
             Self::ChangeMerchant(_) | Self::ReportDispute(_) => merchants::SINCE,
+            Self::SetQueue(_)
+            | Self::JoinQueue(_)
+            | Self::MoveQueue(_)
+            | Self::PlaceQueuedHold(_)
+            | Self::AskQueueLink(_) => queues::SINCE,
             Self::Tick
             | Self::RaiseRulesVersion(_)
             | Self::CreateOrganization(_)

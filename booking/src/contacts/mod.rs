@@ -135,6 +135,7 @@ fn beside(letter: &Letter) -> Option<(ContactId, [bool; 2])> {
         | Letter::SaleOpens(..)
         | Letter::Reservation(_)
         | Letter::Report(_)
+        | Letter::QueueLink(..)
         | Letter::Transfer(..)
         | Letter::Gift(_)
         | Letter::Repaid(..)

@@ -100,6 +100,8 @@ pub enum Letter {
     InvoiceDue(OrderId, u32),
     /// As [`Self::Refund`], where a gift voucher or a bank transfer is involved: no template has words for these.
     Repaid(OrderId, RefundId),
+    /// Here is a link to join a queue with; for somebody who reads this language (BCP 47).
+    QueueLink(ShowtimeId, Option<Box<str>>),
 }
 
 impl Letter {
@@ -119,6 +121,7 @@ impl Letter {
             | Self::Waitlist(..)
             | Self::Trial(..)
             | Self::SaleOpens(..)
+            | Self::QueueLink(..)
             | Self::Reservation(_)
             | Self::Report(_) => None,
             Self::Tickets(order)
@@ -145,7 +148,7 @@ impl Letter {
             Self::Trial(template, _) => Some(template.organization),
             Self::Reservation(message) => state.showtime(message.showtime).map(|showtime| showtime.organization),
             Self::Report(report) => Some(report.organization),
-            Self::SaleOpens(showtime, _) => {
+            Self::SaleOpens(showtime, _) | Self::QueueLink(showtime, _) => {
                 state.catalogue.showtimes.get(showtime).map(|showtime| showtime.organization)
             }
             Self::Link(..)
@@ -206,6 +209,7 @@ impl Letter {
             | Self::SecondFactorRemoved
             | Self::PasskeyAdded
             | Self::Message(_)
+            | Self::QueueLink(..)
             | Self::Reservation(_)
             | Self::Report(_)
             | Self::Transfer(..)
@@ -251,6 +255,7 @@ impl Letter {
             | Self::Trial(..)
             | Self::Void(..)
             | Self::Reminder(_)
+            | Self::QueueLink(..)
             | Self::Reservation(_)
             | Self::Report(_)
             | Self::Transfer(..)

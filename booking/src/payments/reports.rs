@@ -12,6 +12,7 @@ use crate::limits;
 use crate::orders::{Order, OrderState, OrderStep, owning, tickets};
 use crate::payments::online::{News, Phase};
 use crate::payments::{Input, Online, OnlineState, Places, Step, next};
+use crate::queues::turns;
 use crate::refunds::{self, RefundState};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{BLOCKS_GET_BACK, Context, State};
@@ -245,6 +246,9 @@ pub(crate) fn turn(
         }
         with(order, now_ms);
     });
+    if matches!(after, OrderState::Failed | OrderState::Cancelled) {
+        turns::order_ended(state, cx, order);
+    }
     let Some(order) = state.sales.orders.get(&id).filter(|_| after == OrderState::Paid).cloned() else { return };
     cx.changes.push(Change::OrderPaid(id));
     inviting::bought(state, cx, id);

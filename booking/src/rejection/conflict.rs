@@ -180,4 +180,7 @@ reasons! {
     GiftInUse => "this gift voucher has been used, so it cannot be given back",
     PaymentKeysMissing => "save a secret key and a webhook secret for this mode first",
     NewAccountNeedsBothKeys => "a Stripe account that is new here needs both its secret key and its webhook secret",
+    QueueNotOpen => "the queue for this showtime is not open",
+    QueueRequired => "there is a queue for this showtime, and it is not your turn",
+    TurnUsedUp => "that would be more places than one turn in the queue allows",
 }

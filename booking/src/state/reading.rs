@@ -16,6 +16,7 @@ use crate::organizations::Organization;
 use crate::plan::Plan;
 use crate::prices::{Prices, PricesId};
 use crate::privacy;
+use crate::queues;
 use crate::record::RecordKey;
 use crate::refunds;
 use crate::reservations;
@@ -40,13 +41,14 @@ impl State {
     /// When a tick is due, in ms: the earliest deadline of a hold, or of an order that is to be paid, anywhere; at once if
     /// refunds of a cancelled showtime, letters to a showtime's buyers, or invitations to an extra date are to go on; or when
     /// somebody on a waitlist has their turn, is told that a sale opens, or is to hear of a show that they have tickets for; or
-    /// when buyers are to be forgotten, an example is to be removed, older orders are to be posted, or a reminder of a
+    /// when buyers or a queue's people are to be forgotten, an example is to be removed, older orders are to be posted, or a reminder of a
     /// reservation or a report is to be sent.
     pub fn next_due_ms(&self) -> Option<u64> {
         if refunds::showtime::is_due(self)
             || self.catalogue.showtimes.index().telling().is_some()
             || self.extra_dates.next().is_some()
             || following::is_opening(self)
+            || queues::forgetting::is_due(self)
         {
             return Some(self.meta.now_ms);
         }

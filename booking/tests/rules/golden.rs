@@ -51,6 +51,7 @@ mod moving;
 mod orders;
 mod organizations;
 mod privacy;
+mod queues;
 mod refusals;
 mod rounds;
 mod waitlist;
@@ -70,6 +71,7 @@ use moving::{moving_commands, moving_records};
 use orders::{TASK, order, order_commands, task};
 use organizations::{organization, update_organization};
 use privacy::{privacy_commands, privacy_records};
+use queues::{queue_commands, queue_records, queue_reply};
 use refusals::{rejections, things};
 use rounds::{ROUND, round_commands, round_records};
 use waitlist::{entry, waitlist, waitlist_commands, waitlist_records};
@@ -473,7 +475,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(waitlist_commands()).chain(contact_commands()).chain(image_commands());
     let more = more.chain(extra_commands()).chain(round_commands()).chain(privacy_commands()).chain(example_commands());
     let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands());
-    for command in commands().into_iter().chain(more).chain(merchant_commands()) {
+    for command in commands().into_iter().chain(more).chain(merchant_commands()).chain(queue_commands()) {
         pinned.pin("Command", &command);
     }
     for rejection in rejections() {
@@ -483,14 +485,14 @@ fn bytes_that_reach_the_disk_never_change() {
     for thing in things() {
         pinned.pin("Thing", &thing);
     }
-    for reply in replies().into_iter().chain(book_replies()).chain(bank_replies()) {
+    for reply in replies().into_iter().chain(book_replies()).chain(bank_replies()).chain([queue_reply()]) {
         pinned.pin("Reply", &reply);
     }
     let more = account_records().into_iter().chain(issuer_records()).chain(letter_records()).chain(audit_records());
     let more = more.chain(waitlist_records()).chain(contact_records()).chain(image_records());
     let more = more.chain(extra_records()).chain(round_records()).chain(privacy_records()).chain([example_record()]);
     let more = more.chain(moving_records()).chain(book_records()).chain(bank_records());
-    for (key, record) in records().into_iter().chain(more).chain(merchant_records()) {
+    for (key, record) in records().into_iter().chain(more).chain(merchant_records()).chain(queue_records()) {
         pinned.pin("RecordKey", &key);
         pinned.pin("Record", &record);
     }

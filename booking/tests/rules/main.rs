@@ -22,6 +22,7 @@ mod moving;
 mod nearest;
 mod paying;
 mod privacy;
+mod queues;
 mod random;
 mod rounds;
 mod scenario;

@@ -497,6 +497,7 @@ impl Stage {
             | Reply::Gift(_)
             | Reply::Invoice(_)
             | Reply::Credits(_)
+            | Reply::Joined(_)
             | Reply::Credit(_)
             | Reply::Waitlist(_) => "done".to_owned(),
             Reply::Scanned(scanned) => format!("{:?}", scanned.verdict),

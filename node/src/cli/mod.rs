@@ -12,6 +12,7 @@ mod offline;
 mod payments;
 mod ping;
 mod plans;
+mod queues;
 mod try_stripe;
 mod vouchers;
 
@@ -104,6 +105,9 @@ enum Command {
     /// Manage showtimes.
     #[command(subcommand)]
     Showtime(catalogue::ShowtimeCommand),
+    /// Set up, steer and check the queue of a showtime.
+    #[command(subcommand)]
+    Queue(queues::QueueCommand),
     /// Manage vouchers and promo codes.
     #[command(subcommand)]
     Voucher(vouchers::VoucherCommand),
@@ -181,6 +185,7 @@ fn dispatch(cli: Cli) -> anyhow::Result<()> {
         Command::Plan(command) => block_on(plans::plan(command, &globals)),
         Command::Event(command) => block_on(catalogue::event(command, &globals)),
         Command::Showtime(command) => block_on(catalogue::showtime(command, &globals)),
+        Command::Queue(command) => block_on(queues::queue(command, &globals)),
         Command::Voucher(command) => block_on(vouchers::voucher(command, &globals)),
         Command::Member(command) => block_on(accounts::member(command, &globals)),
         Command::Key(command) => block_on(keys::key(command, &globals)),

@@ -235,6 +235,7 @@ impl Oracle {
                 | Reply::Gift(_)
                 | Reply::Invoice(_)
                 | Reply::Credits(_)
+                | Reply::Joined(_)
                 | Reply::Credit(_),
             )
             | Err(_) => {}

@@ -415,7 +415,7 @@ export interface paths {
         put?: never;
         /**
          * Record a transfer by hand
-         * @description The same amount for the same order in a later statement is recognised, and does not count again.
+         * @description It is recognised in a later statement, and does not count again.
          */
         post: operations["post_bank-credits"];
         delete?: never;
@@ -2719,7 +2719,7 @@ export interface paths {
         put?: never;
         /**
          * Hold seats
-         * @description All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says which.
+         * @description All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue.
          */
         post: operations["post_showtimes_showtime_holds"];
         delete?: never;
@@ -2786,6 +2786,81 @@ export interface paths {
          * @description Matches held, sold and blocked seats by ID, or by section, row and number if the ID no longer exists; areas by ID or name. All or nothing: 409 `conflict` if any of them would disappear or change its price tier. `lost`, `repriced` and `areas` then name the first hundred. Clients of the live feed are told to load the plan again. With `dry_run`, nothing is changed.
          */
         post: operations["post_showtimes_showtime_plan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/queue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * See how the queue stands
+         * @description With `X-Queue-Ticket`, also how that ticket stands.
+         */
+        get: operations["get_showtimes_showtime_queue"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/queue/links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Request a link to join without a proof of work */
+        post: operations["post_showtimes_showtime_queue_links"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/queue/settings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a queue's settings and figures */
+        get: operations["get_showtimes_showtime_queue_settings"];
+        /** Set up or steer a queue */
+        put: operations["put_showtimes_showtime_queue_settings"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/queue/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Join the queue
+         * @description The same person gets the same number until their turn is over. May be refused with `proof-required` or `address-limit`.
+         */
+        post: operations["post_showtimes_showtime_queue_tickets"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4048,6 +4123,12 @@ export interface components {
             /** @description By default the tier's first type that is not hidden. */
             ticket_type?: string | null;
         };
+        AskQueueLink: {
+            /** Format: email */
+            email: string;
+            /** @description BCP 47. */
+            language?: string | null;
+        };
         AskSaleAlert: {
             /**
              * Format: email
@@ -4518,7 +4599,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description Its current name; null if it no longer exists. */
@@ -5359,6 +5440,14 @@ export interface components {
             prefix: string;
             seller: components["schemas"]["Party"];
             tax_rounding: components["schemas"]["TaxRounding"];
+        };
+        JoinQueue: {
+            /** @description The members' code. */
+            code?: string | null;
+            /** @description From the link in the e-mail. */
+            pass?: string | null;
+            /** @description A random secret that the browser keeps, such as a UUID. Not needed when signed in. */
+            visitor?: string | null;
         };
         JoinWaitlist: {
             /**
@@ -6213,7 +6302,7 @@ export interface components {
         Problem: {
             areas?: components["schemas"]["NamedPlace"][];
             /** @enum {string} */
-            code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "voucher-invalid" | "internal" | "provider-unreachable" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown";
+            code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "queue-required" | "address-limit" | "proof-required" | "voucher-invalid" | "internal" | "provider-unreachable" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown";
             column?: string;
             detail: string;
             errors?: {
@@ -6248,6 +6337,11 @@ export interface components {
             version?: number;
             word?: string;
         };
+        /**
+         * @description Asked for on joining, or with each hold while the queue is off.
+         * @enum {string}
+         */
+        ProofOfWork: "off" | "normal" | "hard";
         /** @description A browser's `PushSubscription` as `toJSON()` returns it. */
         PushSubscription: {
             endpoint: string;
@@ -6271,6 +6365,147 @@ export interface components {
             /** @description Whether an answer is required, except at the box office. */
             required?: boolean;
             text: string;
+        };
+        Queue: {
+            draw: components["schemas"]["QueueDraw"];
+            gathers_at?: components["schemas"]["Time"] | null;
+            now: components["schemas"]["Time"];
+            opens_at?: components["schemas"]["Time"] | null;
+            /**
+             * Format: int32
+             * @description When to ask again.
+             */
+            refresh_seconds: number;
+            state: components["schemas"]["QueueState"];
+            /** @description Whether there is a members' line. */
+            takes_code: boolean;
+            ticket?: components["schemas"]["QueueTicket"] | null;
+            tiers: components["schemas"]["QueueTier"][];
+            /** Format: int32 */
+            waiting: number;
+        };
+        QueueControl: {
+            /** Format: int32 */
+            admitted: number;
+            /**
+             * Format: int32
+             * @description People whom the remaining seats would satisfy.
+             */
+            enough_for: number;
+            /**
+             * Format: int32
+             * @description Per cent of the pace that the cluster allows.
+             */
+            health: number;
+            /**
+             * Format: int32
+             * @description People whose turn it is.
+             */
+            inside: number;
+            /** Format: int32 */
+            members_waiting: number;
+            /** Format: int32 */
+            partners_places: number;
+            /** Format: int32 */
+            per_minute: number;
+            queue?: components["schemas"]["Queue"] | null;
+            settings: components["schemas"]["QueueSettings"];
+            under_attack: boolean;
+        };
+        QueueDraw: {
+            /** Format: int32 */
+            members: number;
+            /**
+             * Format: int32
+             * @description How many were drawn in each line.
+             */
+            public: number;
+            /** @description After the draw. */
+            seed?: string | null;
+            /** @description SHA-256 of the seed's text. */
+            seed_hash: string;
+        };
+        QueueSettings: {
+            /** @default false */
+            enabled: boolean;
+            /**
+             * Format: int32
+             * @description How long before the opening people can join.
+             * @default 30
+             */
+            gather_minutes: number;
+            /** @default  */
+            members_code: string;
+            /**
+             * Format: int32
+             * @description Per cent of admissions.
+             * @default 50
+             */
+            members_share: number;
+            /**
+             * Format: int32
+             * @description People admitted per minute, at most.
+             * @default 600
+             */
+            pace: number;
+            /**
+             * Format: int32
+             * @description Per cent of all places, for API keys.
+             * @default 10
+             */
+            partners_share: number;
+            /** @default false */
+            paused: boolean;
+            /**
+             * Format: int32
+             * @default 50
+             */
+            per_address: number;
+            /** @default off */
+            proof: components["schemas"]["ProofOfWork"];
+            /**
+             * Format: int32
+             * @default 600
+             */
+            turn_seconds: number;
+        };
+        /** @enum {string} */
+        QueueState: "off" | "early" | "gathering" | "moving" | "paused" | "all_held" | "sold_out" | "closed";
+        QueueTicket: {
+            /** Format: int32 */
+            ahead?: number | null;
+            /** @description `public` or `members`. */
+            line: string;
+            /**
+             * Format: int32
+             * @description The wait at the current speed, if it can be estimated.
+             */
+            minutes?: number | null;
+            /**
+             * Format: int32
+             * @description In the order of joining.
+             */
+            number: number;
+            /**
+             * Format: int32
+             * @description In the order of admission.
+             */
+            place?: number | null;
+            state: components["schemas"]["QueueTicketState"];
+            /** @description For `X-Queue-Ticket`. */
+            token: string;
+            /** @description Whether the people ahead are likely to take all seats. */
+            unlikely: boolean;
+            until?: components["schemas"]["Time"] | null;
+        };
+        /** @enum {string} */
+        QueueTicketState: "gathering" | "waiting" | "admitted" | "lapsed";
+        QueueTier: {
+            /** Format: int32 */
+            free: number;
+            /** Format: int32 */
+            held: number;
+            name: string;
         };
         /** @description Local times at the venue. If both are the same, there are no quiet hours. */
         QuietHours: {
@@ -6734,6 +6969,8 @@ export interface components {
             price_tiers: components["schemas"]["PriceTier"][];
             /** @description Current ticket prices by tier, including fees and taxes. */
             prices: components["schemas"]["TierPrices"][];
+            /** @description `true` if buyers have to queue. */
+            queue?: boolean | null;
             /** @description Why it was cancelled, postponed or moved; shown to buyers. */
             reason?: string;
             starts_at: components["schemas"]["Time"];
@@ -8207,6 +8444,13 @@ export interface components {
                 "application/json": components["schemas"]["Till"];
             };
         };
+        /** @description An e-mail will be sent */
+        "202-2": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
         /** @description Removed */
         "204-2": {
             headers: {
@@ -8246,7 +8490,7 @@ export interface components {
                 "application/json": components["schemas"]["TokenRefusal"];
             };
         };
-        /** @description A problem; `code` says which. 400: `malformed-request`. 401: `token-missing`, `token-invalid`, `token-expired`, `sign-in-failed`, `code-missing`. 403: `role-required`, `second-factor-required`, `cross-origin`. 404: `not-found`. 405: `method-not-allowed`. 406: `not-acceptable`. 408: `request-timeout`. 409: `seats-taken`, `not-enough-places`, `seats-available`, `already-waiting`, `orphan-seat`, `not-on-sale`, `voucher-used-up`, `conflict`. 410: `hold-expired`. 412: `precondition-failed`. 413: `too-large`. 415: `unsupported-media-type`. 422: `idempotency-key-reused`, `too-many-places`, `too-many-for-buyer`, `amount-too-small`, `answer-wrong`, `invalid-plan`, `invalid-image`, `rule-violated`, `voucher-invalid`. 429: `rate-limited`. 500: `internal`. 502: `provider-unreachable`. 503: `no-leader`, `no-majority`, `node-behind`. 504: `outcome-unknown`. */
+        /** @description A problem; `code` says which. 400: `malformed-request`. 401: `token-missing`, `token-invalid`, `token-expired`, `sign-in-failed`, `code-missing`. 403: `role-required`, `second-factor-required`, `cross-origin`, `proof-required`. 404: `not-found`. 405: `method-not-allowed`. 406: `not-acceptable`. 408: `request-timeout`. 409: `seats-taken`, `not-enough-places`, `seats-available`, `already-waiting`, `orphan-seat`, `not-on-sale`, `voucher-used-up`, `conflict`. 410: `hold-expired`. 412: `precondition-failed`. 413: `too-large`. 415: `unsupported-media-type`. 422: `idempotency-key-reused`, `too-many-places`, `too-many-for-buyer`, `amount-too-small`, `answer-wrong`, `invalid-plan`, `invalid-image`, `rule-violated`, `voucher-invalid`. 429: `rate-limited`, `queue-required`, `address-limit`. 500: `internal`. 502: `provider-unreachable`. 503: `no-leader`, `no-majority`, `node-behind`. 504: `outcome-unknown`. */
         default: {
             headers: {
                 ETag: components["headers"]["ETag"];
@@ -13154,6 +13398,146 @@ export interface operations {
             };
         };
     };
+    get_showtimes_showtime_queue: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The queue */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Queue"];
+                };
+            };
+        };
+    };
+    post_showtimes_showtime_queue_links: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AskQueueLink"];
+            };
+        };
+        responses: {
+            202: components["responses"]["202-2"];
+        };
+    };
+    get_showtimes_showtime_queue_settings: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Both */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["QueueControl"];
+                };
+            };
+        };
+    };
+    put_showtimes_showtime_queue_settings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["QueueSettings"];
+            };
+        };
+        responses: {
+            /** @description Its settings and figures */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["QueueControl"];
+                };
+            };
+        };
+    };
+    post_showtimes_showtime_queue_tickets: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["JoinQueue"];
+            };
+        };
+        responses: {
+            /** @description The queue, with the ticket */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Queue"];
+                };
+            };
+        };
+    };
     get_showtimes_showtime_refunds: {
         parameters: {
             query?: {
@@ -13246,13 +13630,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description An e-mail will be sent */
-            202: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
+            202: components["responses"]["202-2"];
         };
     };
     post_showtimes_showtime_scans: {

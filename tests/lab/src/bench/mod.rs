@@ -1,6 +1,7 @@
 //! `usher bench`: the box office's own workload against a cluster, with a check of every acknowledged answer at the
 //! end. Deliberately talks REST like any client: what it measures is what a client gets.
 
+mod attack;
 mod beside;
 mod leader;
 mod live;
@@ -9,6 +10,7 @@ mod machine;
 mod memory;
 mod orders;
 mod overload;
+mod queue;
 mod random;
 mod stage;
 mod tokens;
@@ -78,6 +80,17 @@ pub struct BenchArgs {
     /// Measure the cost of access tokens.
     #[arg(long, conflicts_with_all = ["memory", "live", "kill_leader", "overload", "orders", "beside"])]
     tokens: bool,
+    /// Measure a waiting room with this many people in it.
+    #[arg(long, value_name = "PEOPLE", value_parser = clap::value_parser!(u32).range(5_000..=1_000_000),
+        conflicts_with_all = ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers"])]
+    queue: Option<u32>,
+    /// Let this many scripts and as many people compete for seats, with and without a queue.
+    #[arg(long, value_name = "BUYERS", value_parser = clap::value_parser!(u32).range(100..=2_000),
+        conflicts_with_all = ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue"])]
+    attack: Option<u32>,
+    /// For --attack: the queue asks for proofs of work, and all of them are solved on this machine.
+    #[arg(long, requires = "attack")]
+    proofs: bool,
     /// The maximum number of orders in one run of --orders.
     #[arg(long, default_value_t = 10_000)]
     orders_max: u64,
@@ -142,7 +155,11 @@ impl Bench {
         let ports = local::free_ports(OWN_NODES)?;
         let limit = if args.overload.is_some() && !args.no_limit { args.writes_per_second } else { 0 };
         let mut config = format!("[log]\nlevel = \"warn\"\n[limits]\nwrites_per_second = {limit}\n");
-        if args.beside.is_some() {
+        if args.attack.is_some() {
+            // Its buyers say which address they stand for.
+            config.push_str("[http]\ntrusted_proxies = [\"127.0.0.1\"]\n");
+        }
+        if args.beside.is_some() || args.queue.is_some() {
             // The nodes do as they would on machines of their own: whoever is asked displaces whoever hashes.
             config.push_str("[node]\nbatch_scheduling = false\n");
         }
@@ -198,6 +215,12 @@ impl Bench {
                 length: Duration::from_secs(seconds),
             };
             return overload::run(&self.target, load, output).await;
+        }
+        if let Some(people) = args.queue {
+            return queue::run(&self.target, people as usize, output).await;
+        }
+        if let Some(buyers) = args.attack {
+            return attack::run(&self.target, buyers, args.proofs, output).await;
         }
         if args.tokens {
             return tokens::run(&self.target, output).await;

@@ -1,0 +1,58 @@
+//! Once a second, the leader moves on each queue that can move. How long that takes shows how busy the cluster is: the
+//! pace halves when it is slow, and recovers by a tenth each second.
+
+use std::convert::Infallible;
+use std::time::Duration;
+
+use booking::Command;
+use booking::command::{Actor, MoveQueue, Request};
+use booking::ids::ShowtimeId;
+use futures_util::future::join_all;
+use tokio::time::{Instant, MissedTickBehavior, interval};
+
+use crate::app::App;
+use crate::idempotency;
+
+const EVERY: Duration = Duration::from_secs(1);
+/// Buyers notice when a command takes longer than this.
+const SLOW: Duration = Duration::from_millis(250);
+const HEALTH_MIN: u8 = 10;
+
+fn health_after(before: u8, was_quick: bool) -> u8 {
+    if was_quick { (before + 10).min(100) } else { (before / 2).max(HEALTH_MIN) }
+}
+
+pub(crate) async fn keep(app: &App) -> Infallible {
+    let (mut each, mut health) = (interval(EVERY), 100);
+    each.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        each.tick().await;
+        let due: Vec<ShowtimeId> = {
+            let (leads, now_ms) = (app.cluster.leads(), app.now_ms());
+            let state = app.cluster.state();
+            app.lobby.draws.sweep(&state);
+            state.queues().map(|(id, _)| id).filter(|id| leads && state.queue_is_due(*id, now_ms)).collect()
+        };
+        let began = Instant::now();
+        let moved = join_all(due.into_iter().map(|showtime| {
+            let command = Command::MoveQueue(MoveQueue { showtime, health, seed: rand::random() });
+            let request =
+                Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None };
+            app.cluster.propose(0, request)
+        }));
+        // What failed is still due in a second.
+        let all_moved = moved.await.iter().all(Result::is_ok);
+        health = health_after(health, all_moved && began.elapsed() < SLOW);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_pace_drops_quickly_never_stops_and_recovers() {
+        let after = |from, steps, was_quick| (0..steps).fold(from, |health, _| health_after(health, was_quick));
+        assert_eq!([after(100, 2, false), after(100, 20, false), after(10, 9, true)], [25, 10, 100]);
+    }
+}
