@@ -28,6 +28,7 @@ import { paying } from './paying.mjs';
 import { programme } from './programme.mjs';
 import { plans } from './plan.mjs';
 import { people } from './people.mjs';
+import { queues } from './queue.mjs';
 import { reached } from './reached.mjs';
 import { sales } from './sales.mjs';
 import { season } from './season.mjs';
@@ -76,7 +77,7 @@ async function each(scenarios, beside) {
 
 try {
   await open();
-  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...stripeAccounts(), ...transfer(demo), ...gifts(demo), ...waitlist(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...bank(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
+  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...stripeAccounts(), ...transfer(demo), ...gifts(demo), ...waitlist(demo), ...queues(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...bank(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...contention(demo) });
   const chosen = scenarios.filter(([name]) => wanted.some((words) => name.includes(words.trim())));
   await each(chosen.filter(([, run]) => !run.alone), BESIDE);
   await each(chosen.filter(([, run]) => run.alone), 1);

@@ -30,14 +30,15 @@ const rows = [
   ['checkout, more', scripts(pages.c), 8 * KIB],
   ['order, more', scripts(pages.o), 8 * KIB],
   ['waitlist, more', scripts(pages.w), 11 * KIB],
-  ['styles', total(styles.map((name) => name.slice('/assets/'.length))), 13 * KIB],
+  ['queue, more', scripts(pages.q), 8 * KIB],
+  ['styles', total(styles.map((name) => name.slice('/assets/'.length))), 14 * KIB],
   ['staff, first route', scripts([...first, ...staff]), 60 * KIB],
   ['staff, first styles', total(new Set([...first, ...staff].filter((name) => name.endsWith('.css')).map((name) => name.slice('/assets/'.length)))), 14 * KIB],
   ['staff, words', Math.max(...['de', 'en', 'tr'].map((l) => manifest.get(chunk(`staff-${l}`)))), 8 * KIB],
   ['typeface', file(/^bricolage-(?!ext).*woff2$/), 45 * KIB],
   ['the door’s reader', file(/^zxing.*wasm$/), 330 * KIB],
   ['page', statSync(join(dist, 'index.html')).size, 4 * KIB],
-  ['all, unpacked', whole, 3 * KIB * KIB],
+  ['all, unpacked', whole, 3_200 * KIB],
 ];
 let over = 0;
 for (const [what, bytes, most] of rows) {

@@ -14,6 +14,7 @@
   const pages: Partial<Record<Route['page'], () => Promise<{ default: Page }>>> = {
     event: () => import('./pages/Event.svelte'),
     seats: () => import('./pages/Seats.svelte'),
+    queue: () => import('./pages/queue/Queue.svelte'),
     checkout: () => import('./pages/Checkout.svelte'),
     order: () => import('./pages/Order.svelte'),
     ticket: () => import('./pages/Order.svelte'),
@@ -37,9 +38,9 @@
   let main: HTMLElement | undefined = $state();
 
   /** Pages about a thing say themselves whose it is. */
-  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'checkout', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift'];
+  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift'];
   /** Pages that are as wide as the window. */
-  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'checkout', 'order', 'ticket', 'waitlist', 'entry'];
+  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'order', 'ticket', 'waitlist', 'entry'];
   const whole = $derived(WHOLE.includes(route.page));
   /** The seating plan has the window for itself: its page has a head of its own. */
   const alone = $derived(route.page === 'seats');

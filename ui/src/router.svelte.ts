@@ -2,9 +2,9 @@
 //! Deliberately not here: what the pages show.
 
 /** What an address names. */
-export type Route = { page: 'browse' | 'event' | 'seats' | 'checkout' | 'order' | 'ticket' | 'waitlist' | 'entry' | 'unsubscribe' | 'gift' | 'find' | 'account' | 'text' | 'admin' | 'none'; id: string };
+export type Route = { page: 'browse' | 'event' | 'seats' | 'queue' | 'checkout' | 'order' | 'ticket' | 'waitlist' | 'entry' | 'unsubscribe' | 'gift' | 'find' | 'account' | 'text' | 'admin' | 'none'; id: string };
 
-const OF_THINGS: Record<string, Route['page']> = { e: 'event', s: 'seats', c: 'checkout', o: 'order', t: 'ticket', unsubscribe: 'unsubscribe', gift: 'gift' };
+const OF_THINGS: Record<string, Route['page']> = { e: 'event', s: 'seats', q: 'queue', c: 'checkout', o: 'order', t: 'ticket', unsubscribe: 'unsubscribe', gift: 'gift' };
 const TEXTS = ['help', 'accessibility', 'terms', 'privacy'];
 
 /** The page at an address. */

@@ -136,6 +136,7 @@
   <Head title={one.event.title} window="{tell('house')}: {one.event.title}">
     {#snippet sub()}{day(one.showtime.starts_at, one.zone)}, <Exact text={time(one.showtime.starts_at, one.zone)} />{/snippet}
     {#if one.showtime.waitlist.waiting}<a class="button" href="/admin/waitlist/{id}">{tell('waitlist.see', { n: one.showtime.waitlist.waiting })}</a>{/if}
+    <a class="button" href="/admin/queue/{id}">{tell('queue')}</a>
     {#if one.showtime.venue}<a class="button" href="/admin/venue/{one.showtime.venue}">{tell('house.notes')}</a>{/if}
     <a class="button" href="/admin/audience/{id}">{tell('audience.see')}</a>
     <a class="button" href="/admin/door/{id}">{tell('today.door')}</a>

@@ -55,3 +55,14 @@ export const noteSignedIn = (is: boolean): void => store(SIGNED_IN, is);
 export const keepNodes = (nodes: string[]): void => store(NODES, nodes);
 
 export const holdToken = (token: string) => ({ 'X-Hold-Token': token });
+
+/** A place in a showtime's queue. `until` is the end of its turn by this device's clock, `hash` the fingerprint from before the draw,
+    and `farthest` the most people who were ever ahead. */
+type Queued = { visitor?: string; ticket?: string; until?: number; hash?: string; farthest?: number };
+export const queued = (showtime: string): Queued => stored<Queued>(`usher.queue.${showtime}`, {});
+export const keepQueued = (showtime: string, more: Queued): void => store(`usher.queue.${showtime}`, { ...queued(showtime), ...more });
+/** The header that shows it. */
+export function queueTicket(showtime: string): Record<string, string> {
+  const { ticket } = queued(showtime);
+  return ticket ? { 'x-queue-ticket': ticket } : {};
+}

@@ -201,7 +201,10 @@
       {#if s.moved_from}<div class="small">{say('moved', { from: day(s.moved_from, zone(s)) })}</div>{/if}
       {#if s.reason}<div class="small">{s.reason}</div>{/if}
     </div>
-    {#if sells}<a class="button small go" href="/s/{s.id}" aria-label="{say('choose.seats')}, {day(s.starts_at, zone(s))}"><span>{say('choose.seats')}</span><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-6-6 6 6-6 6" /></svg></a>
+    {#if s.queue && (sells || (s.state === 'on_sale' && opensIn(s) > 0))}<a class="button small" class:main={sells || opensIn(s) < COUNTED_DOWN_MS} href="/q/{s.id}" aria-label="{say('queue.join')}, {day(s.starts_at, zone(s))}">{say('queue.join')}</a>{/if}
+    {#if sells && s.queue}
+      <!-- The queue leads to the seats. -->
+    {:else if sells}<a class="button small go" href="/s/{s.id}" aria-label="{say('choose.seats')}, {day(s.starts_at, zone(s))}"><span>{say('choose.seats')}</span><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-6-6 6 6-6 6" /></svg></a>
     {:else if buyable(s) && waitingFor(s).open}<WaitlistLink showtime={s} quiet />
     {:else if buyable(s)}<a class="button quiet small" href="/s/{s.id}">{say('look')}</a>
     {:else if s.state === 'on_sale' && s.on_sale_from && opensIn(s) > 0}

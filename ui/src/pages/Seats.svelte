@@ -6,7 +6,7 @@
   import { client, drawn, given, type Schemas, socketNode } from '../api/client';
   import { Skew } from '../api/clock';
   import { now } from '../api/now.svelte';
-  import { allKept, forget, holdToken, keep, type Kept } from '../api/kept';
+  import { allKept, forget, holdToken, keep, type Kept, queued, queueTicket } from '../api/kept';
   import { type Problem, problemOf, sellsNothing } from '../api/problem';
   import { askWhetherItSells, sells } from '../api/sells.svelte';
   import { date, day, money, time, yourTime } from '../i18n/format';
@@ -15,6 +15,7 @@
   import type { Frame, Snapshot } from '../live/wire';
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
   import { printOn } from '../parts/paper.svelte';
@@ -119,11 +120,15 @@
     });
   });
 
+  const turnEnds = () => (showtime?.queue ? queued(id).until : undefined);
+  const mustQueue = () => !!showtime?.queue && (turnEnds() ?? 0) <= Date.now();
+
   async function load(): Promise<void> {
     problem = undefined;
     try {
       const path = { showtime: id };
       showtime = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path } }));
+      if (mustQueue()) return go(`/q/${id}`, true);
       const [geometry, of] = await Promise.all([
         given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } })),
         given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } })),
@@ -344,6 +349,8 @@
   async function hold(best?: Asked, areas: Line[] = []): Promise<void> {
     if (!house || !showtime || busy) return;
     if (held && !best && isSame(lines, linesOf(house, held.hold)) && voucher.trim() === (held.hold.voucher ?? '')) return go(`/c/${held.hold.id}`);
+    // Before anything that is held is given back.
+    if (mustQueue()) return go(`/q/${id}`);
     busy = true;
     refusal = undefined;
     lost = [];
@@ -356,7 +363,12 @@
     try {
       // What is held stays so until there is something else, unless it, or its voucher, is wanted again.
       if (!best || held?.hold.voucher) await giveBack();
-      const made = await given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: id } }, headers: { 'Idempotency-Key': unanswered.key }, body: body as Schemas['HoldBody'] }));
+      const ask = (more = {}) => given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: id } }, headers: { 'Idempotency-Key': unanswered.key, ...queueTicket(id), ...more }, body: body as Schemas['HoldBody'] }));
+      const made = await ask().catch(async (error: unknown) => {
+        if (problemOf(error).code !== 'proof-required') throw error;
+        said = say('proof.working');
+        return (await import('./queue/proof')).withProof(error, ask).finally(() => (said = ''));
+      });
       keep({ hold: made.id, token: made.token ?? '', showtime: id, title: event?.title ?? '', startsAt: showtime.starts_at, zone });
       void giveBack().catch(() => undefined);
       go(`/c/${made.id}`);
@@ -364,7 +376,8 @@
       const wasGift = await tookGift(problemOf(error));
       busy = false;
       if (wasGift) return hold(best, areas);
-      refusal = lacking(problemOf(error), best);
+      if (problemOf(error).code === 'queue-required') return go(`/q/${id}`);
+      refusal = problemOf(error).reason === 'turn-used-up' ? { code: 'too-many-places', status: 422, max: most } : lacking(problemOf(error), best);
       if (refusal.status >= 400 && refusal.status < 500) unanswered = { body: '', key: '' };
       // That it sells again is seen without a click.
       if (sellsNothing(refusal)) void askWhetherItSells().then((waited) => { if (waited && refusal && sellsNothing(refusal)) refusal = undefined; });
@@ -441,7 +454,8 @@
     <header class="paper">
       <a class="round" href="/e/{event.id}" aria-label={say('back.event')}>{@render sign('M19 12H5m6-7-7 7 7 7')}</a>
       <div><h1>{event.title}</h1>
-        <p class="lead">{date(showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(showtime.starts_at, zone)} />{#if venue}{' · '}{venue.name}{/if}{#if other}{' '}({say('your.time', { time: other })}){/if}</p></div>
+        <p class="lead">{date(showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(showtime.starts_at, zone)} />{#if venue}{' · '}{venue.name}{/if}{#if other}{' '}({say('your.time', { time: other })}){/if}</p>
+        {#if turnEnds()}<p class="lead" data-turn><Filled text={say('queue.until')} time={time(new Date(now() + (turnEnds() ?? 0) - Date.now()).toISOString(), zone)} /></p>{/if}</div>
     </header>
 
     {#if house.count}<div class="finder"><Best bind:quantity {most} disabled={busy || !selling || version < 0 || !house.known} onfind={() => propose()} /></div>{/if}

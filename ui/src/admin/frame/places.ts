@@ -14,6 +14,7 @@ export const pages: Record<string, () => Promise<{ default: Page }>> = {
   sales: () => import('../sales/Sales.svelte'),
   house: () => import('../House.svelte'),
   waitlist: () => import('../Waitlist.svelte'),
+  queue: () => import('../queue/Queue.svelte'),
   event: () => import('../event/Event.svelte'),
   venue: () => import('../venue/Venue.svelte'),
   venues: () => import('../venues/Venues.svelte'),

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { showtimesOf } from '../../api/every';
-  import { isSignedIn, keepWaiting, rememberedBuyer } from '../../api/kept';
+  import { isSignedIn, keepWaiting, queueTicket, rememberedBuyer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { readShow, type Show } from '../../show/show';
@@ -59,7 +59,7 @@
   async function ask(showtime: Showtime): Promise<(typeof joined)[number]> {
     try {
       const body = { ...wishesOf(form, showtime.starts_at), buyer: { name: buyer.name.trim(), email: buyer.email.trim(), language: language() } };
-      const entry = await given(client.POST('/api/v1/showtimes/{showtime}/waitlist', { params: { path: { showtime: showtime.id } }, body }));
+      const entry = await given(client.POST('/api/v1/showtimes/{showtime}/waitlist', { params: { path: { showtime: showtime.id } }, headers: queueTicket(showtime.id), body }));
       if (entry.token) keepWaiting({ entry: entry.id, token: entry.token, showtime: showtime.id, event: showtime.event });
       return { showtime, entry };
     } catch (error) {

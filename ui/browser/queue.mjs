@@ -1,0 +1,174 @@
+//! The waiting room: coming early and late, keeping a place, selling out, bots' checks, and staff at the controls.
+import assert from 'node:assert/strict';
+import { button, clean, clerk, look } from './clerk.mjs';
+import { api, houseOf, letters, until } from './demo.mjs';
+import { alone, DESK, fillIn, live, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+
+const path = (id, rest = '') => `/api/v1/showtimes/${id}${rest}`;
+const steer = (demo, id, settings) => api(demo, 'PUT', path(id, '/queue/settings'), { enabled: true, per_address: 1_000, ...settings });
+const stage = (page, name) => page.locator(`h1[data-stage=${name}]`).waitFor();
+const numberOf = (page) => page.locator('[data-number]').getAttribute('data-number');
+const openSale = (demo, id) => api(demo, 'PATCH', path(id), { on_sale_from: null });
+
+/** A date with a queue whose sale opens in 20 minutes, known to every node. */
+async function announced(demo, settings) {
+  const showtime = await api(demo, 'PATCH', path(await houseOf(demo, 200)), { on_sale_from: new Date(Date.now() + 1_200_000).toISOString(), hold_ttl_seconds: 600 });
+  await steer(demo, showtime.id, settings);
+  for (const node of demo.urls) await api(demo, 'GET', path(showtime.id, '/queue?consistency=linearizable'), undefined, { node });
+  return showtime;
+}
+/** So many others join. */
+const crowd = (demo, id, count) => Promise.all(Array.from({ length: count }, () => api(demo, 'POST', path(id, '/queue/tickets'), { visitor: crypto.randomUUID() })));
+
+export const queues = (demo) => ({
+  'queue: an early buyer is drawn, keeps the place in any tab or device, checks the draw and buys': async () => {
+    const { id, event } = await announced(demo, { paused: true, proof: 'normal' });
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/e/${event}`);
+    await page.locator(`a[href="/q/${id}"]`).tap();
+    await stage(page, 'gathering');
+    assert.match(await page.getByRole('timer').textContent(), /^(1\d|20):\d\d$/);
+    await look(page, 'queue-gathering');
+    await steer(demo, id, { paused: true });
+    await crowd(demo, id, 40);
+    const tab = await page.context().newPage();
+    await tab.goto(`${demo.url}/s/${id}`);
+    assert.equal(await numberOf(tab), '1');
+    await tab.close();
+
+    await openSale(demo, id);
+    await page.reload();
+    await stage(page, 'waiting');
+    await page.getByText('The box office has paused the queue.').first().waitFor();
+    const ahead = await page.locator('[data-ahead]').textContent();
+    assert.ok((await page.title()).startsWith(`(${ahead}) `));
+    await look(page, 'queue-waiting');
+    const ticket = await page.evaluate((name) => JSON.parse(localStorage.getItem(name)).ticket, `usher.queue.${id}`);
+    const laptop = await visitor(DESK);
+    await laptop.goto(`${demo.urls[1]}/q/${id}#${ticket}`);
+    assert.deepEqual([await numberOf(laptop), await laptop.locator('[data-ahead]').textContent()], ['1', ahead]);
+    await laptop.waitForURL((url) => !url.hash);
+
+    await page.goto(`${demo.url}/q/${id}?draw`);
+    await button(page, 'Repeat the draw').click();
+    await page.getByText(`Number 1 gets place ${Number(ahead) + 1}, which is the place you were given.`).waitFor();
+    await page.getByText('matches the fingerprint from before the draw').waitFor();
+    await look(page, 'queue-draw');
+    await page.getByLabel('The fingerprint you saw').fill('00');
+    await button(page, 'Repeat the draw').click();
+    await page.getByText('does not match').waitFor();
+
+    await steer(demo, id, { pace: 6_000 });
+    await live(laptop);
+    await laptop.locator('[data-turn]').waitFor();
+    await takeBest(laptop);
+    await fillIn(laptop);
+    await laptop.getByRole('button', { name: /^Pay/ }).click();
+    await pay(laptop);
+    await state(laptop, 'paid');
+    assert.deepEqual([page.complaints, laptop.complaints], [[], []]);
+  },
+
+  'queue: a latecomer lines up behind, becomes a member, and is offered the waitlist when it sells out': async () => {
+    const { id } = await announced(demo, { pace: 1, members_code: 'FRIENDS' });
+    await crowd(demo, id, 5);
+    await openSale(demo, id);
+    await until('the first is let in', async () => (await api(demo, 'GET', path(id, '/queue/settings'))).admitted);
+    await steer(demo, id, { paused: true, members_code: 'FRIENDS' });
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/s/${id}`);
+    await page.getByRole('heading', { name: 'Your place: 6' }).waitFor();
+    await page.getByRole('status').filter({ hasText: 'People ahead of you: 4.' }).waitFor({ state: 'attached' });
+    await page.getByLabel('Members’ code').fill('foes');
+    await button(page, 'Move to the members’ line').tap();
+    await page.getByText('That is not the members’ code.').waitFor();
+    await page.getByLabel('Members’ code').fill('friends');
+    await button(page, 'Move to the members’ line').tap();
+    await page.locator('[data-line=members][data-number="1"]').waitFor();
+
+    await api(demo, 'POST', path(id, '/blocks'), { places: Array.from({ length: 200 }, (_, seat) => `r0s${seat}`) });
+    await stage(page, 'sold_out');
+    await look(page, 'queue-sold-out');
+    await page.getByRole('link', { name: 'Join the waitlist' }).click();
+    await page.waitForURL(`**/w/${id}`);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'queue: a browser without cryptography joins by e-mail, and one without JavaScript on a plain page': async () => {
+    const { id } = await announced(demo, { proof: 'normal' });
+    const linkFor = (email) => until('the link is written', async () => /\/q\/\S+/.exec((await letters(demo)).find((mail) => mail.to === email).text)[0], 30_000);
+    const page = await visitor({ ...PHONE, locale: 'tr-TR' });
+    await page.addInitScript(() => Object.defineProperty(crypto, 'subtle', { value: undefined }));
+    await page.goto(`${demo.url}/q/${id}`);
+    await stage(page, 'refused');
+    await look(page, 'queue-by-mail');
+    await page.locator('input[type=email]').fill(`old-${id}@example.org`);
+    await button(page, 'Bana bağlantı gönder').click();
+    await page.goto(demo.url + (await linkFor(`old-${id}@example.org`)));
+    await stage(page, 'gathering');
+
+    const plain = await visitor({ ...DESK, javaScriptEnabled: false });
+    await plain.goto(`${demo.url}/s/${id}`);
+    await plain.getByLabel('E-mail address').fill(`plain-${id}@example.org`);
+    await button(plain, 'Send me the link').click();
+    await plain.getByText('We’ve sent you the link.').waitFor();
+    await plain.goto(demo.url + (await linkFor(`plain-${id}@example.org`)));
+    await button(plain, 'Join the queue').click();
+    await plain.getByText('You’re in the right place.').waitFor();
+    await openSale(demo, id);
+    await plain.getByRole('link', { name: 'Choose your seats' }).waitFor({ timeout: 60_000 });
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'queue: staff turn it on, watch, pause and turn it off, and holds then take a proof of work': async () => {
+    const id = await houseOf(demo, 200);
+    const page = await clerk(demo, `/admin/house/${id}`);
+    await page.getByRole('link', { name: 'Queue', exact: true }).click();
+    await page.getByLabel('People a minute').fill('1');
+    await page.getByLabel('People from one network address').fill('1000');
+    await button(page, 'Save settings').click();
+    await page.getByText('Saved').waitFor();
+    await button(page, 'Turn the queue on').click();
+    await page.locator('h1[data-state=moving]').waitFor();
+    await crowd(demo, id, 30);
+    await button(page, 'Pause').click();
+    await page.locator('h1[data-state=paused]').waitFor();
+    await page.getByText(/^Likely to get seats: 2\d$/).waitFor();
+    await look(page, 'queue-staff');
+    await page.getByLabel('Bot check').selectOption('normal');
+    await button(page, 'Save settings').click();
+    await page.getByText('Saved').waitFor();
+    await button(page, 'Turn it off').click();
+    await button(page.getByRole('dialog'), 'Turn it off').click();
+    await page.locator('h1[data-state=off]').waitFor();
+    await clean(page);
+
+    const buyer = await visitor(PHONE);
+    const statuses = [];
+    buyer.on('response', (response) => response.url().endsWith('/holds') && statuses.push(response.status()));
+    await buyer.goto(`${demo.url}/s/${id}`);
+    await live(buyer);
+    await takeBest(buyer);
+    await buyer.waitForURL('**/c/*');
+    assert.deepEqual([statuses, buyer.complaints], [[403, 201], []]);
+  },
+
+  'queue: a place outlasts the node that gave it, which led the cluster': alone(async () => {
+    const { id } = await announced(demo, { paused: true });
+    const { leader, nodes } = await api(demo, 'GET', '/api/v1/cluster');
+    const at = demo.urls.indexOf(nodes.find((node) => node.id === leader).public_url);
+    await crowd(demo, id, 3);
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.urls[at]}/q/${id}`);
+    assert.equal(await numberOf(page), '4');
+    demo.kill(at);
+    try {
+      await until('another node opens the sale', () => openSale(demo, id), 30_000);
+      await stage(page, 'waiting');
+      assert.equal(await numberOf(page), '4');
+      assert.equal((await api(demo, 'GET', path(id, '/queue'))).draw.public, 4);
+    } finally {
+      await demo.restart(at);
+    }
+  }),
+});

@@ -1,0 +1,114 @@
+<!-- The queue of a showtime: turning it on, watching it, and steering it. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { type Problem, problemOf } from '../../api/problem';
+  import { day, time } from '../../i18n/format';
+  import { language } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Confirm from '../Confirm.svelte';
+  import Head from '../frame/Head.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { repeat } from '../repeat.svelte';
+  import { tell } from '../words';
+  import Settings from './Settings.svelte';
+  import { word } from './words';
+
+  let { id }: { id: string } = $props();
+  const READ_EVERY_MS = 2_000;
+
+  let control: Schemas['QueueControl'] | undefined = $state.raw();
+  let about: { title: string; date: string; zone: string } | undefined = $state.raw();
+  let problem: Problem | undefined = $state.raw();
+  let isEnding = $state(false);
+  const work = new Work();
+  const path = $derived({ params: { path: { showtime: id } } });
+  const n = (value: number) => new Intl.NumberFormat(language()).format(value);
+  const queue = $derived(control?.settings.enabled ? control.queue : undefined);
+  const moment = (at: string | null | undefined) => (at && about ? `${day(at, about.zone)}, ${time(at, about.zone)}` : '');
+  /** Everybody who has joined: past their turn, inside, waiting with a chance, and waiting without one. */
+  const parts = $derived.by(() => {
+    if (!control || !queue) return [];
+    const likely = Math.min(queue.waiting, control.enough_for);
+    return [['done', control.admitted - control.inside], ['inside', control.inside], ['likely', likely], ['unlikely', queue.waiting - likely]] as const;
+  });
+
+  async function load(): Promise<void> {
+    try {
+      const before = control;
+      const read = await given(client.GET('/api/v1/showtimes/{showtime}/queue/settings', path));
+      // What was saved meanwhile is newer.
+      if (control === before) control = read;
+      if (!about) {
+        const showtime = await given(client.GET('/api/v1/showtimes/{showtime}', path));
+        const zone = showtime.zone ?? 'UTC';
+        const event = await given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } }));
+        about = { title: event.title, date: `${day(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`, zone };
+      }
+      problem = undefined;
+    } catch (error) {
+      problem = problemOf(error);
+    }
+  }
+  repeat(READ_EVERY_MS, load);
+
+  const set = (change: Partial<Schemas['QueueSettings']>) => work.do(async () => {
+    const body = { ...control?.settings, ...change } as Schemas['QueueSettings'];
+    isEnding = false;
+    control = await given(client.PUT('/api/v1/showtimes/{showtime}/queue/settings', { ...path, body }));
+  });
+  const turnOff = () => (queue?.waiting ? (isEnding = true) : set({ enabled: false }));
+</script>
+
+{#if problem && !control}
+  <Head title={tell('queue')} />
+  <Refusal {problem} retry={() => location.reload()} />
+{:else if control && about}
+  <Head title={tell('queue')} window="{tell('queue')}: {about.title}" state={queue?.state ?? 'off'}>
+    {#snippet sub()}<a href="/admin/house/{id}">{about?.title}</a>, <Exact text={about?.date ?? ''} />{/snippet}
+    {#if queue}
+      <button class="button" type="button" disabled={work.busy} onclick={turnOff}>{word('queue.turn.off')}</button>
+      <button class="button main" type="button" disabled={work.busy} onclick={() => set({ paused: !control?.settings.paused })}>{word(control.settings.paused ? 'queue.resume' : 'queue.pause')}</button>
+    {:else}
+      <button class="button main" type="button" disabled={work.busy} onclick={() => set({ enabled: true })}>{word('queue.turn.on')}</button>
+    {/if}
+  </Head>
+  {#if work.problem ?? problem}<Refusal problem={(work.problem ?? problem) as Problem} />{/if}
+  <p class="lead" role="status">{word(`queue.is.${queue?.state ?? 'off'}`, { when: moment(queue?.state === 'early' ? queue.gathers_at : queue?.opens_at) })}</p>
+  {#if queue}
+    {#if control.health < 100 && queue.waiting && queue.state === 'moving'}<p class="note warn">{word('queue.slowed', { n: control.health })}</p>{/if}
+    {#if control.under_attack}<p class="note warn">{word('queue.attack')}</p>{/if}
+    <dl class="figures">
+      <div><dt>{word('queue.waiting')}</dt><dd data-figure="waiting">{n(queue.waiting)}</dd>{#if queue.takes_code}<dd>{word('queue.members', { n: control.members_waiting })}</dd>{/if}</div>
+      <div><dt>{word('queue.admitted')}</dt><dd data-figure="admitted">{n(control.admitted)}</dd><dd>{word('queue.speed', { n: control.per_minute })}</dd></div>
+      <div><dt>{word('queue.free')}</dt><dd>{n(queue.tiers.reduce((sum, tier) => sum + tier.free, 0))}</dd><dd>{word('queue.held', { n: queue.tiers.reduce((sum, tier) => sum + tier.held, 0) })}</dd></div>
+      <div><dt>{word('queue.partners')}</dt><dd>{n(control.partners_places)}</dd></div>
+    </dl>
+    {#if control.admitted + queue.waiting}
+      <div class="crowd" aria-hidden="true">{#each parts as [name, people] (name)}{#if people}<i class={name} style:flex-grow={people}></i>{/if}{/each}</div>
+      <ul class="plain row parts">{#each parts as [name, people] (name)}<li><i class={name}></i>{word(`queue.part.${name}`, { n: people })}</li>{/each}</ul>
+    {/if}
+    <p class="dim hash">{word('queue.hash')} <Exact text={queue.draw.seed_hash} /> <a href="/q/{id}?draw" target="_blank">{word('queue.check')}</a></p>
+  {/if}
+  <Settings settings={control.settings} busy={work.busy} onsave={(change) => set(change).then(() => !work.problem)} />
+  {#if isEnding}
+    <Confirm title={word('queue.end')} does={word('queue.turn.off')} busy={work.busy} onyes={() => set({ enabled: false })} onno={() => (isEnding = false)}>
+      <p>{word('queue.end.more', { n: queue?.waiting ?? 0 })}</p>
+    </Confirm>
+  {/if}
+{:else}
+  <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
+{/if}
+
+<style>
+  .crowd { display: flex; gap: 2px; block-size: 1.5rem; margin-block: var(--s4) var(--s2); }
+  .crowd i { min-inline-size: 4px; }
+  .parts { gap: var(--s1) var(--s5); margin-block-end: var(--s4); }
+  .parts i { display: inline-block; inline-size: 0.8em; block-size: 0.8em; margin-inline-end: 0.4em; }
+  i { border-radius: 3px; forced-color-adjust: none; }
+  .done { background: var(--ink-2); }
+  .inside { background: var(--ok); }
+  .likely { background: var(--accent); }
+  .unlikely { background: var(--hair); box-shadow: inset 0 0 0 1px var(--line); }
+  .hash { overflow-wrap: anywhere; }
+</style>

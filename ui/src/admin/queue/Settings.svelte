@@ -1,0 +1,41 @@
+<!-- The settings of a queue. They can be changed while it runs. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Schemas } from '../../api/client';
+  import { word } from './words';
+
+  type Settings = Schemas['QueueSettings'];
+  /** `onsave` says whether it worked. */
+  let { settings, busy, onsave }: { settings: Settings; busy: boolean; onsave: (change: Partial<Settings>) => Promise<boolean> } = $props();
+  /** Each number with its bounds. */
+  const NUMBERS = [['pace', 1, 60_000], ['turn_seconds', 10, 3_600], ['gather_minutes', 1, 10_080], ['per_address', 1, 1_000_000], ['members_share', 1, 100], ['partners_share', 0, 100]] as const;
+  const PROOFS = ['off', 'normal', 'hard'] as const;
+
+  // The figures are read again every few seconds, which must not undo what is being typed.
+  let form = $state(untrack(() => ({ ...settings })));
+  let isSaved = $state(false);
+
+  async function save(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const { enabled: _enabled, paused: _paused, ...change } = form;
+    isSaved = await onsave(change);
+  }
+</script>
+
+<h2 class="rule">{word('queue.settings')}</h2>
+<form onsubmit={save} oninput={() => (isSaved = false)}>
+  <div class="grid">
+    {#each NUMBERS as [name, min, max] (name)}
+      <div class="field"><label for={name}>{word(`queue.${name}`)}</label><input id={name} type="number" required {min} {max} aria-describedby="{name}-hint" bind:value={form[name]} /><span class="hint" id="{name}-hint">{word(`queue.${name}.hint`)}</span></div>
+    {/each}
+    <div class="field"><label for="code">{word('queue.code')}</label><input id="code" maxlength="32" autocomplete="off" aria-describedby="code-hint" bind:value={form.members_code} /><span class="hint" id="code-hint">{word('queue.code.hint')}</span></div>
+    <div class="field"><label for="proof">{word('queue.proof')}</label>
+      <select id="proof" aria-describedby="proof-hint" bind:value={form.proof}>{#each PROOFS as level (level)}<option value={level}>{word(`queue.proof.${level}`)}</option>{/each}</select>
+      <span class="hint" id="proof-hint">{word('queue.proof.hint')}</span></div>
+  </div>
+  <p class="row"><button class="button" disabled={busy}>{word('queue.save')}</button><span role="status">{isSaved ? word('queue.saved') : ''}</span></p>
+</form>
+
+<style>
+  .grid { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); gap: var(--s4) var(--s5); margin-block-end: var(--s4); }
+</style>
