@@ -11,6 +11,7 @@
 //! | `members` | who leads and who belongs to the cluster |
 //! | `buyers` `house` | the workload, and what it sells |
 //! | `desk` | staff at work on what was sold |
+//! | `cashier` `crowd` | a till, gift vouchers and bank transfers; the queue of an on-sale |
 //! | `line` | people who wait for seats that come back |
 //! | `people` | accounts, and programs that act for them |
 //! | `proofs` | second factors, passkeys and API keys |
@@ -32,7 +33,9 @@
 
 mod bank;
 mod buyers;
+mod cashier;
 mod clock;
+mod crowd;
 mod desk;
 mod disk;
 mod draw;
@@ -54,5 +57,5 @@ mod trap;
 mod viewer;
 mod work;
 
-pub use run::{Plan, run};
+pub use run::{Plan, run, run_busier};
 pub use trace::{SIMULATED, Traced};

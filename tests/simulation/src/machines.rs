@@ -160,6 +160,12 @@ impl Machines {
         self.up().into_iter().find_map(|i| look(&self.running(i)?.node.state()))
     }
 
+    /// Looks at the state of a node that has applied the log up to an index, if there is one.
+    pub(crate) fn know_since<T>(&self, index: u64, look: impl Fn(&booking::State) -> T) -> Option<T> {
+        let mut running = self.up().into_iter().filter_map(|i| self.running(i));
+        running.find(|running| running.node.state().index() >= index).map(|running| look(&running.node.state()))
+    }
+
     /// Waits until no node is just starting on a machine: it would go on with the program that was there before.
     pub(crate) async fn started(&self, i: usize) {
         let is_starting = || {

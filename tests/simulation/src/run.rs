@@ -12,6 +12,8 @@ use tokio::time::Instant;
 
 use crate::bank::Bank;
 use crate::buyers::{self, Client, Market};
+use crate::cashier::Cashier;
+use crate::crowd::Crowd;
 use crate::desk::Desk;
 use crate::draw::Draw;
 use crate::faults::Faults;
@@ -54,12 +56,21 @@ pub struct Plan {
 
 /// Runs a plan on this thread.
 pub fn run(plan: Plan) -> Traced {
+    run_with(plan, false)
+}
+
+/// The same with a queue and a till besides. They are left out of other runs, whose seeds are known to find things.
+pub fn run_busier(plan: Plan) -> Traced {
+    run_with(plan, true)
+}
+
+fn run_with(plan: Plan, is_busier: bool) -> Traced {
     raft::seed_thread(plan.seed);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
     runtime.block_on(async move {
         let trace = Trace::new(plan.keep_text);
         let machines = Machines::new(MACHINES, plan.seed, &trace);
-        phases(plan, &machines).await;
+        phases(plan, &machines, is_busier).await;
         let simulated_ms = trace.now_ms();
         trace.add(SIMULATED, simulated_ms);
         machines.tasks.end();
@@ -79,7 +90,7 @@ async fn until(within: Duration, mut met: impl FnMut() -> bool) -> bool {
     true
 }
 
-async fn phases(plan: Plan, machines: &Arc<Machines>) {
+async fn phases(plan: Plan, machines: &Arc<Machines>, is_busier: bool) {
     let market = Market::new(machines);
     if tokio::time::timeout(FOUNDED_WITHIN, found(plan, machines, &market)).await.is_err() {
         machines.trace.wrong("no cluster was founded in time".to_owned());
@@ -96,6 +107,10 @@ async fn phases(plan: Plan, machines: &Arc<Machines>) {
     machines.tasks.spawn(Holder::new(&market, Draw::new(plan.seed, 4_000)).run());
     machines.tasks.spawn(Desk::new(&market, Draw::new(plan.seed, 3_000)).run());
     machines.tasks.spawn(Line::new(&market, Draw::new(plan.seed, 4_000)).run());
+    if is_busier {
+        machines.tasks.spawn(Crowd::new(&market, Draw::new(plan.seed, 5_000)).run());
+        machines.tasks.spawn(Cashier::new(&market, Draw::new(plan.seed, 6_000)).run());
+    }
     machines.tasks.spawn(check_now_and_then(Arc::clone(machines)));
     machines.tasks.spawn(look_around(Arc::clone(machines)));
     let mut draw = Draw::new(plan.seed, 3);

@@ -1,7 +1,7 @@
 //! A few seeds for every change, always the same ones. `cargo xtask nightly` tries some that nobody has tried; many are
 //! `cargo xtask simulate`.
 
-use simulation::{Plan, run};
+use simulation::{Plan, run, run_busier};
 
 /// Simulated seconds with faults of each seed.
 const FAULTS_S: u64 = 20;
@@ -52,4 +52,20 @@ fn promises_hold_under_faults() {
 #[test]
 fn what_was_wrong_once_is_not_again() {
     holds(FOUND, FOUND_FAULTS_S);
+}
+
+#[test]
+fn queues_and_the_books_hold_under_faults() {
+    let mut counts = std::collections::BTreeMap::new();
+    for seed in 41..45 {
+        let traced = run_busier(plan(seed, FAULTS_S));
+        assert!(traced.wrong.is_empty(), "seed {seed}: {:#?}", traced.wrong);
+        for (name, count) in traced.counts {
+            *counts.entry(name).or_insert(0) += count;
+        }
+    }
+    let queue = ["people drawn", "people late for the draw", "holds in a turn", "holds out of turn refused"];
+    for name in queue.into_iter().chain(["tills closed", "gift vouchers spent", "transfers paid", "leader changes"]) {
+        assert!(counts.get(name).is_some_and(|count| *count > 0), "no {name}: {counts:#?}");
+    }
 }
