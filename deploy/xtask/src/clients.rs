@@ -19,8 +19,9 @@ struct Script {
 }
 
 /// Those that run with every change.
-const SCRIPTS: [Script; 6] = [
+const SCRIPTS: [Script; 7] = [
     Script { file: "tests/clients/books.py", imports: "openpyxl, pypdf" },
+    Script { file: "tests/clients/draw.py", imports: "altcha" },
     Script { file: "tests/clients/webhooks.py", imports: "standardwebhooks" },
     Script {
         file: "tests/clients/tickets.py",
