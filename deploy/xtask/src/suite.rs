@@ -116,8 +116,8 @@ fn clippy(lane: &Lane<'_>) -> Result<()> {
     let lint = |name: &str, targets: &[&str]| {
         let mut command = step::cargo();
         command.args(["clippy", "--quiet", "--workspace"]).args(targets).args(["--", "--deny", "warnings"]);
-        // At idle priority most of this time is spent waiting for the processor.
-        lane.run(name, &mut command, 45 * MINUTE)
+        // At idle priority this may have to wait for the processor until all other checks have ended.
+        lane.run(name, &mut command, 75 * MINUTE)
     };
     lint("lints", &["--all-targets"])?;
     // `--all-targets` leaves out what `cargo test` leaves out.
