@@ -238,7 +238,6 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
             Bound::Included(k) | Bound::Excluded(k) => self.chunks.partition_point(|(first, _)| first <= k),
             Bound::Unbounded => self.chunks.len(),
         };
-        let within = range.clone();
         self.chunks
             .get(from..upto.max(from))
             .unwrap_or_default()
@@ -249,15 +248,21 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
                     Bound::Excluded(k) => chunk.partition_point(|(x, _)| x <= k),
                     Bound::Unbounded => 0,
                 };
-                chunk.get(low..).unwrap_or_default().iter()
+                let high = match range.end_bound() {
+                    Bound::Included(k) => chunk.partition_point(|(x, _)| x <= k),
+                    Bound::Excluded(k) => chunk.partition_point(|(x, _)| x < k),
+                    Bound::Unbounded => chunk.len(),
+                };
+                chunk.get(low..high).unwrap_or_default().iter()
             })
             .map(|(k, v)| (k, v))
-            .filter(move |(k, _)| within.contains(k))
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use std::cell::Cell;
+    use std::cmp::Ordering;
     use std::collections::BTreeMap;
 
     use super::*;
@@ -302,6 +307,32 @@ mod tests {
             }
             assert!(ours.range(100..).eq(model.range(100..)));
         }
+    }
+
+    #[test]
+    fn a_range_is_found_without_walking_through_its_chunk() {
+        /// A key that counts its comparisons.
+        #[derive(Clone, Copy, PartialEq, Eq)]
+        struct Counted(u64);
+        thread_local!(static COMPARED: Cell<u32> = const { Cell::new(0) });
+        impl Ord for Counted {
+            fn cmp(&self, other: &Self) -> Ordering {
+                COMPARED.set(COMPARED.get() + 1);
+                self.0.cmp(&other.0)
+            }
+        }
+        impl PartialOrd for Counted {
+            fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+                Some(self.cmp(other))
+            }
+        }
+        let mut map: ChunkMap<Counted, u64> = ChunkMap::default();
+        for key in 0..10_000 {
+            map.insert(Counted(key), key);
+        }
+        COMPARED.set(0);
+        assert_eq!(map.range(Counted(1)..=Counted(2)).next_back().map(|(_, value)| *value), Some(2));
+        assert!(COMPARED.get() < 50, "{} comparisons", COMPARED.get());
     }
 
     #[test]
