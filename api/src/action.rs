@@ -19,7 +19,7 @@ use crate::caller::Caller;
 use crate::edge::RequestId;
 use crate::idempotency;
 use crate::mismatch::plainly;
-use crate::peer::Peer;
+use crate::peer::{Peer, site};
 use crate::problem::{Kind, Problem};
 use crate::reading::query;
 use crate::visit::Visit;
@@ -84,6 +84,11 @@ impl Action {
     /// The same, with whether that is a proxy.
     pub(crate) fn sender(&self) -> Option<Peer> {
         Visit::of(&self.parts)?.peer
+    }
+
+    /// The network that it comes from, unless all that is known is a proxy.
+    pub(crate) fn site(&self) -> Option<u128> {
+        self.sender().filter(|peer| !peer.is_proxy).map(|peer| site(peer.address))
     }
 
     /// Counts a letter that it has sent to whatever address it names, without any payment; refuses one too many.

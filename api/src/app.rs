@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use axum::http::HeaderMap;
 use booking::contacts::Way;
-use booking::{Command, State};
+use booking::{Actor, Command, Request, State};
 use raft::{Answer, Clock, Cluster, FormerSecret, SystemClock};
 
 use crate::accounts::attempts::Attempts;
@@ -19,6 +19,7 @@ use crate::action::Action;
 use crate::audit::Guesses;
 use crate::certificate::{Certificate, TlsFiles};
 use crate::error::Error;
+use crate::idempotency;
 use crate::images::Sent;
 use crate::issuer::access::Known;
 use crate::issuer::ring::Ring;
@@ -397,4 +398,9 @@ pub(crate) const BEHIND: Duration = Duration::from_secs(2);
 /// and not from the system each time: that call was made for every request.
 pub(crate) fn draw() -> u128 {
     rand::random()
+}
+
+/// A command that the node gives on nobody's behalf. It takes effect once, however often it has to be forwarded.
+pub(crate) fn own_request(command: Command) -> Request {
+    Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None }
 }

@@ -22,7 +22,7 @@ use tokio::sync::Notify;
 use utoipa::ToSchema;
 
 use crate::action::Action;
-use crate::app::App;
+use crate::app::{App, own_request};
 use crate::edge::LOG_INDEX;
 use crate::hex::hex;
 use crate::idempotency;
@@ -345,7 +345,7 @@ pub(crate) fn guessed(app: &App, action: &Action, email: &str, what: booking::au
 
 /// Has the node say something to the rules in a moment, where nobody can wait for it.
 pub(crate) fn later(app: &App, command: Command) {
-    push(app, Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None });
+    push(app, own_request(command));
 }
 
 fn push(app: &App, request: Request) {
@@ -377,10 +377,7 @@ pub(crate) async fn forget_old(app: &App) -> Infallible {
         let until_ms = app.now_ms().saturating_sub(app.config.audit_kept.as_millis() as u64);
         let due = app.cluster.state().deed_before(until_ms).is_some();
         if due {
-            let command = Command::ForgetDeeds(until_ms);
-            let request =
-                Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None };
-            drop(app.cluster.propose(0, request).await);
+            drop(app.cluster.propose(0, own_request(Command::ForgetDeeds(until_ms))).await);
         }
         tokio::time::sleep(if due { PAUSE } else { LOOK_EACH }).await;
     }

@@ -282,6 +282,11 @@ impl Caller {
         self.organization_with(&[Scope::Read, Scope::Catalogue]) == Some(organization)
     }
 
+    /// Whether it may sell for the organization.
+    pub(crate) fn sells(&self, organization: OrganizationId) -> bool {
+        self.organization_with(&[Scope::Sell]) == Some(organization)
+    }
+
     /// Whether it may read the organization's orders.
     pub(crate) fn reads_orders(&self, organization: OrganizationId) -> bool {
         self.organization_with(&[Scope::Read, Scope::Sell]) == Some(organization)

@@ -6,17 +6,16 @@ use std::convert::Infallible;
 use std::sync::{Mutex, PoisonError};
 
 use axum::extract::State as Shared;
-use booking::command::{Actor, CreateApiKey, RevokeApiKey};
+use booking::command::{CreateApiKey, RevokeApiKey};
 use booking::ids::{KeyId, OrganizationId};
 use booking::keys::{ApiKey, Scope};
-use booking::{Command, Request, limits};
+use booking::{Command, limits};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
 use utoipa::ToSchema;
 
 use crate::action::Action;
-use crate::app::{App, BEHIND};
-use crate::idempotency;
+use crate::app::{App, BEHIND, own_request};
 use crate::lists::{ListQuery, Page, page};
 use crate::outcome::Outcome;
 use crate::problem::Problem;
@@ -247,8 +246,7 @@ pub(crate) async fn tell_used(app: &App) -> Infallible {
         if keys.is_empty() {
             continue;
         }
-        let command = Command::MarkKeysUsed(keys);
-        let request = Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None };
+        let request = own_request(Command::MarkKeysUsed(keys));
         // What could not be told now is told with the next key, or within the hour.
         drop(app.cluster.propose(0, request).await);
     }

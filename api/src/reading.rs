@@ -79,6 +79,12 @@ impl Reading {
     }
 }
 
+/// The two-letter languages that `Accept-Language` names, in its order and in lower case.
+pub(crate) fn languages(headers: &HeaderMap) -> impl Iterator<Item = String> {
+    let wanted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    wanted.split(',').filter_map(|range| range.trim().get(..2)).map(str::to_ascii_lowercase)
+}
+
 /// The query of an address.
 pub(crate) fn query<T: DeserializeOwned>(uri: &Uri) -> Result<T, Problem> {
     Query::try_from_uri(uri).map(|Query(query)| query).map_err(|error| {

@@ -10,14 +10,14 @@ use booking::command::SetImageLook;
 use booking::ids::ImageId;
 use booking::images::{Focus, Image, ImageLook};
 use booking::keys::Scope;
-use booking::{Actor, Command, Request, State};
+use booking::{Command, State};
 use pictures::{Paper, ink};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{ImageJson, view};
 use crate::action::Action;
-use crate::app::App;
+use crate::app::{App, own_request};
 use crate::hex::hex;
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
@@ -135,9 +135,7 @@ pub(crate) async fn catch_up(app: &App) -> Infallible {
             let Ok(paper) = paper_of(app, &image).await else { continue };
             let look = look(paper, Focus::default());
             let command = Command::SetImageLook(SetImageLook { organization: image.organization, id: image.id, look });
-            let idempotency = Some(idempotency::minted());
-            let request = Request { actor: Actor::Node, idempotency, command, origin: None };
-            if app.cluster.propose(image.organization.0, request).await.is_err() {
+            if app.cluster.propose(image.organization.0, own_request(command)).await.is_err() {
                 break;
             }
         }

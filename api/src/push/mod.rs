@@ -8,14 +8,13 @@ mod encrypt;
 mod signer;
 
 use axum::http::Uri;
+use booking::Command;
 use booking::command::{ChangeContact, ContactChange};
 use booking::contacts::browser;
 use booking::letters::Mail;
-use booking::{Actor, Command, Request};
 use serde_json::json;
 
-use crate::app::App;
-use crate::idempotency;
+use crate::app::{App, own_request};
 use crate::letters::short;
 use crate::programme::base;
 pub(crate) use signer::Signer;
@@ -104,8 +103,7 @@ pub(crate) async fn gone(app: &App, mail: &Mail) {
     let Some(browser) = browser(&mail.to) else { return };
     let Some(id) = app.cluster.state().subscription(mail.id).map(|(id, _)| id) else { return };
     let change = ChangeContact { id, organization: None, change: ContactChange::WithoutBrowser(browser) };
-    let (command, idempotency) = (Command::ChangeContact(Box::new(change)), Some(idempotency::minted()));
-    let request = Request { actor: Actor::Node, idempotency, command, origin: None };
+    let request = own_request(Command::ChangeContact(Box::new(change)));
     if let Err(error) = app.cluster.propose(0, request).await {
         // The next notification to it tells the same.
         tracing::debug!(%error, "cannot remove an expired notification subscription yet");

@@ -4,7 +4,6 @@
 use booking::Rejection;
 use booking::catalogue::Showtime;
 use booking::ids::{HoldId, ShowtimeId};
-use booking::keys::Scope;
 use booking::queues::{Entrance, Phase, Proof, Standing};
 use booking::rejection::Conflict;
 
@@ -56,10 +55,6 @@ async fn entrance(app: &App, action: &Action, id: ShowtimeId) -> Result<Option<E
     Ok(found.filter(|(_, standing)| matches!(standing, Standing::Admitted { .. })).map(|(entrance, _)| entrance))
 }
 
-fn sells(action: &Action, showtime: &Showtime) -> bool {
-    action.caller.organization_with(&[Scope::Sell]) == Some(showtime.organization)
-}
-
 pub(crate) async fn check(app: &App, action: &Action, showtime: &Showtime) -> Result<Terms, Problem> {
     let id = showtime.id;
     let Some(queue) = app.cluster.state().queue(id).cloned() else { return Ok(Terms::Open) };
@@ -72,11 +67,14 @@ pub(crate) async fn check(app: &App, action: &Action, showtime: &Showtime) -> Re
         let is_closed = || app.cluster.state().queue_phase(id, app.now_ms()) == Phase::Closed;
         return match entrance(app, action, id).await? {
             Some(entrance) => Ok(Terms::Admitted(entrance)),
-            None if sells(action, showtime) || is_closed() => Ok(Terms::Open),
+            None if action.caller.sells(showtime.organization) || is_closed() => Ok(Terms::Open),
             None => Err(required(app, id)),
         };
     }
-    if queue.settings.proof == Proof::Off || sells(action, showtime) || action.caller.signed_in().is_some() {
+    if queue.settings.proof == Proof::Off
+        || action.caller.sells(showtime.organization)
+        || action.caller.signed_in().is_some()
+    {
         return Ok(Terms::Open);
     }
     let demand = Demand { level: queue.settings.proof, purpose: &format!("hold {id}"), seen: 0 };
@@ -95,7 +93,7 @@ pub(crate) async fn check_waitlist(app: &App, action: &Action, showtime: &Showti
         let queue = state.queue(showtime.id).filter(|queue| queue.settings.is_on);
         queue.is_some_and(|queue| queue.waiting() > 0 && state.held_from_queue(queue) > 0)
     };
-    if !is_contested || sells(action, showtime) {
+    if !is_contested || action.caller.sells(showtime.organization) {
         return Ok(());
     }
     match admission(app, action, showtime.id).await? {

@@ -20,7 +20,6 @@ use crate::action::Action;
 use crate::app::App;
 use crate::metrics::Class;
 use crate::names;
-use crate::peer::site;
 use crate::problem::{Kind, Problem};
 use crate::reading::Id;
 use crate::reply::Reply;
@@ -85,10 +84,7 @@ fn line(app: &App, action: &Action, queue: &Queue, code: Option<&str>) -> Result
 /// network's address cannot shut them out. From a day after the draw, each day starts afresh.
 fn site_of(app: &App, action: &Action, (id, queue): (ShowtimeId, &Queue), has_mailbox: bool) -> u64 {
     let day = queue.drawn_at_ms.map_or(0, |at_ms| app.now_ms().saturating_sub(at_ms) / DAY_MS);
-    action
-        .sender()
-        .filter(|peer| !peer.is_proxy)
-        .map_or(0, |peer| tickets::pseudonym(app, id, &format!("site {} {has_mailbox} {day}", site(peer.address))))
+    action.site().map_or(0, |site| tickets::pseudonym(app, id, &format!("site {site} {has_mailbox} {day}")))
 }
 
 /// Whether somebody keeps the number that they have. They get a new one after their turn, or to become a member before it.

@@ -53,8 +53,7 @@ enum News {
 }
 
 pub(crate) async fn answer(app: &App, id: ShowtimeId, request: Request) -> Result<Response, Problem> {
-    let language = request.headers().get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
-    let words = Words::of(language.unwrap_or_default());
+    let words = Words::of(request.headers());
     let query: Fields = serde_urlencoded::from_str(request.uri().query().unwrap_or_default()).unwrap_or_default();
     let (mut ticket, mut pass) =
         (query.ticket.or_else(|| cookie(request.headers(), COOKIE).map(str::to_owned)), query.pass);

@@ -1,5 +1,9 @@
 //! The texts of the queue's page without JavaScript.
 
+use axum::http::HeaderMap;
+
+use crate::reading::languages;
+
 pub(super) struct Words {
     pub(super) language: &'static str,
     pub(super) early: &'static str,
@@ -122,10 +126,8 @@ const TURKISH: Words = Words {
 
 impl Words {
     /// The first of ours that an `Accept-Language` header names; English if there is none.
-    pub(super) fn of(accepted: &str) -> &'static Self {
-        let mut wanted = accepted.split(',').filter_map(|range| range.trim().get(..2));
-        let ours =
-            |tag: &str| [&ENGLISH, &GERMAN, &TURKISH].into_iter().find(|of| of.language.eq_ignore_ascii_case(tag));
-        wanted.find_map(ours).unwrap_or(&ENGLISH)
+    pub(super) fn of(headers: &HeaderMap) -> &'static Self {
+        let ours = |language: String| [&ENGLISH, &GERMAN, &TURKISH].into_iter().find(|of| of.language == language);
+        languages(headers).find_map(ours).unwrap_or(&ENGLISH)
     }
 }

@@ -17,7 +17,6 @@ use axum::extract::State as Shared;
 use booking::State;
 use booking::admission::Way;
 use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId, TicketId};
-use booking::keys::Scope;
 use booking::orders::{Order, Ticket, TicketPlace, TicketState};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -171,7 +170,7 @@ fn may_enter(app: &App, caller: &Caller, order: &Order, ticket: &Ticket) -> Resu
     if !ticket.is_valid() {
         return Err(Kind::Conflict.detail("the ticket has been refunded and no longer has a code"));
     }
-    if caller.organization_with(&[Scope::Sell]) == Some(order.organization) || caller.has_ticket(app, ticket) {
+    if caller.sells(order.organization) || caller.has_ticket(app, ticket) {
         return Ok(());
     }
     if ticket.holder.is_some() {

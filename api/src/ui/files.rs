@@ -11,6 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::compression::takes;
 use crate::hex::hex;
+use crate::reading::languages;
 
 /// A file: its address, its bytes, and packed with brotli if that is shorter.
 type Built = (&'static str, &'static [u8], Option<&'static [u8]>);
@@ -101,8 +102,7 @@ impl Files {
     /// wants and the UI has. So they are fetched beside its program, and not after it: on a phone that saves round trips.
     pub(super) fn links(&self, path: &str, headers: &HeaderMap) -> String {
         let word = path.trim_start_matches('/').split('/').next().unwrap_or_default();
-        let wanted = headers.get(header::ACCEPT_LANGUAGE).and_then(|v| v.to_str().ok()).unwrap_or_default();
-        let words = wanted.split(',').find_map(|range| self.pieces.words.get(range.trim().get(..2)?));
+        let words = languages(headers).find_map(|language| self.pieces.words.get(&language));
         let pieces = [words.or_else(|| self.pieces.words.get("en")), self.pieces.pages.get(word)];
         let link = |file: &String| {
             let styles = media_type(file).starts_with("text/css");

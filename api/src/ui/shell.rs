@@ -244,6 +244,7 @@ pub(super) async fn page(app: &App, request: &Parts, found: bool) -> Option<Resp
             Err(_) => false,
         };
     } else if let Some(id) = queued_at(app, path) {
+        // The plan is not preloaded: most who come here have to wait, and many will never see it.
         of_showtime(app, id, &mut content).await;
         let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
         content.without_scripts(&format!("/q/{id}/plain{query}"));

@@ -270,7 +270,7 @@ pub(crate) async fn join(
     let organization = house.showtime.organization;
     let wishes = body.wishes.read(&house)?;
     gate::check_waitlist(&app, &action, &house.showtime).await?;
-    let is_staff = action.caller.organization_with(&[Scope::Sell]) == Some(organization);
+    let is_staff = action.caller.sells(organization);
     let is_theirs = action.caller.signed_in().is_some_and(|who| who.user.has(&buyer.email));
     if !is_staff && !is_theirs {
         action.sends_letter(&app)?;

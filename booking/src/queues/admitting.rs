@@ -53,7 +53,7 @@ pub enum Standing {
     Lapsed,
 }
 
-/// What only time has made necessary, apart from admitting people.
+/// Work that falls due as time passes, besides admitting people.
 #[derive(Clone, Copy)]
 enum Chore {
     Draw,

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
   import { type Problem, problemOf } from '../api/problem';
-  import { day, time } from '../i18n/format';
   import { language } from '../i18n/words.svelte';
   import { save } from '../parts/download';
   import Exact from '../parts/Exact.svelte';
+  import { type About, readAbout } from './about';
   import Confirm from './Confirm.svelte';
   import ExtraDate from './extra/ExtraDate.svelte';
   import Head from './frame/Head.svelte';
@@ -21,7 +21,7 @@
   let list: Schemas['Waitlist'] | undefined = $state.raw();
   let entries: Schemas['WaitlistEntry'][] = $state.raw([]);
   let more = $state(false);
-  let about: { title: string; date: string } | undefined = $state.raw();
+  let about: About | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   let refused: Problem | undefined = $state.raw();
   let busy = $state(false);
@@ -38,12 +38,7 @@
         given(client.GET('/api/v1/showtimes/{showtime}/waitlist/entries', { params: { ...path.params, query: { limit: SHOWN } } })),
       ]);
       [list, entries, more] = [now, page.items, !!page.next_cursor];
-      if (!about) {
-        const showtime = await given(client.GET('/api/v1/showtimes/{showtime}', path));
-        const zone = showtime.zone ?? 'UTC';
-        const event = await given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } }));
-        about = { title: event.title, date: `${day(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}` };
-      }
+      about ??= await readAbout(id);
       problem = undefined;
     } catch (error) {
       problem = problemOf(error);

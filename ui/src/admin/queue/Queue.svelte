@@ -6,6 +6,7 @@
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { type About, readAbout } from '../about';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
@@ -18,7 +19,7 @@
   const READ_EVERY_MS = 2_000;
 
   let control: Schemas['QueueControl'] | undefined = $state.raw();
-  let about: { title: string; date: string; zone: string } | undefined = $state.raw();
+  let about: About | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   let isEnding = $state(false);
   const work = new Work();
@@ -39,12 +40,7 @@
       const read = await given(client.GET('/api/v1/showtimes/{showtime}/queue/settings', path));
       // What was saved meanwhile is newer.
       if (control === before) control = read;
-      if (!about) {
-        const showtime = await given(client.GET('/api/v1/showtimes/{showtime}', path));
-        const zone = showtime.zone ?? 'UTC';
-        const event = await given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } }));
-        about = { title: event.title, date: `${day(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`, zone };
-      }
+      about ??= await readAbout(id);
       problem = undefined;
     } catch (error) {
       problem = problemOf(error);
