@@ -8,6 +8,7 @@ const path = (id, rest = '') => `/api/v1/showtimes/${id}${rest}`;
 const steer = (demo, id, settings) => api(demo, 'PUT', path(id, '/queue/settings'), { enabled: true, per_address: 1_000, ...settings });
 const stage = (page, name) => page.locator(`h1[data-stage=${name}]`).waitFor();
 const numberOf = (page) => page.locator('[data-number]').getAttribute('data-number');
+const ticketOf = (page, id) => page.evaluate((name) => JSON.parse(localStorage.getItem(name)).ticket, `usher.queue.${id}`);
 const openSale = (demo, id) => api(demo, 'PATCH', path(id), { on_sale_from: null });
 
 /** A date with a queue whose sale opens in 20 minutes, known to every node. */
@@ -19,6 +20,8 @@ async function announced(demo, settings) {
 }
 /** So many others join. */
 const crowd = (demo, id, count) => Promise.all(Array.from({ length: count }, () => api(demo, 'POST', path(id, '/queue/tickets'), { visitor: crypto.randomUUID() })));
+/** Where the link that was e-mailed to somebody leads. */
+const linkFor = (demo, email) => until('the link is written', async () => /\/q\/\S+/.exec((await letters(demo)).find((mail) => mail.to === email).text)[0], 30_000);
 
 export const queues = (demo) => ({
   'queue: an early buyer is drawn, keeps the place in any tab or device, checks the draw and buys': async () => {
@@ -43,7 +46,7 @@ export const queues = (demo) => ({
     const ahead = await page.locator('[data-ahead]').textContent();
     assert.ok((await page.title()).startsWith(`(${ahead}) `));
     await look(page, 'queue-waiting');
-    const ticket = await page.evaluate((name) => JSON.parse(localStorage.getItem(name)).ticket, `usher.queue.${id}`);
+    const ticket = await ticketOf(page, id);
     const laptop = await visitor(DESK);
     await laptop.goto(`${demo.urls[1]}/q/${id}#${ticket}`);
     assert.deepEqual([await numberOf(laptop), await laptop.locator('[data-ahead]').textContent()], ['1', ahead]);
@@ -79,12 +82,17 @@ export const queues = (demo) => ({
     await page.goto(`${demo.url}/s/${id}`);
     await page.getByRole('heading', { name: 'Your place: 6' }).waitFor();
     await page.getByRole('status').filter({ hasText: 'People ahead of you: 4.' }).waitFor({ state: 'attached' });
+    // A link from an e-mail does not make a second person of somebody who has a place.
+    await api(demo, 'POST', path(id, '/queue/links'), { email: `late-${id}@example.org` });
+    await page.goto(demo.url + (await linkFor(demo, `late-${id}@example.org`)));
+    const first = await ticketOf(page, id);
     await page.getByLabel('Members’ code').fill('foes');
     await button(page, 'Move to the members’ line').tap();
     await page.getByText('That is not the members’ code.').waitFor();
     await page.getByLabel('Members’ code').fill('friends');
     await button(page, 'Move to the members’ line').tap();
     await page.locator('[data-line=members][data-number="1"]').waitFor();
+    assert.equal((await api(demo, 'GET', path(id, '/queue?consistency=linearizable'), undefined, { more: { 'x-queue-ticket': first } })).ticket.line, 'members');
 
     await api(demo, 'POST', path(id, '/blocks'), { places: Array.from({ length: 200 }, (_, seat) => `r0s${seat}`) });
     await stage(page, 'sold_out');
@@ -96,7 +104,6 @@ export const queues = (demo) => ({
 
   'queue: a browser without cryptography joins by e-mail, and one without JavaScript on a plain page': async () => {
     const { id } = await announced(demo, { proof: 'normal' });
-    const linkFor = (email) => until('the link is written', async () => /\/q\/\S+/.exec((await letters(demo)).find((mail) => mail.to === email).text)[0], 30_000);
     const page = await visitor({ ...PHONE, locale: 'tr-TR' });
     await page.addInitScript(() => Object.defineProperty(crypto, 'subtle', { value: undefined }));
     await page.goto(`${demo.url}/q/${id}`);
@@ -104,7 +111,7 @@ export const queues = (demo) => ({
     await look(page, 'queue-by-mail');
     await page.locator('input[type=email]').fill(`old-${id}@example.org`);
     await button(page, 'Bana bağlantı gönder').click();
-    await page.goto(demo.url + (await linkFor(`old-${id}@example.org`)));
+    await page.goto(demo.url + (await linkFor(demo, `old-${id}@example.org`)));
     await stage(page, 'gathering');
 
     const plain = await visitor({ ...DESK, javaScriptEnabled: false });
@@ -112,7 +119,7 @@ export const queues = (demo) => ({
     await plain.getByLabel('E-mail address').fill(`plain-${id}@example.org`);
     await button(plain, 'Send me the link').click();
     await plain.getByText('We’ve sent you the link.').waitFor();
-    await plain.goto(demo.url + (await linkFor(`plain-${id}@example.org`)));
+    await plain.goto(demo.url + (await linkFor(demo, `plain-${id}@example.org`)));
     await button(plain, 'Join the queue').click();
     await plain.getByText('You’re in the right place.').waitFor();
     await openSale(demo, id);

@@ -60,15 +60,20 @@ export class Place {
   /** Joins, joins again after a turn, or moves to the members' line. */
   async join(code?: string): Promise<void> {
     const { showtime, link } = this;
-    const body = { visitor: queued(showtime).visitor ?? drawn(), ...(link.pass ? { pass: link.pass } : {}), ...(code ? { code } : {}) };
-    const ask = (more: Record<string, string> = {}) =>
-      given(client.POST('/api/v1/showtimes/{showtime}/queue/tickets', { params: { path: { showtime } }, headers: { ...queueTicket(showtime), ...more }, body }));
+    const ask = (pass: string | undefined, more: Record<string, string> = {}) => {
+      const body = { visitor: queued(showtime).visitor ?? drawn(), ...(pass ? { pass } : {}), ...(code ? { code } : {}) };
+      return given(client.POST('/api/v1/showtimes/{showtime}/queue/tickets', { params: { path: { showtime } }, headers: { ...queueTicket(showtime), ...more }, body }));
+    };
+    const prove = async (error: unknown) => {
+      if (problemOf(error).code !== 'proof-required') throw error;
+      this.isProving = true;
+      return (await import('./proof')).withProof(error, (more) => ask(undefined, more));
+    };
+    const usePass = (error: unknown) => (link.pass && problemOf(error).code === 'proof-required' ? ask(link.pass) : Promise.reject(error));
     try {
-      this.learn(await ask().catch(async (error: unknown) => {
-        if (problemOf(error).code !== 'proof-required') throw error;
-        this.isProving = true;
-        return (await import('./proof')).withProof(error, ask);
-      }));
+      // A pass may stand for another person than the ticket does, so a browser with a place uses it only as a last resort.
+      const hasPlace = this.queue && rank(this.queue) < Infinity;
+      this.learn(await ask(hasPlace ? undefined : link.pass).catch(prove).catch(usePass));
       this.refusal = undefined;
     } catch (error) {
       if (LASTING.includes(problemOf(error).code)) this.refusal = problemOf(error);
