@@ -1,13 +1,14 @@
-//! How fast the pages are, on this machine: `npm run bench [-- load|house|frames|pixels|editor [SEATS]]`, best with USHER_BIN=…/target/dist/usher and nothing else running.
+//! How fast the pages are, on this machine: `npm run bench [-- load|house|frames|pixels|proof|editor [SEATS]]`, best with USHER_BIN=…/target/dist/usher and nothing else running.
 //! - load: on a slow phone (150 ms, 1.6 Mbit/s, a quarter of the processor) the programme: largest paint, list to be seen, what
 //!   jumps; and the seat map of a theatre, from its address until it is live
 //! - house: a house of 60,000 seats until it is drawn; from a click on a seat to its mark; what it takes
 //! - frames: a house of 20,000 and one of 60,000 seats dragged while so many seats change a second, the latter also on a phone
 //!   (twice the pixels, a quarter of the processor); and what it takes of the processor while nobody touches it
 //! - pixels: from asking for a seat until every map shows it, drawn
+//! - proof: one try of a proof of work, here and on a slow phone (a quarter of the processor)
 //! - editor: selecting, painting, moving, panning and zooming in a seating plan of 5,000 seats
 import { editor } from './bench-editor.mjs';
-import { houseOf, showtimeLike, startDemo } from './demo.mjs';
+import { api, houseOf, showtimeLike, startDemo } from './demo.mjs';
 import { close, DESK, live, visitor } from './visitor.mjs';
 
 const LOADS = 5;
@@ -17,6 +18,7 @@ const TOGETHER = 10;
 const HOLDS = 60;
 const DRAG_MS = 6_000;
 const CLICKS = 60;
+const PROOFS = 20;
 
 const demo = await startDemo();
 const at = (times, share) => [...times].sort((a, b) => a - b)[Math.min(times.length - 1, Math.floor(times.length * share))];
@@ -191,12 +193,29 @@ async function pixels() {
   await page.context().close();
 }
 
+/** Chromium slows down only the page's own thread, and cryptography runs on another. So this measures at full speed and multiplies. */
+async function proof() {
+  const id = await houseOf(demo, 200);
+  await api(demo, 'PUT', `/api/v1/showtimes/${id}/queue/settings`, { enabled: true, paused: true, proof: 'normal', per_address: 1_000 });
+  const solved = [];
+  for (let i = 0; i < PROOFS; i++) {
+    const page = await visitor(DESK);
+    const proved = page.waitForRequest((request) => 'x-altcha' in request.headers(), { timeout: 120_000 });
+    await page.goto(`${demo.url}/q/${id}`);
+    solved.push(JSON.parse(atob((await proved).headers()['x-altcha'])).solution);
+    await page.context().close();
+  }
+  const [tries, took] = [solved.reduce((sum, { counter }) => sum + counter + 1, 0), solved.reduce((sum, { time }) => sum + time, 0)];
+  console.log(`proof   a try takes ${ms(took / tries)} here and ${ms((4 * took) / tries)} on a slow phone, over ${tries} tries`);
+}
+
 const wanted = process.argv[2] ?? '';
 try {
   if ('load'.startsWith(wanted)) await load();
   if ('house'.startsWith(wanted)) await house(60_000);
   if ('frames'.startsWith(wanted)) for (const [seats, way] of [[20_000, 'dragged'], [60_000, 'dragged'], [60_000, 'phone'], [60_000, 'still']]) await frames(seats, way);
   if ('pixels'.startsWith(wanted)) await pixels();
+  if ('proof'.startsWith(wanted)) await proof();
   if ('editor'.startsWith(wanted)) {
     const seats = Number(process.argv[3] ?? 5_000);
     for (const [what, times] of Object.entries(await editor(demo, seats))) console.log(`editor  ${seats} seats, ${what}: p50 ${ms(at(times, 0.5))}, p95 ${ms(at(times, 0.95))} of ${times.length}`);

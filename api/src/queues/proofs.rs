@@ -15,15 +15,15 @@ use serde_json::{Value, json};
 use crate::action::Action;
 use crate::app::{App, draw};
 use crate::hex::hex;
-use crate::peer::site;
 use crate::problem::{Kind, Problem};
 use crate::readers::Readers;
 use crate::tokens::Derived;
 
 /// Rounds of PBKDF2 for each try. Making a challenge costs the node one try, and checking a solution next to nothing.
 const ROUNDS: u32 = 1_000;
-/// The most tries that a solution takes at the normal setting. Unlike a search for leading zeros, it cannot take longer.
-const TRIES: u32 = 600;
+/// The most tries that a solution takes at the normal setting: what an old phone manages within three seconds. Unlike a
+/// search for leading zeros, it cannot take longer.
+const TRIES: u32 = 350;
 /// How many times the work doubles at the hard setting or under attack, and at most.
 const HARD: u8 = 2;
 const EFFORT_MAX: u8 = 5;
@@ -136,8 +136,7 @@ impl Demand<'_> {
     /// The refusal that carries a new challenge.
     pub(super) async fn refusal(&self, app: &App, action: &Action) -> Problem {
         let (proofs, now_ms) = (&app.lobby.proofs, app.now_ms());
-        let from = action.sender().filter(|peer| !peer.is_proxy).map(|peer| site(peer.address));
-        let asked = from.and_then(|site| proofs.asked.get(proofs.hasher.hash_one(site) as usize % BUCKETS));
+        let asked = action.site().and_then(|site| proofs.asked.get(proofs.hasher.hash_one(site) as usize % BUCKETS));
         let seen = asked.map_or(0, |asked| asked.count(now_ms)).max(self.seen);
         if let Some(asked) = asked {
             asked.add(now_ms);
