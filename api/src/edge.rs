@@ -4,6 +4,7 @@
 
 use std::net::IpAddr;
 use std::panic::AssertUnwindSafe;
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -20,6 +21,7 @@ use tower::Service;
 use crate::app::{App, BEHIND};
 use crate::metrics::Class;
 use crate::problem::{Kind, Problem};
+use crate::queues::shortcut;
 use crate::routes::Target;
 use crate::unread::{self, Unread};
 use crate::visit::{REQUESTS, Visit};
@@ -44,12 +46,11 @@ const POLICY_OF_PDF: HeaderValue = HeaderValue::from_static("frame-ancestors 'no
 const TLS_ONLY: HeaderValue = HeaderValue::from_static("max-age=63072000");
 
 /// Answers a request that came from the other end of a connection, if there is one.
-pub(crate) async fn answer(app: &App, router: &mut Router, mut request: Request, from: Option<IpAddr>) -> Response {
+pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, from: Option<IpAddr>) -> Response {
     let started = Instant::now();
     let target = Target::of(request.method(), request.uri().path());
     let class = target.class();
     let visit = Visit::from(app, from, request.headers(), target);
-    request.extensions_mut().insert(visit.clone());
     let id = request_id(app, request.headers());
     let reads = matches!(*request.method(), Method::GET | Method::HEAD);
     let tags = reads.then(|| request.headers().get_all(header::IF_NONE_MATCH).iter().cloned());
@@ -95,8 +96,7 @@ pub(crate) async fn answer(app: &App, router: &mut Router, mut request: Request,
     }
     let took = started.elapsed();
     app.metrics.request(class, response.status().as_u16(), took);
-    // A full waiting room asks thousands of times a second.
-    if let Some(method) = logged.filter(|_| !(reads && class == Class::Queue && response.status().is_success())) {
+    if let Some(method) = logged.filter(|_| !(target.polls_queue() && response.status().is_success())) {
         let bytes = response.body().size_hint().lower();
         visit.log(&method, (response.status().as_u16(), bytes), took.as_micros(), &id);
     }
@@ -110,16 +110,16 @@ fn lent(request: Request) -> (Request, Unread) {
     (Request::from_parts(parts, body), unread)
 }
 
-async fn handle(app: &App, router: &mut Router, request: Request, visit: &Visit) -> Response {
-    let (parts, body) = request.into_parts();
+async fn handle(app: &App, router: &mut Router, request: Request, visit: &Arc<Visit>) -> Response {
+    let (mut parts, body) = request.into_parts();
     match before(app, &parts, visit).await {
-        Ok(None) => match router.call(Request::from_parts(parts, body)).await {
-            Ok(response) => response,
-            Err(never) => match never {},
-        },
-        Ok(Some(response)) => response,
-        Err(problem) => problem.into_response(),
+        Ok(None) => {}
+        Ok(Some(response)) => return response,
+        Err(problem) => return problem.into_response(),
     }
+    parts.extensions.insert(visit.clone());
+    let Ok(response) = router.call(Request::from_parts(parts, body)).await;
+    response
 }
 
 /// What is settled before a route is looked for.
@@ -148,7 +148,7 @@ async fn before(app: &App, parts: &Parts, visit: &Visit) -> Result<Option<Respon
     {
         app.cluster.wait_applied(index, BEHIND).await?;
     }
-    Ok(None)
+    Ok(visit.target.polls_queue().then(|| shortcut::answer(app, parts)).flatten())
 }
 
 /// The index that `X-Min-Log-Index` asks for.

@@ -18,6 +18,8 @@ const REVALIDATE: &str = "no-cache";
 const SHARED: &str = "public, max-age=60";
 /// Must not be kept: it is somebody's.
 const PRIVATE: &str = "no-store";
+/// How many headers a response has once `edge` has added its own.
+const USUAL_HEADERS: usize = 12;
 
 /// An answer.
 pub(crate) struct Reply {
@@ -147,6 +149,7 @@ impl IntoResponse for Reply {
             response.extensions_mut().insert(Packed(packed));
         }
         let headers = response.headers_mut();
+        headers.reserve(USUAL_HEADERS);
         if !self.media_type.is_empty() {
             headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.media_type));
         }

@@ -439,6 +439,12 @@ impl Target {
         self.route.map_or(Class::Other, Route::class)
     }
 
+    /// Whether it asks how a queue stands. That happens thousands of times a second, so it has a shortcut, and a line in
+    /// the request log only if it fails.
+    pub(crate) fn polls_queue(self) -> bool {
+        self.route.is_some_and(|route| route.class() == Class::Queue && route.method == Method::GET)
+    }
+
     /// Whether `Accept` takes a form that the answer can have.
     pub(crate) fn accepted(self, headers: &HeaderMap) -> bool {
         let forms = self.route.map(|route| &route.forms);

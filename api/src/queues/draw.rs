@@ -1,10 +1,9 @@
 //! The draw: which place each number gets. `deploy/queue.md` describes it so that anybody can repeat it, so it must never
 //! change. Each node works it out once and keeps four bytes a person.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use booking::State;
 use booking::queues::{Line, Number, Queue};
 use sha2::{Digest, Sha256};
 use tokio::sync::OnceCell;
@@ -16,6 +15,8 @@ use crate::readers::Readers;
 
 /// Draws that wait to be worked out.
 const WAITING_MAX: usize = 200;
+/// How long a draw is kept after the last request for it, in ms.
+const KEPT_MS: u64 = 600_000;
 
 /// What is published of a seed before the draw.
 pub fn seed_hash(seed: &str) -> String {
@@ -41,9 +42,15 @@ pub fn places(seed: &str, line: &str, people: u32) -> Vec<u32> {
 
 type Places = Arc<OnceCell<Vec<u32>>>;
 
+#[derive(Default)]
+struct Known {
+    places: Places,
+    asked_at_ms: u64,
+}
+
 /// The draws that somebody has asked this node about.
 pub(super) struct Draws {
-    known: Mutex<HashMap<([u8; 32], Line), Places>>,
+    known: Mutex<HashMap<([u8; 32], Line), Known>>,
     workers: Readers,
 }
 
@@ -54,27 +61,44 @@ impl Default for Draws {
 }
 
 impl Draws {
-    /// Forgets those of queues that are off or gone.
-    pub(super) fn sweep(&self, state: &State) {
-        let mut known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
-        if !known.is_empty() {
-            let on = state.queues().filter(|(_, queue)| queue.settings.is_on);
-            let seeds: HashSet<[u8; 32]> = on.map(|(_, queue)| queue.seed).collect();
-            known.retain(|(seed, _), _| seeds.contains(seed));
-        }
+    /// The draw of a line; empty until somebody has worked it out.
+    fn of(&self, seed: [u8; 32], line: Line, now_ms: u64) -> Places {
+        let mut all = self.known.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = all.entry((seed, line)).or_default();
+        known.asked_at_ms = now_ms;
+        known.places.clone()
+    }
+
+    /// Forgets those that nobody needs any more. People also ask about a queue that has just been turned off.
+    pub(super) fn sweep(&self, now_ms: u64) {
+        let mut all = self.known.lock().unwrap_or_else(PoisonError::into_inner);
+        all.retain(|_, known| now_ms < known.asked_at_ms + KEPT_MS);
     }
 }
 
-/// The place of a number; none before the draw.
-pub(super) async fn place(app: &App, queue: &Queue, Number { line, nth }: Number) -> Result<Option<u32>, Problem> {
-    let people = queue.line(line).drawn;
-    if queue.drawn_at_ms.is_none() || nth > people {
+fn place_among(places: &[u32], nth: u32) -> Option<u32> {
+    places.get(nth.saturating_sub(1) as usize).copied()
+}
+
+/// The place of a number; none before the draw. Fails with the draw if that has still to be worked out.
+pub(super) fn known_place(app: &App, queue: &Queue, number: Number, now_ms: u64) -> Result<Option<u32>, Places> {
+    let Number { line, nth } = number;
+    if queue.drawn_at_ms.is_none() || nth > queue.line(line).drawn {
         return Ok(queue.drawn_at_ms.map(|_| nth));
     }
-    let (draws, seed) = (&app.lobby.draws, queue.seed);
-    let known = draws.known.lock().unwrap_or_else(PoisonError::into_inner).entry((seed, line)).or_default().clone();
-    let all = known.get_or_try_init(|| draws.workers.read(move || places(&hex(&seed), line.name(), people))).await?;
-    Ok(all.get(nth.saturating_sub(1) as usize).copied())
+    let draw = app.lobby.draws.of(queue.seed, line, now_ms);
+    draw.get().map(|places| place_among(places, nth)).ok_or(draw)
+}
+
+/// The same, and works the draw out if need be.
+pub(super) async fn place(app: &App, queue: &Queue, number: Number) -> Result<Option<u32>, Problem> {
+    let draw = match known_place(app, queue, number, app.now_ms()) {
+        Ok(place) => return Ok(place),
+        Err(draw) => draw,
+    };
+    let (seed, line, people) = (queue.seed, number.line.name(), queue.line(number.line).drawn);
+    let work = || app.lobby.draws.workers.read(move || places(&hex(&seed), line, people));
+    Ok(place_among(draw.get_or_try_init(work).await?, number.nth))
 }
 
 #[cfg(test)]
@@ -87,6 +111,17 @@ mod tests {
         let seed = "ab".repeat(32);
         let drawn: Vec<String> = places(&seed, "public", 5).iter().map(u32::to_string).collect();
         assert!(manual.contains(&seed_hash(&seed)) && manual.contains(&drawn.join(", ")), "{drawn:?}");
+    }
+
+    #[test]
+    fn a_draw_is_kept_for_as_long_as_people_ask_about_it() {
+        let draws = Draws::default();
+        let is_known_at = |now_ms| {
+            draws.sweep(now_ms);
+            draws.of([1; 32], Line::Public, now_ms).set(vec![1]).is_err()
+        };
+        let times = [0, KEPT_MS - 1, 2 * KEPT_MS - 2, 3 * KEPT_MS];
+        assert_eq!(times.map(is_known_at), [false, true, true, false]);
     }
 
     #[test]

@@ -1,9 +1,10 @@
 //! `/api/v1/showtimes/{showtime}/queue`: the waiting room of a busy on-sale. Everybody who waits asks here every few
-//! seconds, so an answer takes one look at this node's state and nothing else: no leader, no log entry, no log line.
+//! seconds, so an answer comes from this node's state alone: no leader, no log entry, no log line.
 //!
 //! | file | what |
 //! |---|---|
 //! | `mod` | how the queue stands, and somebody's ticket in it |
+//! | `shortcut` | the same answer at less cost, for those who are far back in the line |
 //! | `tickets` `draw` | the signed values that people show; their places, from the seed |
 //! | `joining` `batches` `links` | who may join as whom; numbering them together; joining by e-mail |
 //! | `proofs` | proofs of work |
@@ -23,6 +24,7 @@ pub(crate) mod pacing;
 pub(crate) mod plain;
 mod proofs;
 pub(crate) mod settings;
+pub(crate) mod shortcut;
 mod tickets;
 mod words;
 
@@ -36,7 +38,7 @@ use booking::State;
 use booking::catalogue::Showtime;
 use booking::ids::ShowtimeId;
 use booking::inventory::PlaceState;
-use booking::queues::{Line, Number, Phase, Queue, Standing};
+use booking::queues::{Line, Phase, Queue, Standing};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -59,6 +61,7 @@ const REFRESH_NEAR_S: u32 = 2;
 #[derive(Default)]
 pub(crate) struct Lobby {
     draws: draw::Draws,
+    recent: shortcut::Recent,
     batches: batches::Batches,
     proofs: proofs::Proofs,
     /// Members' codes that were tried.
@@ -165,12 +168,8 @@ struct Holder {
 }
 
 impl Holder {
-    /// A ticket follows its person: if they have joined again or changed lines since, it stands for their new number.
     async fn of(app: &App, queue: &Queue, ticket: Ticket) -> Result<Self, Problem> {
-        // This node may not have heard yet of the number that the ticket has.
-        let is_news = |known: &Number| known.line != ticket.number.line || known.nth > ticket.number.nth;
-        let known = app.cluster.state().number_of(queue, ticket.who).filter(is_news);
-        let ticket = Ticket { number: known.unwrap_or(ticket.number), ..ticket };
+        let ticket = ticket.latest(&app.cluster.state(), queue);
         Ok(Self { place: draw::place(app, queue, ticket.number).await?, ticket })
     }
 
@@ -185,13 +184,24 @@ fn public(state: &State, id: ShowtimeId) -> Option<(Arc<Showtime>, Arc<Queue>)> 
     Some((showtime.clone(), state.queue(id)?.clone()))
 }
 
-fn ticket_view(
-    app: &App,
-    state: &State,
-    (id, queue): (ShowtimeId, &Queue),
-    holder: &Holder,
+/// How a queue stands at one moment, for everybody in it.
+#[derive(Clone, Copy)]
+struct Outlook {
     now_ms: u64,
-) -> TicketJson {
+    phase: Phase,
+    /// How many more people are likely to get seats.
+    enough_for: u32,
+}
+
+impl Outlook {
+    fn of(app: &App, state: &State, id: ShowtimeId, queue: &Queue) -> Self {
+        let now_ms = app.now_ms();
+        Self { now_ms, phase: state.queue_phase(id, now_ms), enough_for: state.enough_for(id, queue) }
+    }
+}
+
+fn ticket_view(state: &State, queue: &Queue, outlook: Outlook, holder: &Holder, token: String) -> TicketJson {
+    let Outlook { now_ms, phase, enough_for } = outlook;
     let number = holder.ticket.number;
     let (shown, ahead, until) = match holder.standing(state, queue, now_ms) {
         None => (TicketStateJson::Gathering, None, None),
@@ -199,11 +209,11 @@ fn ticket_view(
         Some(Standing::Admitted { until_ms }) => (TicketStateJson::Admitted, None, Some(Time(until_ms))),
         Some(Standing::Lapsed) => (TicketStateJson::Lapsed, None, None),
     };
-    let unlikely = ahead.is_some_and(|ahead| ahead >= state.enough_for(id, queue));
+    let unlikely = ahead.is_some_and(|ahead| ahead >= enough_for);
     let speed = queue.speed(number.line, now_ms);
-    let can_tell = !unlikely && speed > 0 && state.queue_phase(id, now_ms) == Phase::Moving;
+    let can_tell = !unlikely && speed > 0 && phase == Phase::Moving;
     TicketJson {
-        token: holder.ticket.write(app, queue),
+        token,
         state: shown,
         line: number.line.name(),
         number: number.nth,
@@ -215,9 +225,17 @@ fn ticket_view(
     }
 }
 
-fn view(app: &App, state: &State, (showtime, queue): (&Showtime, &Queue), holder: Option<&Holder>) -> QueueJson {
-    let now_ms = app.now_ms();
-    let ticket = holder.map(|holder| ticket_view(app, state, (showtime.id, queue), holder, now_ms));
+/// Whether somebody could be let in before their next request, and so should ask more often.
+fn is_near(queue: &Queue, ticket: &TicketJson) -> bool {
+    ticket.ahead.is_some_and(|ahead| ahead <= queue.pace() * REFRESH_S / 60)
+}
+
+fn view(
+    state: &State,
+    (showtime, queue): (&Showtime, &Queue),
+    outlook: Outlook,
+    ticket: Option<TicketJson>,
+) -> QueueJson {
     let tiers = state.inventory(showtime.id).into_iter().flat_map(|inventory| {
         (0_u16..).zip(&showtime.details.prices.tiers).map(move |(index, tier)| {
             let counts = availability::of_tier(showtime, inventory, index);
@@ -225,12 +243,10 @@ fn view(app: &App, state: &State, (showtime, queue): (&Showtime, &Queue), holder
             TierJson { name: tier.name.to_string(), free, held }
         })
     });
-    // Whoever will be let in before they would ask again, at the full pace.
-    let near = queue.pace() * REFRESH_S / 60 + 1;
-    let is_near = ticket.as_ref().and_then(|ticket| ticket.ahead).is_some_and(|ahead| ahead < near);
+    let is_near = ticket.as_ref().is_some_and(|ticket| is_near(queue, ticket));
     let opens_ms = showtime.details.on_sale_from_ms;
     QueueJson {
-        state: match state.queue_phase(showtime.id, now_ms) {
+        state: match outlook.phase {
             Phase::Off => StateJson::Off,
             Phase::Early => StateJson::Early,
             Phase::Gathering => StateJson::Gathering,
@@ -240,7 +256,7 @@ fn view(app: &App, state: &State, (showtime, queue): (&Showtime, &Queue), holder
             Phase::SoldOut => StateJson::SoldOut,
             Phase::Closed => StateJson::Closed,
         },
-        now: Time(now_ms),
+        now: Time(outlook.now_ms),
         gathers_at: opens_ms.map(|opens_ms| Time(opens_ms.saturating_sub(queue.settings.gather_ms))),
         opens_at: opens_ms.map(Time),
         waiting: queue.waiting(),
@@ -265,7 +281,10 @@ async fn look(app: &App, id: ShowtimeId, shown: Option<&str>) -> Result<QueueJso
         Some(ticket) => Some(Holder::of(app, &queue, ticket).await?),
         None => None,
     };
-    Ok(view(app, &app.cluster.state(), (&showtime, &queue), holder.as_ref()))
+    let state = app.cluster.state();
+    let outlook = Outlook::of(app, &state, id, &queue);
+    let ticket = holder.map(|holder| ticket_view(&state, &queue, outlook, &holder, holder.ticket.write(app, &queue)));
+    Ok(view(&state, (&showtime, &queue), outlook, ticket))
 }
 
 /// People who wait must not use up the connections that buyers need.

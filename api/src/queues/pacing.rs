@@ -5,13 +5,12 @@ use std::convert::Infallible;
 use std::time::Duration;
 
 use booking::Command;
-use booking::command::{Actor, MoveQueue, Request};
+use booking::command::MoveQueue;
 use booking::ids::ShowtimeId;
 use futures_util::future::join_all;
 use tokio::time::{Instant, MissedTickBehavior, interval};
 
-use crate::app::App;
-use crate::idempotency;
+use crate::app::{App, own_request};
 
 const EVERY: Duration = Duration::from_secs(1);
 /// Buyers notice when a command takes longer than this.
@@ -29,16 +28,14 @@ pub(crate) async fn keep(app: &App) -> Infallible {
         each.tick().await;
         let due: Vec<ShowtimeId> = {
             let (leads, now_ms) = (app.cluster.leads(), app.now_ms());
+            app.lobby.draws.sweep(now_ms);
             let state = app.cluster.state();
-            app.lobby.draws.sweep(&state);
             state.queues().map(|(id, _)| id).filter(|id| leads && state.queue_is_due(*id, now_ms)).collect()
         };
         let began = Instant::now();
         let moved = join_all(due.into_iter().map(|showtime| {
             let command = Command::MoveQueue(MoveQueue { showtime, health, seed: rand::random() });
-            let request =
-                Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None };
-            app.cluster.propose(0, request)
+            app.cluster.propose(0, own_request(command))
         }));
         // What failed is still due in a second.
         let all_moved = moved.await.iter().all(Result::is_ok);

@@ -9,7 +9,7 @@ use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{QueueJson, view};
+use super::{Outlook, QueueJson, view};
 use crate::action::Action;
 use crate::app::{App, BEHIND};
 use crate::names;
@@ -120,7 +120,7 @@ fn control(app: &App, state: &State, id: ShowtimeId) -> ControlJson {
     let now_ms = app.now_ms();
     ControlJson {
         settings: SettingsJson::of(&queue.settings),
-        queue: Some(view(app, state, (showtime, queue), None)),
+        queue: Some(view(state, (showtime, queue), Outlook::of(app, state, showtime.id, queue), None)),
         members_waiting: queue.members.waiting(),
         admitted: queue.public.admitted + queue.members.admitted,
         inside: state.people_inside(queue, now_ms),

@@ -4,11 +4,13 @@
 use axum::http::HeaderMap;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use booking::State;
 use booking::ids::ShowtimeId;
 use booking::queues::{Line, Number, Queue};
 use subtle::ConstantTimeEq;
 
 use crate::app::App;
+use crate::tokens::Derived;
 
 const TICKET: &str = "uqt_";
 const PASS: &str = "uqp_";
@@ -29,7 +31,22 @@ impl Ticket {
     }
 
     pub(super) fn read(app: &App, queue: &Queue, text: &str) -> Option<Self> {
-        let bytes = open(app, TICKET, &queue.seed, text)?;
+        Self::of(&open(app.tokens.good(), TICKET, &queue.seed, text)?)
+    }
+
+    /// The same, but only if [`Self::write`] would give this very text: not one that a former secret signed.
+    pub(super) fn read_current(app: &App, queue: &Queue, text: &str) -> Option<Self> {
+        Self::of(&open(std::iter::once(&*app.tokens), TICKET, &queue.seed, text)?)
+    }
+
+    /// A ticket follows its person: if they have joined again or changed lines since, it stands for their new number.
+    pub(super) fn latest(self, state: &State, queue: &Queue) -> Self {
+        // This node may not have heard yet of the number that the ticket has.
+        let is_news = |known: &Number| known.line != self.number.line || known.nth > self.number.nth;
+        Self { number: state.number_of(queue, self.who).filter(is_news).unwrap_or(self.number), ..self }
+    }
+
+    fn of(bytes: &[u8]) -> Option<Self> {
         let (who, rest) = bytes.split_first_chunk()?;
         let (nth, line) = rest.split_first_chunk()?;
         let line = if line == [1] { Line::Members } else { Line::Public };
@@ -49,7 +66,7 @@ pub(super) fn pass(app: &App, showtime: ShowtimeId, email: &str) -> String {
 
 /// Whose pass it is.
 pub(super) fn read_pass(app: &App, showtime: ShowtimeId, text: &str) -> Option<u64> {
-    open(app, PASS, &showtime.0.to_be_bytes(), text)?.try_into().ok().map(u64::from_be_bytes)
+    open(app.tokens.good(), PASS, &showtime.0.to_be_bytes(), text)?.try_into().ok().map(u64::from_be_bytes)
 }
 
 /// Who reads the mail of an address. Tags after a plus sign lead to the same mailbox, so they are the same person.
@@ -71,10 +88,10 @@ fn sign(app: &App, prefix: &str, scope: &[u8], bytes: &[u8]) -> String {
     format!("{prefix}{}", URL_SAFE_NO_PAD.encode(signed))
 }
 
-fn open(app: &App, prefix: &str, scope: &[u8], text: &str) -> Option<Vec<u8>> {
+fn open<'a>(mut secrets: impl Iterator<Item = &'a Derived>, prefix: &str, scope: &[u8], text: &str) -> Option<Vec<u8>> {
     let mut bytes = URL_SAFE_NO_PAD.decode(text.strip_prefix(prefix)?).ok()?;
     let shown = bytes.split_off(bytes.len().checked_sub(TAG_BYTES)?);
-    let is_ours = app.tokens.good().any(|secret| {
+    let is_ours = secrets.any(|secret| {
         let tag = secret.queue_tag(&[prefix.as_bytes(), scope, &bytes]);
         tag.get(..TAG_BYTES).is_some_and(|tag| tag.ct_eq(&shown).into())
     });

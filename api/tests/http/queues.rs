@@ -162,6 +162,39 @@ async fn a_crowd_is_drawn_as_was_promised_and_costs_the_log_a_few_entries() {
 }
 
 #[tokio::test]
+async fn the_shortcut_answers_as_the_route_does() {
+    let settings = |paused: bool| json!({ "enabled": true, "pace": 6, "members_code": "FRIENDS", "paused": paused });
+    let room = Room::new(settings(false)).await;
+    let joined = join_all((0..12).map(async |nth| room.join(&[], &visitor(nth)).await.expect(200))).await;
+    let compare = async |when: &str| {
+        for ticket in joined.iter().map(token).chain(["uqt_forged"]) {
+            let (headers, path) = ([("x-queue-ticket", ticket)], room.path("/queue"));
+            // A query is left to the route.
+            let routed = room.node.ask("GET", &format!("{path}?consistency=local"), &headers, &Value::Null).await;
+            let short = room.node.ask("GET", &path, &headers, &Value::Null).await;
+            assert_eq!(short.expect(200), routed.expect(200), "{when}");
+            for name in ["content-type", "cache-control", "content-security-policy"] {
+                assert_eq!(short.header(name), routed.header(name), "{when}");
+            }
+        }
+    };
+    compare("before the draw").await;
+    room.pass(10 * MINUTE_MS, 1).await;
+    compare("after the draw").await;
+    room.set(settings(true)).await;
+    compare("in a pause").await;
+    for before in &joined {
+        room.join(&[("x-queue-ticket", token(before))], &json!({ "code": "friends" })).await.expect(200);
+    }
+    compare("with tickets that have been replaced").await;
+    room.clock.pass(60 * MINUTE_MS);
+    compare("an hour later").await;
+
+    let headers = [("x-queue-ticket", token(&joined[0])), ("authorization", "Bearer nonsense")];
+    room.node.ask("GET", &room.path("/queue"), &headers, &Value::Null).await.problem(401, "token-invalid");
+}
+
+#[tokio::test]
 async fn a_hold_needs_a_turn_and_a_turn_ends() {
     let room = Room::new(json!({ "enabled": true, "turn_seconds": 60 })).await;
     room.clock.pass(10 * MINUTE_MS);

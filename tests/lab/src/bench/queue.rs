@@ -3,6 +3,7 @@
 //! both meet whatever else the machine does.
 
 use std::cell::{Cell, RefCell};
+use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -115,12 +116,19 @@ async fn ask(nodes: &[Address], path: &str, tickets: &[String]) -> anyhow::Resul
     Ok(try_join_all((0..ASKING_CONNECTIONS).map(connection)).await?.into_iter().sum())
 }
 
-/// The same on a thread of its own, which gives way to the others: a real crowd brings its own processors.
+/// Lets this thread run only when no other wants to. Without `chrt` it gets a low priority, which disturbs others more.
+fn give_way() {
+    let _ = rustix::process::nice(19);
+    let thread = rustix::thread::gettid().as_raw_nonzero().to_string();
+    drop(Command::new("chrt").args(["--idle", "--pid", "0", &thread]).output());
+}
+
+/// [`ask`] on a thread of its own, which gives way to the nodes: a real crowd brings its own processors.
 async fn ask_elsewhere(target: &Target, showtime: &str, tickets: &Arc<Vec<String>>) -> anyhow::Result<usize> {
     let (nodes, path, tickets) = (target.nodes.clone(), format!("{showtime}/queue"), tickets.clone());
     let (done, result) = oneshot::channel();
     std::thread::spawn(move || {
-        let _ = rustix::process::nice(10);
+        give_way();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let asked =
             runtime.map_err(anyhow::Error::from).and_then(|runtime| runtime.block_on(ask(&nodes, &path, &tickets)));
