@@ -35,6 +35,7 @@ export default defineConfig({
   // For `npm run dev`: everything else comes from a demo.
   server: { proxy: Object.fromEntries(['/api', '/images', '/events/', '/docs', '/readyz'].map((path) => [path, { target: demo, ws: true, changeOrigin: true, headers: { origin: demo } }])) },
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
-  // Vitest would leave one core idle, which is half of a small machine.
-  test: { maxWorkers: '100%', environment: 'happy-dom', include: ['src/**/*.test.ts'] },
+  // Vitest would leave one core idle, which is half of a small machine. In this pool each file gets a fresh context instead of a
+  // fresh process, which would spend most of its time loading happy-dom. Threads will not do: tests set the time zone.
+  test: { maxWorkers: '100%', pool: 'vmForks', environment: 'happy-dom', include: ['src/**/*.test.ts'] },
 });

@@ -3,6 +3,7 @@
 import json
 import os
 import random
+import shutil
 import signal
 import socket
 import subprocess
@@ -14,6 +15,9 @@ import urllib.request
 USHER = sys.argv[1]
 READY_S = 120
 WITHIN_S = 60
+# A folder for a demo that is filled once and then copied: filling one takes longer than most of these checks.
+TEMPLATE = os.environ.get("USHER_DEMO_TEMPLATE")
+NODES_MAX = 3
 
 
 def is_free(port):
@@ -91,11 +95,21 @@ class Demo:
         self.folder = folder
         self.nodes = nodes
         # Its nodes, their connections to each other, and the payment provider.
-        self.port = free_port((90, *range(1, nodes), *range(100, 100 + nodes)))
+        self.port = free_port((90, *range(1, NODES_MAX), *range(100, 100 + NODES_MAX)))
         # By how much its clocks are turned, as faketime has it.
         self.later = None
 
+    def copy_template(self):
+        if not os.path.exists(TEMPLATE):
+            with Demo(TEMPLATE):
+                pass
+        shutil.copytree(TEMPLATE, self.folder, dirs_exist_ok=True)
+        with open(os.path.join(self.folder, "demo.json")) as file:
+            self.port = json.load(file)["port"]
+
     def __enter__(self):
+        if TEMPLATE not in (None, self.folder) and not os.path.exists(os.path.join(self.folder, "demo.json")):
+            self.copy_template()
         args = ["demo", "--nodes", str(self.nodes), "--json", "--port", str(self.port), "--data", self.folder]
         self.child = started(args, later=self.later)
         text = b""

@@ -44,8 +44,8 @@ export async function barriers(page) {
   // A page has no main heading while it loads, so that rule of axe is replaced by waiting for one.
   if (!isStaff) await page.getByRole('heading', { level: 1 }).first().waitFor({ state: 'attached' });
   // The content security policy does not apply to scripts that the debugger runs.
-  await page.evaluate(axe);
-  const { violations } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'], rules: { 'page-has-heading-one': { enabled: false } } }));
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
+  const violations = await page.evaluate(async () => (await window.axe.run(document, { resultTypes: ['violations'], rules: { 'page-has-heading-one': { enabled: false } } })).violations);
   return violations.filter((v) => !isStaff || ['serious', 'critical'].includes(v.impact)).map((v) => `${v.id}: ${v.nodes.map((n) => n.target.join(' ')).slice(0, 3).join(' | ')}`);
 }
 

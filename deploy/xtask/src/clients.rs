@@ -1,6 +1,7 @@
 //! Programs of others against ours: scripts in `tests/clients` that use libraries of another language, which `.ci/run` puts into
 //! `target/tools`. Deliberately not here: what they check.
 
+use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
@@ -32,17 +33,21 @@ const SCRIPTS: [Script; 7] = [
     Script { file: "tests/clients/messages.py", imports: "aiosmtpd, cryptography" },
 ];
 
-/// Runs each script with a demo of its own.
+/// Runs each script with its own copy of one demo, which the first of them fills.
 pub(crate) fn check(lane: &Lane<'_>) -> Result<()> {
-    SCRIPTS.iter().try_for_each(|script| run(lane, script))
+    let template = step::target().join("demo-template");
+    if template.exists() {
+        std::fs::remove_dir_all(&template)?;
+    }
+    SCRIPTS.iter().try_for_each(|script| run(lane, script, Some(&template)))
 }
 
 /// Payments through a stand-in for Stripe that fails calls at random, so it runs at night.
 pub(crate) fn stripe(lane: &Lane<'_>) -> Result<()> {
-    run(lane, &Script { file: "tests/clients/stripe_payments.py", imports: "localstripe, stripe" })
+    run(lane, &Script { file: "tests/clients/stripe_payments.py", imports: "localstripe, stripe" }, None)
 }
 
-fn run(lane: &Lane<'_>, script: &Script) -> Result<()> {
+fn run(lane: &Lane<'_>, script: &Script, template: Option<&Path>) -> Result<()> {
     let python = step::tool("python3").context("python3 is not installed")?;
     let import = format!("import {}", script.imports);
     let there = Command::new(&python).args(["-c", &import]).stderr(Stdio::null()).status()?;
@@ -52,5 +57,6 @@ fn run(lane: &Lane<'_>, script: &Script) -> Result<()> {
     lane.programs()?;
     let mut command = Command::new(python);
     command.current_dir(step::root()).arg(script.file).arg(usher());
+    command.envs(template.map(|folder| ("USHER_DEMO_TEMPLATE", folder)));
     lane.run(script.file, &mut command, LIMIT)
 }

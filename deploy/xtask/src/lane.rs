@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::fs::File;
 use std::io::IsTerminal as _;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command};
+use std::process::{Child, Command, ExitStatus};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -24,6 +24,8 @@ struct Done {
     name: String,
     began_after: Duration,
     took: Duration,
+    /// Its processor time. Beside other steps, this says more about its cost than how long it took.
+    busy: Duration,
     place: Place,
 }
 
@@ -68,17 +70,15 @@ impl Run {
     pub(crate) fn table(&self) -> String {
         let mut done = self.done.lock().unwrap_or_else(PoisonError::into_inner);
         done.sort_by_key(|step| step.began_after);
-        let mut table = format!("{:>7}  {:>7}  step\n", "from s", "took s");
+        let mut table = format!("{:>7}  {:>7}  {:>7}  step\n", "from s", "took s", "CPU s");
         for step in done.iter() {
             let beside = if step.place == Place::Front { "" } else { " (beside the others)" };
-            let (from, took) = (step.began_after.as_secs(), step.took.as_secs());
-            let _ = writeln!(table, "{from:>7}  {took:>7}  {}{beside}", step.name);
+            let [from, took, busy] = [step.began_after, step.took, step.busy].map(|time| time.as_secs());
+            let _ = writeln!(table, "{from:>7}  {took:>7}  {busy:>7}  {}{beside}", step.name);
         }
         let all = self.began.elapsed().as_secs();
-        let _ = write!(table, "{:>7}  {all:>7}  all", 0);
-        if let Some(busy) = step::processor_time() {
-            let _ = write!(table, ", {} s of processor time", busy.as_secs());
-        }
+        let busy = step::processor_time(std::process::id()).unwrap_or_default().as_secs();
+        let _ = write!(table, "{:>7}  {all:>7}  {busy:>7}  all", 0);
         table
     }
 }
@@ -107,16 +107,17 @@ impl Lane<'_> {
         if self.of.failure().is_some() {
             bail!("{name} was left out, since another step failed");
         }
-        let began = step::now();
+        let (began, mut busy) = (step::now(), Duration::ZERO);
         let result = match self.place {
-            Place::Front => aloud(name, command, limit),
-            Place::Beside => quietly(name, command, limit),
-            Place::Behind => quietly(name, &mut step::when_idle(command), limit),
+            Place::Front => aloud(name, command, limit, &mut busy),
+            Place::Beside => quietly(name, command, limit, &mut busy),
+            Place::Behind => quietly(name, &mut step::when_idle(command), limit, &mut busy),
         };
         let done = Done {
             name: name.to_owned(),
             began_after: began - self.of.began,
             took: began.elapsed(),
+            busy,
             place: self.place,
         };
         self.of.done.lock().unwrap_or_else(PoisonError::into_inner).push(done);
@@ -138,18 +139,32 @@ impl Lane<'_> {
     }
 }
 
-fn aloud(name: &str, command: &mut Command, limit: Duration) -> Result<()> {
+/// Waits for a step as [`step::wait_doing`] does, and keeps track of its processor time.
+fn watch(
+    mut child: Child,
+    limit: Duration,
+    busy: &mut Duration,
+    mut meanwhile: impl FnMut() -> std::io::Result<()>,
+) -> Result<Option<ExitStatus>> {
+    let pid = child.id();
+    step::wait_doing(&mut child, limit, || {
+        *busy = step::processor_time(pid).unwrap_or(*busy);
+        meanwhile()
+    })
+}
+
+fn aloud(name: &str, command: &mut Command, limit: Duration, busy: &mut Duration) -> Result<()> {
     println!("\n=== {name}");
     let began = step::now();
     // At a terminal programs show their colours and how far they are, and whoever looks can scroll.
     if std::io::stdout().is_terminal() {
-        ended(name, step::wait(&mut start(command)?, limit)?, began)?;
+        ended(name, watch(start(command)?, limit, busy, || Ok(()))?, began)?;
     } else {
         let (file, output) = output_of(name)?;
-        let mut child = start(command.stdout(output.try_clone()?).stderr(output))?;
+        let child = start(command.stdout(output.try_clone()?).stderr(output))?;
         let mut said = File::open(&file)?;
         let mut pass_on = || std::io::copy(&mut said, &mut std::io::stdout()).map(drop);
-        let status = step::wait_doing(&mut child, limit, &mut pass_on)?;
+        let status = watch(child, limit, busy, &mut pass_on)?;
         pass_on()?;
         ended(name, status, began).map_err(|error| with_last_words(&error, &file))?;
     }
@@ -158,11 +173,11 @@ fn aloud(name: &str, command: &mut Command, limit: Duration) -> Result<()> {
 }
 
 /// With its output in a file.
-fn quietly(name: &str, command: &mut Command, limit: Duration) -> Result<()> {
+fn quietly(name: &str, command: &mut Command, limit: Duration, busy: &mut Duration) -> Result<()> {
     let (file, output) = output_of(name)?;
     let began = step::now();
-    let mut child = start(command.stdout(output.try_clone()?).stderr(output))?;
-    let result = ended(name, step::wait(&mut child, limit)?, began);
+    let child = start(command.stdout(output.try_clone()?).stderr(output))?;
+    let result = ended(name, watch(child, limit, busy, || Ok(()))?, began);
     if result.is_ok() {
         println!("=== {name}: good, {} s beside the others", began.elapsed().as_secs());
     } else {
@@ -196,7 +211,7 @@ fn last_of(file: &Path, bytes: usize) -> String {
     String::from_utf8_lossy(last).into_owned()
 }
 
-fn ended(name: &str, status: Option<std::process::ExitStatus>, began: Instant) -> Result<()> {
+fn ended(name: &str, status: Option<ExitStatus>, began: Instant) -> Result<()> {
     let took = began.elapsed().as_secs();
     match status {
         Some(status) if status.success() => Ok(()),

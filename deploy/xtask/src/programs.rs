@@ -53,7 +53,7 @@ pub(crate) fn build(lane: &Lane<'_>) -> Result<Vec<Program>> {
         tests.args(["--lib", "--bins", "--test", "*", "--no-run"]);
         tests
     };
-    lane.run("build all tests", &mut tests(), BUILD_LIMIT)?;
+    lane.run("build all tests", tests().arg("--timings"), BUILD_LIMIT)?;
     // Asked again, now that nothing is left to build, cargo names them at once.
     let list = tests().args(["--quiet", "--message-format", "json"]).output()?;
     let found: Vec<Program> = String::from_utf8_lossy(&list.stdout).lines().filter_map(program).collect();

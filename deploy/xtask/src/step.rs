@@ -58,13 +58,13 @@ fn copy(mut to: Command, from: &Command) -> Command {
     to
 }
 
-/// What all children that have ended took of the processor; nothing where /proc does not say.
-pub(crate) fn processor_time() -> Option<Duration> {
-    let stat = std::fs::read_to_string("/proc/self/stat").ok()?;
-    // After the name in brackets: fields 3 and on. Children's user and system time are 16 and 17, in hundredths.
-    let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();
-    let ticks = fields.get(13)?.parse::<u64>().ok()? + fields.get(14)?.parse::<u64>().ok()?;
-    Some(Duration::from_millis(ticks * 10))
+/// The processor time of a process and of its children that have ended; nothing where /proc does not say.
+pub(crate) fn processor_time(pid: u32) -> Option<Duration> {
+    let stat = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
+    // After the name in brackets: fields 3 and on. Its own and its children's times are 14 to 17, in hundredths of a second.
+    let fields = stat.rsplit_once(')')?.1.split_whitespace().skip(11).take(4);
+    let ticks: Option<u64> = fields.map(|field| field.parse::<u64>().ok()).sum();
+    Some(Duration::from_millis(ticks? * 10))
 }
 
 /// Waits for its end at most so long; then ends it with all that it started, and answers `None`.
