@@ -29,10 +29,11 @@ async fn fate(cluster: &mut Cluster, number: usize) -> Fate {
             return Some(Fate::Recovered);
         }
         let told = cluster.node(number).log_text()[before..].to_owned();
-        let line = told.lines().find(|l| l.contains("damage") || l.contains("lost durable") || l.contains("cut off"));
-        let line = line.map(str::to_owned);
+        // Any line counts: a node may first report what it cut off, and only then find that this was too much.
+        let reasons: &[&str] = if running { &["takes no part"] } else { &["takes no part", "damage", "cut off"] };
+        let line = told.lines().find(|line| reasons.iter().any(|reason| line.contains(reason)));
         assert!(running || line.is_some(), "it ended and does not say why:\n{told}");
-        line.filter(|l| !running || l.contains("takes no part")).map(Fate::Refused)
+        line.map(|line| Fate::Refused(line.to_owned()))
     })
     .await
 }
