@@ -16,8 +16,8 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
     let program = programs::usher();
     if !program.exists() {
         println!(
-            "The first start builds everything: the web UI (1 of 2, half a minute), then the program (2 of 2, about ten minutes \
-             on two cores; cargo counts its some 370 parts). Later starts take seconds."
+            "The first start builds everything: the web UI (1 of 2, half a minute), then the program (2 of 2, about 15 minutes \
+             on two slow cores, for some 400 crates). Later starts take seconds."
         );
     }
     let run = Run::new();
