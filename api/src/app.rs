@@ -400,7 +400,7 @@ pub(crate) fn draw() -> u128 {
     rand::random()
 }
 
-/// A command that the node gives on nobody's behalf. It takes effect once, however often it has to be forwarded.
+/// A request from the node itself. It takes effect once, however often it is forwarded.
 pub(crate) fn own_request(command: Command) -> Request {
     Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None }
 }

@@ -80,7 +80,7 @@ fn place_among(places: &[u32], nth: u32) -> Option<u32> {
     places.get(nth.saturating_sub(1) as usize).copied()
 }
 
-/// The place of a number; none before the draw. Fails with the draw if that has still to be worked out.
+/// The place of a number; none before the draw. If the draw has not been worked out yet, the error is its empty cell.
 pub(super) fn known_place(app: &App, queue: &Queue, number: Number, now_ms: u64) -> Result<Option<u32>, Places> {
     let Number { line, nth } = number;
     if queue.drawn_at_ms.is_none() || nth > queue.line(line).drawn {
@@ -90,7 +90,7 @@ pub(super) fn known_place(app: &App, queue: &Queue, number: Number, now_ms: u64)
     draw.get().map(|places| place_among(places, nth)).ok_or(draw)
 }
 
-/// The same, and works the draw out if need be.
+/// Like [`known_place`], but works out the draw if necessary.
 pub(super) async fn place(app: &App, queue: &Queue, number: Number) -> Result<Option<u32>, Problem> {
     let draw = match known_place(app, queue, number, app.now_ms()) {
         Ok(place) => return Ok(place),

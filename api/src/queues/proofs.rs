@@ -21,8 +21,8 @@ use crate::tokens::Derived;
 
 /// Rounds of PBKDF2 for each try. Making a challenge costs the node one try, and checking a solution next to nothing.
 const ROUNDS: u32 = 1_000;
-/// The most tries that a solution takes at the normal setting: what an old phone manages within three seconds. Unlike a
-/// search for leading zeros, it cannot take longer.
+/// The most tries that a solution takes at the normal setting, chosen so that an old phone should need under three
+/// seconds. Unlike a search for leading zeros, it cannot take longer.
 const TRIES: u32 = 350;
 /// How many times the work doubles at the hard setting or under attack, and at most.
 const HARD: u8 = 2;

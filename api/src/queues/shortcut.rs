@@ -16,7 +16,7 @@ use super::{Holder, Outlook, draw, is_near, public, spare_connections, ticket_vi
 use crate::app::App;
 use crate::reply::Reply;
 
-/// Without a new log entry, the common part is used for this long, in ms. It has the time in it.
+/// The common part includes the current time, so it expires after this many ms even without a new log entry.
 const FRESH_MS: u64 = 50;
 /// Queues that can be busy at once without pushing each other out.
 const SLOTS: usize = 64;
