@@ -71,6 +71,8 @@ kinds! {
         "A page on another site sent this request with the session of someone who is signed in here." "Send it from a page on this site, or use an API key.";
     NotFound 404 "not-found" "Not found":
         "It does not exist, or you do not have access to it." "Check the id; repeating the request will not help.";
+    ChangesGone 410 "changes-gone" "Changes no longer available":
+        "The change feed cannot go on from this point without a gap: the changes after it are too old, or the cluster was restored from a backup." "Start over from `/api/v1/changes/snapshot`.";
     MethodNotAllowed 405 "method-not-allowed" "Method not allowed":
         "This URL does not support the request's method." "The `Allow` header lists the methods it supports.";
     NotAcceptable 406 "not-acceptable" "Not acceptable":
@@ -434,6 +436,8 @@ fn name(thing: Thing) -> &'static str {
         Thing::Till => "till",
         Thing::Gift => "gift voucher",
         Thing::Credit => "bank credit",
+        Thing::Webhook => "webhook",
+        Thing::Delivery => "delivery",
     }
 }
 

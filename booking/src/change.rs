@@ -14,7 +14,7 @@ use crate::catalogue::{Event, Showtime, Venue};
 use crate::holds::Hold;
 use crate::ids::{
     ClientId, EntryId, EventId, GrantId, HoldId, ImageId, KeyId, LinkId, MailId, OrderId, OrganizationId, PlanId,
-    RoundId, SessionId, ShowtimeId, SigningKeyId, TaskId, UserId, VenueId, VoucherId,
+    RoundId, SessionId, ShowtimeId, SigningKeyId, TaskId, UserId, VenueId, VoucherId, WebhookId,
 };
 use crate::images::Image;
 use crate::inventory::PlaceState;
@@ -27,6 +27,8 @@ use crate::reservations::Reservation;
 use crate::tasks::Task;
 use crate::vouchers::Voucher;
 use crate::waitlist::{Entry, Waitlist};
+use crate::webhooks::Webhook;
+use crate::webhooks::deliveries::DeliveryId;
 
 /// The answer to a command that was carried out. Part of idempotency records: append-only.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -131,6 +133,8 @@ pub enum Reply {
     Credit(Arc<Credit>),
     /// What became of each person who wanted to join a queue.
     Joined(Box<[Joined]>),
+    /// The webhook as it is now.
+    Webhook(Arc<Webhook>),
 }
 
 /// What happened, past tense.
@@ -223,6 +227,10 @@ pub enum Change {
     ShowtimeDeleted(ShowtimeId),
     /// A plan that nothing was on is gone.
     PlanDeleted(PlanId),
+    /// A webhook was changed, switched on or off, or deleted.
+    WebhookChanged(WebhookId),
+    /// It is a delivery's turn to be sent.
+    DeliveryDue(DeliveryId),
 }
 
 /// What one proposal did.

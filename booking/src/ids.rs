@@ -168,6 +168,10 @@ ids! {
     GiftId = "gft";
     /// Money that arrived in a bank account.
     CreditId = "crd";
+    /// A change in the change feed.
+    NoticeId = "chg";
+    /// A webhook.
+    WebhookId = "whk";
 }
 
 impl OrderId {

@@ -23,6 +23,7 @@ mod letters;
 mod merchants;
 mod money;
 mod moving;
+mod notices;
 mod queues;
 mod rounds;
 mod waitlist;
@@ -51,6 +52,7 @@ pub fn check(state: &State) -> Vec<String> {
     broken.extend(moving::check(state));
     broken.extend(merchants::check(state));
     broken.extend(queues::check(state));
+    broken.extend(notices::check(state));
     check_digest(state, &mut broken);
     broken
 }

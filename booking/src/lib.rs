@@ -33,6 +33,7 @@
 //! | `rounds/` | reminders, thanks, and what staff write to people with tickets |
 //! | `queues/` | the waiting room of a busy on-sale: who is let in to hold seats, and when |
 //! | `waitlist/` | who waits for seats that come back, and who is offered them |
+//! | `notices/` `webhooks/` `sites` | for other programs: the change feed; where it is pushed; who may embed the widget |
 //! | `issuer/` | what tokens for programs rest on: signing keys, clients, grants |
 //! | `idempotency` | recorded answers |
 //! | `record` `stored` | all kinds of records and who owns them; the state from its records |
@@ -73,6 +74,7 @@ pub mod limits;
 pub mod merchants;
 pub mod money;
 pub mod moving;
+pub mod notices;
 pub mod orders;
 pub mod organizations;
 mod orphans;
@@ -86,6 +88,7 @@ pub mod refunds;
 pub mod rejection;
 pub mod reservations;
 pub mod rounds;
+pub mod sites;
 pub mod state;
 mod stored;
 mod table;
@@ -93,6 +96,7 @@ pub mod tasks;
 mod text;
 pub mod vouchers;
 pub mod waitlist;
+pub mod webhooks;
 
 pub use change::{Applied, Change, Reply};
 pub use command::{Actor, Command, Idempotency, Proposal, Request};

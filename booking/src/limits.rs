@@ -422,3 +422,29 @@ pub const CREDITS_MAX: usize = 1_000_000;
 pub const ORDERS_PER_CREDIT_MAX: usize = 10;
 /// How long the name and account of a payer are kept, in ms; longer only while money has to go back.
 pub const PAYER_KEPT_MS: u64 = 180 * DAY_MS;
+/// How long the change feed keeps a change, in ms.
+pub const NOTICE_KEPT_MS: u64 = 31 * DAY_MS;
+/// Changes of all organizations together; of more, the oldest go sooner.
+pub const NOTICES_MAX: usize = 3_000_000;
+/// Webhooks of an organization.
+pub const WEBHOOKS_MAX: usize = 10;
+/// Characters of a webhook's URL.
+pub const WEBHOOK_URL_CHARS_MAX: usize = 2_000;
+/// Types of changes that a webhook names.
+pub const WEBHOOK_TYPES_MAX: usize = 64;
+/// How long a webhook's former secret signs beside the new one, in ms.
+pub const WEBHOOK_FORMER_SECRET_MS: u64 = DAY_MS;
+/// How long a delivery is retried, in ms.
+pub const DELIVERY_TRIED_MS: u64 = 3 * DAY_MS;
+/// Deliveries that wait for one webhook; one more switches it off.
+pub const DELIVERIES_WAITING_MAX: u32 = 500_000;
+/// Successful deliveries in a webhook's log. The others stay as long as their changes.
+pub const DELIVERED_KEPT_MAX: u32 = 1_000;
+/// Attempts that a delivery remembers.
+pub const ATTEMPTS_KEPT_MAX: usize = 5;
+/// Failed deliveries that one command sends again.
+pub const RESENT_MAX: usize = 10_000;
+/// Websites that may embed an organization's widget.
+pub const SITES_MAX: usize = 50;
+/// Characters of an origin: a scheme, a host of 253, and a port.
+pub const ORIGIN_CHARS_MAX: usize = 270;

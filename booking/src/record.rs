@@ -10,16 +10,17 @@ use serde::{Deserialize, Serialize};
 
 use crate::digest::Digest;
 use crate::ids::{
-    BlockId, ClientId, CreditId, EntryId, EventId, GiftId, GrantId, HoldId, ImageId, KeyId, LinkId, MailId, OrderId,
-    OrganizationId, PlanId, RoundId, SessionId, ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId,
+    BlockId, ClientId, CreditId, EntryId, EventId, GiftId, GrantId, HoldId, ImageId, KeyId, LinkId, MailId, NoticeId,
+    OrderId, OrganizationId, PlanId, RoundId, SessionId, ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId,
+    VoucherId, WebhookId,
 };
 use crate::state::{Meta, State};
 use crate::stored::Loading;
 use crate::table::{Owner, Stored};
 use crate::{
     accounts, alerts, audit, bank, blocks, books, catalogue, contacts, example, holds, idempotency, images, inventory,
-    issuer, keys, letters, merchants, moving, orders, organizations, plan, prices, privacy, queues, reservations,
-    rounds, tasks, vouchers, waitlist,
+    issuer, keys, letters, merchants, moving, notices, orders, organizations, plan, prices, privacy, queues,
+    reservations, rounds, sites, tasks, vouchers, waitlist, webhooks,
 };
 
 macro_rules! records {
@@ -48,6 +49,10 @@ macro_rules! records {
 
             fn record_key(($($part),+): Self::Key) -> RecordKey {
                 RecordKey::$name($($part),+)
+            }
+
+            fn record(value: Arc<Self>) -> Record {
+                Record::$name(value)
             }
         })*
 
@@ -228,4 +233,16 @@ records! {
     Claim(id: HoldId) => queues.claims: queues::Claim,
     /// A queue whose people are being forgotten.
     Retired(serial: u64) => queues.retired: queues::Retired,
+    /// A change in the change feed.
+    Notice(id: NoticeId) => notices.all: notices::Notice,
+    /// From where on an organization's feed is complete.
+    Horizon(id: OrganizationId) => notices.horizons: notices::Horizon,
+    /// When an order last changed.
+    Updated(id: OrderId) => notices.updated: notices::updated::Updated,
+    /// A webhook.
+    Webhook(id: WebhookId) => webhooks.all: webhooks::Webhook,
+    /// A notice on its way to a webhook.
+    Delivery(id: webhooks::deliveries::DeliveryId) => webhooks.deliveries: webhooks::deliveries::Delivery,
+    /// The websites that may embed an organization's widget.
+    Sites(id: OrganizationId) => tenants.sites: sites::Sites,
 }

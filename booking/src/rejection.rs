@@ -59,6 +59,9 @@ pub enum Thing {
     Gift,
     /// Money that arrived in a bank account.
     Credit,
+    Webhook,
+    /// A change on its way to a webhook.
+    Delivery,
 }
 
 /// Why a rule refused a command. Append-only.

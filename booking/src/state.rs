@@ -37,6 +37,7 @@ use crate::letters::templates;
 use crate::limits;
 use crate::merchants::{self, Merchants, disputes};
 use crate::moving;
+use crate::notices::{self, Notices};
 use crate::orders::{awaits, desk, placing, reissuing, reseating};
 use crate::organizations;
 use crate::payments::reports;
@@ -47,12 +48,14 @@ use crate::refunds;
 use crate::rejection::Rejection;
 use crate::reservations;
 use crate::rounds;
+use crate::sites;
 use crate::table::{Journal, Table};
 use crate::tasks::{self, Task};
 use crate::vouchers;
 use crate::waitlist::extra::ExtraDates;
 use crate::waitlist::sharing::{self, CameBack};
 use crate::waitlist::{Waitlists, delaying, inviting, joining};
+use crate::webhooks::{self, Webhooks, deliveries};
 
 mod owners;
 mod reading;
@@ -60,7 +63,7 @@ mod reading;
 use owners::{Accounts, Catalogue, Issuer, Messages, Sales, Seating, Tenants};
 
 /// The newest rules version that this program knows.
-pub const RULES_VERSION: u32 = 7;
+pub const RULES_VERSION: u32 = 8;
 /// From these rules on, what a voucher's bearer had out of a block goes back there when a ticket is given back.
 pub(crate) const BLOCKS_GET_BACK: u32 = 2;
 /// From these rules on there are waitlists.
@@ -145,6 +148,8 @@ pub struct State {
     pub(crate) extra_dates: ExtraDates,
     pub(crate) merchants: Merchants,
     pub(crate) queues: Queues,
+    pub(crate) notices: Notices,
+    pub(crate) webhooks: Webhooks,
 }
 
 impl State {
@@ -159,7 +164,7 @@ impl State {
             at,
             answer_key: request.idempotency.map(|mark| mark.key),
             changes: Vec::new(),
-            journal: Journal { digest: self.digest, touched: vec![RecordKey::Meta] },
+            journal: Journal { digest: self.digest, touched: vec![RecordKey::Meta], replaced: Vec::new() },
             tasks_made: 0,
             refunds_made: 0,
             mails_made: 0,
@@ -175,6 +180,7 @@ impl State {
         sessions::forget_ended(self, &mut cx);
         links::forget_ended(self, &mut cx);
         letters::forget_old(self, &mut cx);
+        notices::forget_old(self, &mut cx);
         if let Some(found) = request.idempotency.and_then(|mark| self.answers.answer_to(mark, cx.now_ms)) {
             let (reply, replayed) = found.map_or_else(|r| (Err(r), false), |answer| (answer.reply.clone(), true));
             return self.applied(cx, reply, replayed);
@@ -202,7 +208,8 @@ impl State {
         self.applied(cx, reply, false)
     }
 
-    fn applied(&mut self, cx: Context, reply: Result<Reply, Rejection>, replayed: bool) -> Applied {
+    fn applied(&mut self, mut cx: Context, reply: Result<Reply, Rejection>, replayed: bool) -> Applied {
+        notices::write(self, &mut cx);
         self.digest = cx.journal.digest;
         Applied { reply, replayed, changes: cx.changes, touched: cx.journal.touched }
     }
@@ -350,12 +357,18 @@ impl State {
             Command::MoveQueue(c) => queues::move_on(self, cx, c),
             Command::PlaceQueuedHold(c) => holds::place_queued(self, cx, actor, c),
             Command::AskQueueLink(c) => queues::ask_link(self, cx, c),
+            Command::ChangeWebhook(c) => webhooks::change(self, cx, c),
+            Command::ReportDelivery(c) => Ok(deliveries::report(self, cx, c)),
+            Command::SetSites(c) => sites::set(self, cx, c),
         }
     }
 
     fn raise_rules_version(&mut self, cx: &mut Context, version: u32) -> Reply {
         if version >= books::SINCE && !self.follows(books::SINCE) {
             following::open(self, cx);
+        }
+        if version >= notices::SINCE && !self.follows(notices::SINCE) {
+            notices::open(self, cx);
         }
         // A node that does not know the version stops before it gets here (`raft::machine`).
         self.meta.rules_version = self.meta.rules_version.max(version);

@@ -36,6 +36,7 @@ impl Loader {
     pub fn put(&mut self, key: RecordKey, record: Record) -> Result<(), String> {
         // What was touched is of no interest here; keep it from growing.
         self.loading.journal.touched.clear();
+        self.loading.journal.replaced.clear();
         self.state.load(&mut self.loading, key, record)
     }
 

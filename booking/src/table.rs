@@ -11,7 +11,7 @@ use std::sync::Arc;
 use crate::buckets::BucketMap;
 use crate::chunks::ChunkMap;
 use crate::digest::Digest;
-use crate::record::RecordKey;
+use crate::record::{Record, RecordKey};
 use crate::stored::Loading;
 
 /// What the changes of one proposal did to the records.
@@ -21,6 +21,18 @@ pub(crate) struct Journal {
     pub(crate) digest: Digest,
     /// Records changed, in order; may repeat a key.
     pub(crate) touched: Vec<RecordKey>,
+    /// What was there before each change, for the records that the change feed follows.
+    pub(crate) replaced: Vec<(RecordKey, Option<Record>)>,
+}
+
+impl Journal {
+    fn touch<V: Stored>(&mut self, key: V::Key, before: Option<&Arc<V>>) {
+        let key = V::record_key(key);
+        self.touched.push(key);
+        if matches!(key, RecordKey::Order(_) | RecordKey::Event(_) | RecordKey::Showtime(_) | RecordKey::Entry(_)) {
+            self.replaced.push((key, before.cloned().map(V::record)));
+        }
+    }
 }
 
 /// A kind of record: `record` has all of them.
@@ -29,6 +41,8 @@ pub(crate) trait Stored: Clone + Hash {
     type Key: Ord + Copy + Hash;
     /// Its name among all records.
     fn record_key(key: Self::Key) -> RecordKey;
+    /// One of them among all records.
+    fn record(value: Arc<Self>) -> Record;
 }
 
 /// Who owns the records of a kind: a [`Table`], or what has them in it.
@@ -146,10 +160,11 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Table<V, I, M> {
 
     /// Puts a record under the key, in place of what was there.
     pub(crate) fn insert(&mut self, journal: &mut Journal, key: V::Key, value: Arc<V>) {
-        journal.touched.push(V::record_key(key));
         journal.digest.add((V::record_key(key), &*value));
         let entry = I::entry(key, &value);
-        if let Some(old) = self.map.insert(key, value) {
+        let old = self.map.insert(key, value);
+        journal.touch(key, old.as_ref());
+        if let Some(old) = old {
             journal.digest.remove((V::record_key(key), &*old));
             self.index.change(&I::entry(key, &old), &entry);
         } else {
@@ -165,7 +180,7 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Table<V, I, M> {
         change: impl FnOnce(&mut V) -> R,
     ) -> Option<R> {
         let slot = self.map.get_mut(&key)?;
-        journal.touched.push(V::record_key(key));
+        journal.touch(key, Some(&*slot));
         journal.digest.remove((V::record_key(key), &**slot));
         let before = I::entry(key, slot);
         let result = change(Arc::make_mut(slot));
@@ -184,7 +199,7 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Table<V, I, M> {
     /// Takes the record out.
     pub(crate) fn remove(&mut self, journal: &mut Journal, key: V::Key) -> Option<Arc<V>> {
         let old = self.map.remove(&key)?;
-        journal.touched.push(V::record_key(key));
+        journal.touch(key, Some(&old));
         journal.digest.remove((V::record_key(key), &*old));
         self.index.set(&I::entry(key, &old), false);
         Some(old)

@@ -71,7 +71,9 @@ impl Changed {
             | Change::ShowtimeMoved { .. }
             // Its event has changed, too.
             | Change::ShowtimeDeleted(_)
-            | Change::PlanDeleted(_) => {}
+            | Change::PlanDeleted(_)
+            | Change::WebhookChanged(_)
+            | Change::DeliveryDue(_) => {}
         }
     }
 

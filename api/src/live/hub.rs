@@ -458,7 +458,9 @@ impl State {
                 | Change::ShowtimeCancelled(_)
                 | Change::ShowtimePostponed(_)
                 | Change::ShowtimeMoved { .. }
-                | Change::PlanDeleted(_) => {}
+                | Change::PlanDeleted(_)
+                | Change::WebhookChanged(_)
+                | Change::DeliveryDue(_) => {}
                 // Whoever watches a showtime that is gone is told so when they start over.
                 Change::PlanChanged(showtime) | Change::ShowtimeDeleted(showtime) => self.renumber(*showtime),
             }

@@ -237,4 +237,12 @@ actions! {
     PaymentModeChanged = "payment_mode_changed",
     /// Set up or steered the queue of a showtime.
     QueueChanged = "queue_changed",
+    /// Added a webhook.
+    WebhookCreated = "webhook_created",
+    /// Changed a webhook or its secret.
+    WebhookChanged = "webhook_changed",
+    /// Deleted a webhook.
+    WebhookDeleted = "webhook_deleted",
+    /// Changed which websites may embed the widget.
+    SitesChanged = "sites_changed",
 }

@@ -6,8 +6,8 @@ use crate::audit::{Action, CLUSTER};
 use crate::books;
 use crate::catalogue::ShowtimeState;
 use crate::command::{
-    Actor, BeginSession, ChangeMerchant, Command, FollowLink, MerchantChange, Overrides, Pay, PlaceOrder, RefundOrder,
-    SetRole, UpdateShowtime,
+    Actor, BeginSession, ChangeMerchant, ChangeWebhook, Command, FollowLink, MerchantChange, Overrides, Pay,
+    PlaceOrder, RefundOrder, SetRole, UpdateShowtime, WebhookChange,
 };
 use crate::contacts::ContactId;
 use crate::holds::HoldState;
@@ -259,6 +259,8 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::DecideCredit(c) => of(c.organization, Action::CreditDecided, c.credit),
         Command::SetGiftShop(c) => of(c.organization, Action::GiftShopChanged, c.organization),
         Command::SetQueue(c) => of(c.organization, Action::QueueChanged, c.showtime).named(state.title_of(c.showtime)),
+        Command::ChangeWebhook(c) => webhook(state, c)?,
+        Command::SetSites(c) => of(c.organization, Action::SitesChanged, c.organization).counting(c.origins.len()),
         Command::ReportAction(c) => match c.user {
             Some(user) => about(state, user, c.action),
             None => of(CLUSTER, c.action, &c.object),
@@ -295,6 +297,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         | Command::MoveQueue(_)
         | Command::PlaceQueuedHold(_)
         | Command::AskQueueLink(_)
+        | Command::ReportDelivery(_)
         | Command::SendImported(_)
         | Command::SetImageLook(_) => return None,
     })
@@ -305,6 +308,19 @@ fn named(role: Option<Role>) -> &'static str {
 }
 
 /// Names the account and the mode, and nothing of the keys.
+/// Named by its host, because the rest of a URL often contains a secret.
+fn webhook(state: &State, c: &ChangeWebhook) -> Option<Draft> {
+    let known = state.webhook(c.id).map_or("", |webhook| &webhook.settings.url);
+    let (action, url) = match &c.change {
+        WebhookChange::Create { settings, .. } => (Action::WebhookCreated, &*settings.url),
+        WebhookChange::Update { settings, .. } => (Action::WebhookChanged, &*settings.url),
+        WebhookChange::NewSecret(_) => (Action::WebhookChanged, known),
+        WebhookChange::Delete => (Action::WebhookDeleted, known),
+        WebhookChange::Reseal { .. } | WebhookChange::Test | WebhookChange::Resend(_) => return None,
+    };
+    Some(of(c.organization, action, c.id).named(url.split(['/', '?']).nth(2).unwrap_or_default()))
+}
+
 fn merchant(c: &ChangeMerchant) -> Option<Draft> {
     let draft = |action| of(c.organization, action, c.organization);
     match &c.change {

@@ -1,7 +1,7 @@
 //! How a busy cluster treats a command: what it weighs in the log, and whether it comes before others. Not who may ask for it
 //! (`api`), nor how much is taken in all (`raft`).
 
-use crate::command::Command;
+use crate::command::{Command, WebhookChange};
 
 /// What the commands of one log entry may weigh together.
 pub const ENTRY_WEIGHT_MAX: u16 = 256;
@@ -48,6 +48,7 @@ impl Command {
             | Self::MakeExample(_)
             | Self::RemoveExample(_)
             | Self::DeleteShowtime(_) => (Errand::Begins, ENTRY_WEIGHT_MAX),
+            Self::ChangeWebhook(c) if c.change == WebhookChange::Resend(None) => (Errand::Begins, ENTRY_WEIGHT_MAX),
             Self::BlockPlaces(_) | Self::SendImported(_) => (Errand::Begins, 64),
             Self::UnblockPlaces(_) => (Errand::GoesOn, 64),
             Self::JoinQueue(c) => (Errand::Begins, (4 + c.people.len() / 4).min(ENTRY_WEIGHT_MAX.into()) as u16),
@@ -160,6 +161,9 @@ impl Command {
             | Self::ChangeMerchant(_)
             | Self::SetQueue(_)
             | Self::AskQueueLink(_)
+            | Self::ChangeWebhook(_)
+            | Self::ReportDelivery(_)
+            | Self::SetSites(_)
             | Self::OpenTill(_)
             | Self::MoveCash(_)
             | Self::CloseTill(_)

@@ -8,9 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::audit::Origin;
 use crate::ids::{BlockId, ClientId, EntryId, HoldId, ImageId, KeyId, OrganizationId, PlanId, ShowtimeId, UserId};
 use crate::images::ImageFile;
-use crate::keys::Scope;
 use crate::letters::templates::TemplateId;
-use crate::organizations::Brand;
 use crate::plan::Plan;
 
 mod accounts;
@@ -26,12 +24,14 @@ mod letters;
 mod merchants;
 mod moving;
 mod orders;
+mod organizations;
 mod privacy;
 mod queues;
 mod rounds;
 mod since;
 mod vouchers;
 mod waitlist;
+mod webhooks;
 
 pub use crate::catalogue::briefings::SetBriefing;
 pub use accounts::{
@@ -66,11 +66,15 @@ pub use orders::{
     ReportRefund, ReportTrouble, Reseat, ResolveTask, RetryTask, ScanTicket, TransferHeldTicket, TransferTicket,
     UpdateOrder,
 };
+pub use organizations::{
+    CreateApiKey, CreateOrganization, RevokeApiKey, RotateTicketKey, SetSites, UpdateOrganization,
+};
 pub use privacy::{EraseBuyer, SetRetention};
 pub use queues::{AskQueueLink, JoinQueue, Joiner, MoveQueue, PlaceQueuedHold, SetQueue};
 pub use rounds::{SendMessage, SetMessages, StopMessage};
 pub use vouchers::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 pub use waitlist::{ChangeEntry, DelayOffer, InviteWaiting, JoinWaitlist, LeaveWaitlist, OfferSeats, SetWaitlist};
+pub use webhooks::{ChangeWebhook, ReportDelivery, WebhookChange};
 
 /// Who asks, for the history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -399,6 +403,12 @@ pub enum Command {
     PlaceQueuedHold(Box<PlaceQueuedHold>),
     /// Sends somebody a link to join a queue with.
     AskQueueLink(Box<AskQueueLink>),
+    /// Creates, changes, tests or deletes a webhook.
+    ChangeWebhook(Box<ChangeWebhook>),
+    /// Records what came of a request to a webhook.
+    ReportDelivery(ReportDelivery),
+    /// Lists the websites that may embed an organization's widget.
+    SetSites(SetSites),
 }
 
 /// See [`Command::AddImage`].
@@ -412,61 +422,6 @@ pub struct AddImage {
     pub files: Vec<ImageFile>,
     /// Its mean colour, red, green and blue.
     pub color: [u8; 3],
-}
-
-/// See [`Command::RotateTicketKey`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RotateTicketKey {
-    /// The caller's organization.
-    pub organization: OrganizationId,
-}
-
-/// See [`Command::CreateOrganization`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CreateOrganization {
-    /// Id to give it.
-    pub id: OrganizationId,
-    /// Its name.
-    pub name: Box<str>,
-}
-
-/// See [`Command::UpdateOrganization`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct UpdateOrganization {
-    /// Which: the caller's own.
-    pub id: OrganizationId,
-    /// The version that the caller changed.
-    pub expected: u64,
-    /// Its name.
-    pub name: Box<str>,
-    /// All of how it looks.
-    pub brand: Brand,
-}
-
-/// See [`Command::CreateApiKey`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CreateApiKey {
-    /// Id to give it.
-    pub id: KeyId,
-    /// Whose it is.
-    pub organization: OrganizationId,
-    /// What people call it.
-    pub name: Box<str>,
-    /// What it may do.
-    pub scopes: Vec<Scope>,
-    /// SHA-256 of its secret text.
-    pub hash: [u8; 32],
-    /// Ends at, in ms.
-    pub expires_at_ms: Option<u64>,
-}
-
-/// See [`Command::RevokeApiKey`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RevokeApiKey {
-    /// The caller's organization.
-    pub organization: OrganizationId,
-    /// Which.
-    pub id: KeyId,
 }
 
 /// A number of an area's places.

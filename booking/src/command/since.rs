@@ -5,6 +5,7 @@ use crate::books;
 use crate::catalogue::{briefings, intervals};
 use crate::command::{Command, Pay};
 use crate::merchants;
+use crate::notices;
 use crate::payments::remote;
 use crate::queues;
 use crate::state::{FIRST_RULES_VERSION, MESSAGES, WAITLISTS};
@@ -77,6 +78,7 @@ impl Command {
             | Self::MoveQueue(_)
             | Self::PlaceQueuedHold(_)
             | Self::AskQueueLink(_) => queues::SINCE,
+            Self::ChangeWebhook(_) | Self::ReportDelivery(_) | Self::SetSites(_) => notices::SINCE,
             Self::Tick
             | Self::RaiseRulesVersion(_)
             | Self::CreateOrganization(_)

@@ -81,6 +81,15 @@ pub(crate) fn nobody(buyer: &Buyer) -> Buyer {
     Buyer { language: buyer.language.clone(), ..Buyer::default() }
 }
 
+/// Removes what an order says about its buyer.
+pub(crate) fn anonymize(order: &mut Order) {
+    if let Some(ordered) = order.remote_mut().and_then(|remote| remote.buys.as_mut()) {
+        ordered.message = Box::default();
+    }
+    (order.buyer, order.account) = (nobody(&order.buyer), None);
+    (order.note, order.asked) = (Box::default(), Box::default());
+}
+
 /// Whose data is taken out of an order, of those to whom tickets of it were passed on.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Holders<'a> {
@@ -105,11 +114,7 @@ pub(crate) fn blank(
     if buyer {
         letters::erase(state, cx, before);
         credits::erase(state, cx, before.id);
-        if let Some(ordered) = after.remote_mut().and_then(|remote| remote.buys.as_mut()) {
-            ordered.message = Box::default();
-        }
-        (after.buyer, after.account) = (nobody(&before.buyer), None);
-        (after.note, after.asked) = (Box::default(), Box::default());
+        anonymize(&mut after);
     }
     for holder in after.tickets.iter_mut().filter_map(|ticket| ticket.holder.as_mut()) {
         let is_meant = match holders {

@@ -183,4 +183,6 @@ reasons! {
     QueueNotOpen => "the queue for this showtime is not open",
     QueueRequired => "there is a queue for this showtime, and it is not your turn",
     TurnUsedUp => "that would be more places than one turn in the queue allows",
+    WebhookIdTaken => "a webhook with this id exists",
+    WebhookOff => "this webhook is off: switch it on first",
 }

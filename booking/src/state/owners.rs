@@ -32,6 +32,7 @@ use crate::prices::Prices;
 use crate::privacy::Retention;
 use crate::reservations::Reservations;
 use crate::rounds::Rounds;
+use crate::sites::{SiteIndex, Sites};
 use crate::table::Table;
 use crate::vouchers::Vouchers;
 
@@ -42,6 +43,7 @@ pub(crate) struct Tenants {
     pub(crate) api_keys: ApiKeys,
     pub(crate) retentions: Table<Retention>,
     pub(crate) examples: Table<Example>,
+    pub(crate) sites: Table<Sites, SiteIndex>,
 }
 
 /// What is on, where, and at what prices.

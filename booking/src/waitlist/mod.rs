@@ -250,6 +250,11 @@ impl State {
         self.waitlists.entry(id)
     }
 
+    /// All entries from one on, the oldest first.
+    pub fn entries(&self, from: EntryId) -> impl Iterator<Item = &Arc<Entry>> {
+        self.waitlists.entries.range(from..).map(|(_, entry)| entry)
+    }
+
     /// The entries on the waitlist of a showtime behind one, the oldest first.
     pub fn entries_of(&self, showtime: ShowtimeId, after: Option<EntryId>) -> impl Iterator<Item = &Arc<Entry>> {
         self.waitlists.of_showtime(showtime, after)

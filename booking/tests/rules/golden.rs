@@ -48,6 +48,7 @@ mod issuer;
 mod letters;
 mod merchants;
 mod moving;
+mod notices;
 mod orders;
 mod organizations;
 mod privacy;
@@ -68,6 +69,7 @@ use issuer::{CLIENT, GRANT, SIGNING_KEY, issuer_commands, issuer_records};
 use letters::{letter_commands, letter_records, telling};
 use merchants::{merchant_commands, merchant_records};
 use moving::{moving_commands, moving_records};
+use notices::{notice_commands, notice_records, notice_reply};
 use orders::{TASK, order, order_commands, task};
 use organizations::{organization, update_organization};
 use privacy::{privacy_commands, privacy_records};
@@ -474,7 +476,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(letter_commands()).chain([update_organization()]).chain(audit_commands());
     let more = more.chain(waitlist_commands()).chain(contact_commands()).chain(image_commands());
     let more = more.chain(extra_commands()).chain(round_commands()).chain(privacy_commands()).chain(example_commands());
-    let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands());
+    let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands()).chain(notice_commands());
     for command in commands().into_iter().chain(more).chain(merchant_commands()).chain(queue_commands()) {
         pinned.pin("Command", &command);
     }
@@ -485,13 +487,15 @@ fn bytes_that_reach_the_disk_never_change() {
     for thing in things() {
         pinned.pin("Thing", &thing);
     }
-    for reply in replies().into_iter().chain(book_replies()).chain(bank_replies()).chain([queue_reply()]) {
+    for reply in
+        replies().into_iter().chain(book_replies()).chain(bank_replies()).chain([queue_reply(), notice_reply()])
+    {
         pinned.pin("Reply", &reply);
     }
     let more = account_records().into_iter().chain(issuer_records()).chain(letter_records()).chain(audit_records());
     let more = more.chain(waitlist_records()).chain(contact_records()).chain(image_records());
     let more = more.chain(extra_records()).chain(round_records()).chain(privacy_records()).chain([example_record()]);
-    let more = more.chain(moving_records()).chain(book_records()).chain(bank_records());
+    let more = more.chain(moving_records()).chain(book_records()).chain(bank_records()).chain(notice_records());
     for (key, record) in records().into_iter().chain(more).chain(merchant_records()).chain(queue_records()) {
         pinned.pin("RecordKey", &key);
         pinned.pin("Record", &record);

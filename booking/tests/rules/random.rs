@@ -24,10 +24,12 @@ mod catalogue;
 mod extra;
 mod issuer;
 mod letters;
+mod mirror;
 mod money;
 mod moving;
 mod paying;
 mod rounds;
+mod seed;
 mod showtimes;
 mod waitlist;
 
@@ -296,7 +298,9 @@ impl Observer {
                 | Change::ClientChanged(_)
                 | Change::GrantChanged(_)
                 | Change::EntryChanged(_)
-                | Change::PlanDeleted(_) => {}
+                | Change::PlanDeleted(_)
+                | Change::WebhookChanged(_)
+                | Change::DeliveryDue(_) => {}
                 Change::PlanChanged(id) => self.plan_changed(state, *id),
                 Change::ShowtimeDeleted(id) => {
                     self.map.retain(|(of, _), _| of != id);
@@ -510,6 +514,7 @@ fn run(seed: u64, crowd: bool) -> Tally {
     let mut kept: Option<(State, u128)> = None;
     let mut now_ms = MIDNIGHT_MS;
     let mut tally = Tally::default();
+    let mut mirror = mirror::Mirror::default();
     for step in 0..STEPS {
         now_ms += if asker.dice.one_in(30) { asker.dice.below(120_000) } else { asker.dice.below(2_000) };
         // A leader with a clock behind: the state's time may not go back with it.
@@ -531,9 +536,11 @@ fn run(seed: u64, crowd: bool) -> Tally {
         assert!(first.now_ms() >= before_ms);
         tally.add(&applied);
         observer.see(&first, &proposal.request, &applied);
+        mirror.follow(&first);
         if step % SCANNED_EACH == 0 {
             assert_eq!(invariants::check(&first), Vec::<String>::new(), "seed {seed}, step {step}");
             observer.assert_equals(&first);
+            mirror.assert_equals(&first);
             if let Some((snapshot, digest)) = kept.take() {
                 assert_eq!(snapshot.digest(), digest, "a snapshot changed");
                 assert_eq!(invariants::check(&snapshot), Vec::<String>::new(), "a snapshot changed");
@@ -555,18 +562,6 @@ pub(crate) fn setting(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|text| text.parse().expect("a number"))
 }
 
-/// Prints the seed of a run that panics.
-struct Seed(u64);
-
-impl Drop for Seed {
-    #[expect(clippy::print_stderr, reason = "says how to replay a failure")]
-    fn drop(&mut self) {
-        if std::thread::panicking() {
-            eprintln!("replay with BOOKING_SEED={}", self.0);
-        }
-    }
-}
-
 #[test]
 fn no_seat_has_two_owners_and_replicas_agree() {
     let seeds = match setting("BOOKING_SEED") {
@@ -575,7 +570,7 @@ fn no_seat_has_two_owners_and_replicas_agree() {
     };
     let (mut all, many) = (Tally::default(), seeds.clone().count() >= 8);
     for seed in seeds {
-        let _seed = Seed(seed);
+        let _seed = seed::Seed(seed);
         let tally = run(seed, false);
         all.vouchers += tally.vouchers;
         all.from_blocks += tally.from_blocks;

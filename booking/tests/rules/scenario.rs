@@ -498,6 +498,7 @@ impl Stage {
             | Reply::Invoice(_)
             | Reply::Credits(_)
             | Reply::Joined(_)
+            | Reply::Webhook(_)
             | Reply::Credit(_)
             | Reply::Waitlist(_) => "done".to_owned(),
             Reply::Scanned(scanned) => format!("{:?}", scanned.verdict),

@@ -236,6 +236,7 @@ impl Oracle {
                 | Reply::Invoice(_)
                 | Reply::Credits(_)
                 | Reply::Joined(_)
+                | Reply::Webhook(_)
                 | Reply::Credit(_),
             )
             | Err(_) => {}

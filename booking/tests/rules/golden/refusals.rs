@@ -98,5 +98,7 @@ pub(super) fn things() -> Vec<Thing> {
         Thing::Till,
         Thing::Gift,
         Thing::Credit,
+        Thing::Webhook,
+        Thing::Delivery,
     ]
 }

@@ -9,6 +9,8 @@ mod holders;
 mod late;
 mod letters;
 mod merchants;
+mod notices;
 mod refunds;
 mod shares;
 mod takings;
+mod webhooks;

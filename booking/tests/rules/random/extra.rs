@@ -6,7 +6,8 @@ use booking::command::{InviteWaiting, SetVenueNotes};
 use booking::ids::{ShowtimeId, VenueId};
 use booking::{Command, State};
 
-use super::{Asker, Seed, run};
+use super::seed::Seed;
+use super::{Asker, run};
 
 const HOUR_MS: u64 = 3_600_000;
 

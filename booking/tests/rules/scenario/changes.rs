@@ -50,6 +50,8 @@ impl Stage {
                 Change::ShowtimeMoved { from_ms, .. } => format!("moved from {}", clock(from_ms)),
                 Change::ShowtimeDeleted(_) => "showtime removed".to_owned(),
                 Change::PlanDeleted(_) => "plan removed".to_owned(),
+                Change::WebhookChanged(_) => "webhook changed".to_owned(),
+                Change::DeliveryDue(_) => "delivery due".to_owned(),
             });
         }
         if texts.is_empty() { "none".to_owned() } else { texts.join(" · ") }
