@@ -99,6 +99,8 @@ pub struct Config {
     pub sends_texts: bool,
     /// How notifications are sent.
     pub push: Push,
+    /// Networks that webhooks may be sent to although they are private, or without TLS.
+    pub webhook_networks: Vec<Network>,
     /// What time it is for the rest of the world.
     pub clock: WallClock,
 }
@@ -145,6 +147,7 @@ impl Config {
             sends_letters: false,
             sends_texts: false,
             push: Push::default(),
+            webhook_networks: Vec::new(),
             clock: WallClock(Arc::new(SystemClock)),
         }
     }

@@ -189,7 +189,7 @@ impl EventBody {
 }
 
 /// After a write, `intervals` is what was written: this node may not have applied it yet.
-fn view(e: &Event, intervals: Option<u8>, state: &booking::State) -> EventJson {
+pub(crate) fn view(e: &Event, intervals: Option<u8>, state: &booking::State) -> EventJson {
     let images = e.details.images.iter().map(|shown| ShownBody::view(shown, state)).collect();
     EventJson {
         id: e.id,

@@ -7,7 +7,7 @@
 //! | `certificate` `peer` `rates` `visit` | TLS; where a request comes from; how much is taken of whom; what is noted of a request |
 //! | `action` `reading` `outcome` `reply` `unread` | requests that change something; requests that read; what a command came to; responses; unread bodies |
 //! | `problem` `reasons` `mismatch` | errors, and the words of their reasons |
-//! | `caller` `rights` `tokens` `visibility` | who calls; what a route asks of its caller; bearer secrets; who sees what |
+//! | `caller` `rights` `tokens` `sealing` `visibility` | who calls; what a route asks of its caller; bearer secrets; stored secrets; who sees what |
 //! | `idempotency` `conditional` `compression` `patch` `lists` `looking` | once-only marks; ETags; packed answers; merge patches; pages, and what is looked for |
 //! | `time` `money` `prices` `places` `hex` | values as JSON |
 //! | `names` `people` | names as people type them, put as the rules know them; people's own names, and addresses that letters reach |
@@ -17,6 +17,7 @@
 //! | `example/` | a small house to try everything out with |
 //! | `programme/` | what is on, for others: schema.org, calendars, feeds, pages |
 //! | `availability` `seats` `live/` | counts, snapshots, the live feed |
+//! | `changes/` `webhooks/` | the change feed for other programs, and where it is pushed |
 //! | `search/` | finding events |
 //! | `holds` `orders/` `tickets/` `vouchers` `waitlist/` `reservations` | selling |
 //! | `queues/` | the waiting room, and proofs of work |
@@ -47,6 +48,7 @@ mod books;
 mod brand;
 mod caller;
 mod certificate;
+mod changes;
 mod cluster;
 mod compression;
 mod conditional;
@@ -101,6 +103,7 @@ mod reply;
 mod reservations;
 mod rights;
 mod routes;
+mod sealing;
 mod search;
 mod seats;
 mod serve;
@@ -118,6 +121,7 @@ mod visibility;
 mod visit;
 mod vouchers;
 mod waitlist;
+mod webhooks;
 
 use std::sync::atomic::Ordering;
 
@@ -137,6 +141,8 @@ pub use rates::{Quota, Quotas};
 pub use time::moment_ms;
 pub use tokens::{secret_name, secrets_clash};
 pub use visit::REQUESTS;
+pub use webhooks::Target;
+pub use webhooks::deliveries::Parcel;
 
 use app::App;
 
@@ -161,7 +167,7 @@ impl Api {
         tokio::select! {
             served = serve::serve(self.app.clone(), self.router.clone(), listener, shutdown) => served,
             never = issuer::ring::keep(&self.app) => match never {},
-            never = Box::pin(merchants::sealing::keep(&self.app)) => match never {},
+            never = Box::pin(sealing::keep(&self.app)) => match never {},
             never = Box::pin(queues::pacing::keep(&self.app)) => match never {},
             never = certificate::keep(&self.app) => match never {},
             never = keys::tell_used(&self.app) => match never {},
@@ -214,6 +220,11 @@ impl Api {
     /// The keys of an organization's Stripe account; none if this node cannot decrypt them.
     pub fn stripe_keys(&self, account: booking::merchants::AccountId) -> Option<payments::Keys> {
         merchants::sealing::keys(&self.app, account)
+    }
+
+    /// A delivery to a webhook, as it is to be sent now; or why it cannot be.
+    pub fn parcel(&self, id: booking::webhooks::deliveries::DeliveryId) -> Result<Parcel, &'static str> {
+        webhooks::deliveries::parcel(&self.app, id)
     }
 
     /// Live sockets open now.

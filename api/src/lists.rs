@@ -53,6 +53,8 @@ pub(crate) struct ListQuery {
     pub(crate) placed_from: Option<Time>,
     /// Only placed before (orders).
     pub(crate) placed_until: Option<Time>,
+    /// Only changed then or later (orders).
+    pub(crate) changed_since: Option<Time>,
     /// Only by this one (deeds).
     pub(crate) actor: Option<String>,
     /// Only of this kind (deeds).
@@ -139,6 +141,7 @@ impl ListQuery {
             ("note", self.note.is_some()),
             ("placed_from", self.placed_from.is_some()),
             ("placed_until", self.placed_until.is_some()),
+            ("changed_since", self.changed_since.is_some()),
             ("actor", self.actor.is_some()),
             ("action", self.action.is_some()),
             ("object", self.object.is_some()),

@@ -19,6 +19,7 @@ use booking::queues::Joined;
 use booking::tasks::Task;
 use booking::vouchers::Voucher;
 use booking::waitlist::{Entry, Waitlist};
+use booking::webhooks::Webhook;
 use booking::{Rejection, Reply};
 use raft::Answer;
 
@@ -81,4 +82,5 @@ answers! {
     venue        Venue        Arc<Venue>,
     voucher      Voucher      Arc<Voucher>,
     waitlist     Waitlist     Arc<Waitlist>,
+    webhook      Webhook      Arc<Webhook>,
 }

@@ -24,7 +24,7 @@ pub struct Network {
 
 impl Network {
     /// Whether the address is one of them.
-    fn has(self, address: IpAddr) -> bool {
+    pub(crate) fn has(self, address: IpAddr) -> bool {
         (self.bits ^ bits(address)).checked_shr(128 - self.prefix).unwrap_or(0) == 0
     }
 }

@@ -162,6 +162,7 @@ from_path!(
     booking::ids::TillId,
     booking::ids::GiftId,
     booking::ids::CreditId,
+    booking::ids::WebhookId,
     u32,
     u64,
     String

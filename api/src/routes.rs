@@ -237,6 +237,20 @@ rows! {
     books::schedule::read                    ORDERS    Read,
     books::schedule::set                     SELL      Change,
 
+    // Other programs.
+    changes::list                            ORDERS    Read,
+    changes::snapshot::read                  ORDERS    Read,
+    webhooks::create                         KEYS      Change,
+    webhooks::list                           KEYS      Read,
+    webhooks::read                           KEYS      Read,
+    webhooks::update                         KEYS      Change,
+    webhooks::delete                         KEYS      Change,
+    webhooks::new_secret                     KEYS      Change,
+    webhooks::deliveries::list               KEYS      Read,
+    webhooks::deliveries::read               KEYS      Read,
+    webhooks::deliveries::resend             KEYS      Change,
+    webhooks::deliveries::test               KEYS      Change,
+
     // Who people are.
     accounts::ask                            Nothing   SignIn,
     accounts::follow                         Nothing   SignIn,

@@ -305,7 +305,7 @@ fn venue(state: &booking::State, of: &Showtime) -> Option<VenueId> {
     state.plan(of.details.plan).map(|plan| plan.venue)
 }
 
-fn view(state: &booking::State, s: &Showtime, staff: bool, now_ms: u64) -> ShowtimeJson {
+pub(crate) fn view(state: &booking::State, s: &Showtime, staff: bool, now_ms: u64) -> ShowtimeJson {
     let doors_ms = u64::from(state.message_settings(s.organization).doors_minutes) * 60_000;
     ShowtimeJson {
         id: s.id,

@@ -5,7 +5,8 @@ use serde_json::{Map, Value, json};
 use crate::problem::Kind;
 
 /// Bodies of which a patch has every member too, none of them required.
-const PATCHED: [&str; 6] = ["BrandBody", "ClientBody", "VenueBody", "EventBody", "ShowtimeBody", "VoucherBody"];
+const PATCHED: [&str; 7] =
+    ["BrandBody", "ClientBody", "VenueBody", "EventBody", "ShowtimeBody", "VoucherBody", "WebhookBody"];
 
 /// Adds and corrects components.
 pub(super) fn complete(document: &mut Value) {
@@ -21,6 +22,12 @@ pub(super) fn complete(document: &mut Value) {
     if let Some(action) = schemas.get_mut("Deed").and_then(|deed| deed.pointer_mut("/properties/action")) {
         let names: Vec<&str> = booking::audit::Action::ALL.iter().map(|action| action.name()).collect();
         *action = json!({ "type": "string", "description": "What was done", "enum": names });
+    }
+    if let Some(kind) = schemas.get_mut("Change").and_then(|change| change.pointer_mut("/properties/type")) {
+        // Not an `enum`, which would make generated clients fail on the types of later versions.
+        let names: Vec<&str> = booking::notices::Kind::ALL.iter().map(|kind| kind.name()).collect();
+        *kind =
+            json!({ "type": "string", "description": "What happened. More types may be added.", "examples": names });
     }
     name_items(schemas);
     schemas.values_mut().for_each(tidy);

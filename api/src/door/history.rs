@@ -18,7 +18,7 @@ use crate::time::Time;
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = RecordedScan)]
-struct RecordedJson<'a> {
+pub(crate) struct RecordedJson<'a> {
     /// When it was made.
     at: Time,
     /// When it was recorded: later than `at` if the door was offline.
@@ -36,7 +36,7 @@ struct RecordedJson<'a> {
     by: Option<String>,
 }
 
-fn view(scan: &Scan) -> RecordedJson<'_> {
+pub(crate) fn view(scan: &Scan) -> RecordedJson<'_> {
     let (name, ok, _) = verdict(&scan.verdict);
     RecordedJson {
         at: Time(scan.at_ms),

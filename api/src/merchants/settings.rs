@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::gateway::{self, KeyFault};
-use super::sealing::{self, Slot};
+use super::sealing;
 use crate::accounts::secret_request;
 use crate::action::Action;
 use crate::app::{App, BEHIND};
@@ -187,7 +187,7 @@ pub(crate) async fn save_keys(Shared(app): Shared<App>, action: Action) -> Resul
         let current = merchant.current(mode).filter(|_| secret.is_some());
         current.ok_or_else(|| wrong("/secret_key", "enter the secret key"))?.1.reference.clone()
     };
-    let [key_slot, secret_slot] = Slot::both(organization, mode, &reference);
+    let [key_slot, secret_slot] = sealing::slots(organization, mode, &reference);
     let key = key.map(|key| key_slot.seal(&app.tokens, key)).transpose()?;
     let webhook_secret = secret.map(|secret| secret_slot.seal(&app.tokens, secret)).transpose()?;
     let command = command(organization, MerchantChange::SaveKeys { mode, reference, key, webhook_secret });

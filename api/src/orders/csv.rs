@@ -143,6 +143,7 @@ impl Rest {
         ("note" = Option<String>, Query, description = "Part of the staff's note"),
         ("placed_from" = Option<Time>, Query, description = "Placed at this time or later"),
         ("placed_until" = Option<Time>, Query, description = "Placed before this time"),
+        ("changed_since" = Option<Time>, Query, description = "With an `updated_at` at or after this time"),
         ("sort" = Option<String>, Query, description = "`oldest` (the default) or `newest` first"),
         ("language" = Option<String>, Query,
             description = "For people: `en`, `de`, `fr` or `tr`, optionally with a country"),

@@ -254,6 +254,7 @@ fn listing(caller: &Caller) -> Result<OrganizationId, Problem> {
         ("note" = Option<String>, Query, description = "Part of the staff's note"),
         ("placed_from" = Option<Time>, Query, description = "Placed at this time or later"),
         ("placed_until" = Option<Time>, Query, description = "Placed before this time"),
+        ("changed_since" = Option<Time>, Query, description = "With an `updated_at` at or after this time"),
         ("sort" = Option<String>, Query, description = "`oldest` (the default) or `newest` first")),
     responses((status = 200, description = "A page of orders", body = Page<OrderJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {

@@ -25,8 +25,19 @@ const MINTED_WITHIN_MS: u64 = 3_600_000;
 const ID_MS_MAX: u64 = (1 << 48) - 1;
 
 /// Filters that a list of orders has.
-pub(super) const FILTERS: [&str; 10] =
-    ["showtime", "place", "event", "state", "buyer", "email", "note", "placed_from", "placed_until", "sort"];
+pub(super) const FILTERS: [&str; 11] = [
+    "showtime",
+    "place",
+    "event",
+    "state",
+    "buyer",
+    "email",
+    "note",
+    "placed_from",
+    "placed_until",
+    "changed_since",
+    "sort",
+];
 
 /// All states that an order can be in.
 const STATES: [OrderState; 6] = [
@@ -62,6 +73,8 @@ pub(super) struct Wanted {
     email: Option<[Box<str>; 2]>,
     /// In ms: from, and before.
     placed: (u64, u64),
+    /// In ms.
+    changed_since: Option<u64>,
     sort: Sort,
 }
 
@@ -111,11 +124,12 @@ impl Wanted {
             note: query.note.as_deref().map(Part::of),
             email: query.email.as_deref().map(|typed| [people::meant(typed), typed.trim().into()]),
             placed: (query.placed_from.map_or(0, |at| at.0), query.placed_until.map_or(u64::MAX, |at| at.0)),
+            changed_since: query.changed_since.map(|at| at.0),
             sort: query.sort.unwrap_or_default(),
         })
     }
 
-    fn wants(&self, order: &Order) -> bool {
+    fn wants(&self, app: &App, order: &Order) -> bool {
         let buyer = &order.buyer;
         let has = |email: &str| buyer.email.trim().to_lowercase() == email.to_lowercase();
         (self.placed.0..self.placed.1).contains(&order.placed_at_ms)
@@ -130,6 +144,7 @@ impl Wanted {
             })
             && self.note.as_ref().is_none_or(|part| part.is_in(&order.note))
             && self.of_event.as_ref().is_none_or(|of| order.parts.iter().any(|part| of.contains(&part.showtime)))
+            && self.changed_since.is_none_or(|since_ms| app.cluster.state().updated_at_ms(order) >= since_ms)
     }
 
     /// Those wanted of an organization after an order, as many as asked for.
@@ -152,7 +167,7 @@ impl Wanted {
                     return page;
                 }
                 page.next = Some(id);
-                if self.wants(&order) {
+                if self.wants(app, &order) {
                     page.orders.push(order);
                 }
                 rest = self.beyond(id, &rest);

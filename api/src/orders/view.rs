@@ -186,7 +186,7 @@ struct PaymentJson<'a> {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Refund)]
-struct RefundJson<'a> {
+pub(crate) struct RefundJson<'a> {
     #[schema(value_type = String)]
     id: RefundId,
     /// `pending`, `sent` (to the provider), `done`, or `failed` (staff must resolve it).
@@ -262,6 +262,8 @@ pub(crate) struct OrderJson<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     asked: Vec<AskedJson<'a>>,
     placed_at: Time,
+    /// When anything in it last changed, including its tickets, refunds and scans.
+    updated_at: Time,
     history: Vec<StepJson<'a>>,
     /// Note by staff; only visible to staff.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -416,7 +418,7 @@ fn invoice_payments(state: &State, order: &Order, reader: For) -> Vec<TenderJson
     tenders.collect()
 }
 
-fn refund<'a>(state: Option<&State>, order: &Order, refund: &'a Refund, reader: For) -> RefundJson<'a> {
+pub(crate) fn refund<'a>(state: Option<&State>, order: &Order, refund: &'a Refund, reader: For) -> RefundJson<'a> {
     let is_payout =
         |posting: &&Posting| order.online().is_none() && posting.matter == Matter::Payout(order.id, refund.id);
     let payout = state.and_then(|state| state.postings_of(order.id).map(|(_, posting)| posting).find(is_payout));
@@ -443,7 +445,11 @@ fn refund<'a>(state: Option<&State>, order: &Order, refund: &'a Refund, reader: 
 /// An order in the words of its showtimes. Whoever calls it must not hold the cluster's state: names are looked up in it.
 pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], reader: For) -> OrderJson<'a> {
     let staff = reader == For::Staff;
-    let account = account_of(&app.cluster.state(), order.id).map(|account| (account.mode, account.reference.clone()));
+    let (account, updated_at) = {
+        let state = app.cluster.state();
+        let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
+        (account, Time(state.updated_at_ms(order)))
+    };
     // Buyers who pay for tickets through the provider need neither names nor the ledger, until there is a refund.
     let is_plain = matches!(order.payment, Payment::Online(_)) && order.refunds.is_empty();
     let state = (staff || !is_plain).then(|| app.cluster.state());
@@ -506,6 +512,7 @@ pub(crate) fn view<'a>(app: &'a App, order: &'a Order, houses: &'a [House], read
         tickets: order.tickets.iter().filter_map(|t| tickets::view(order, houses, t)).collect(),
         asked: order.asked.iter().map(answers::view).collect(),
         placed_at: Time(order.placed_at_ms),
+        updated_at,
         history: order
             .history
             .iter()

@@ -40,8 +40,8 @@ pub(crate) struct Derived {
     queues: Keyed,
     /// What signing keys are sealed with.
     sealing: [u8; 32],
-    /// What Stripe keys are sealed with.
-    payment_sealing: [u8; 32],
+    /// What Stripe keys and the secrets of webhooks are sealed with.
+    slot_sealing: [u8; 32],
     /// Signs notifications.
     push: Option<Signer>,
     /// Names the secret.
@@ -84,7 +84,7 @@ impl Derived {
             challenges: keyed(&derive(secret, "usher passkey challenges 1")),
             queues: keyed(&derive(secret, "usher queues 1")),
             sealing: derive(secret, "usher signing keys 1"),
-            payment_sealing: derive(secret, "usher payment keys 1"),
+            slot_sealing: derive(secret, "usher payment keys 1"),
             push: Signer::new(derive(secret, "usher notifications 1")),
             key_id,
             ticket_series: TICKET_SERIES | u16::from_be_bytes([high, low]) << 4 & !TICKET_SERIES,
@@ -289,9 +289,9 @@ impl Derived {
         &self.sealing
     }
 
-    /// What Stripe keys are sealed with.
-    pub(crate) fn payment_sealing(&self) -> &[u8; 32] {
-        &self.payment_sealing
+    /// What Stripe keys and the secrets of webhooks are sealed with.
+    pub(crate) fn slot_sealing(&self) -> &[u8; 32] {
+        &self.slot_sealing
     }
 
     /// A hash of a request with secrets in it, from which nobody who reads the log can find them by trying.

@@ -210,7 +210,7 @@ pub(crate) struct EntryJson {
 }
 
 /// An entry as its owner or as staff see it.
-fn view(app: &App, state: &State, entry: &Entry, for_staff: bool) -> EntryJson {
+pub(crate) fn view(app: &App, state: &State, entry: &Entry, for_staff: bool) -> EntryJson {
     let position = state.place_in_line(entry);
     let chance = position.and_then(|place| state.chance(entry.organization, place));
     let offer = if let EntryState::Offered(hold) = entry.state { state.hold(hold) } else { None };

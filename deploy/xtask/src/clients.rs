@@ -20,8 +20,9 @@ struct Script {
 }
 
 /// Those that run with every change.
-const SCRIPTS: [Script; 7] = [
+const SCRIPTS: [Script; 8] = [
     Script { file: "tests/clients/books.py", imports: "openpyxl, pypdf" },
+    Script { file: "tests/clients/changes.py", imports: "aiosmtpd, cryptography, standardwebhooks" },
     Script { file: "tests/clients/draw.py", imports: "altcha" },
     Script { file: "tests/clients/webhooks.py", imports: "standardwebhooks" },
     Script {

@@ -23,9 +23,9 @@ const EXAMPLES: &str = "20";
 const CHECKS: &str = "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance";
 /// Handing leadership on, removing nodes and ending the key that is used stop the test itself; a backup is no JSON; only the
 /// payment provider can sign what its webhook takes; and three endpoints of OAuth take what programs alone have, which
-/// `tests/clients/oidc.py` is one of.
+/// `tests/clients/oidc.py` is one of. A webhook would make the node call whatever address is made up.
 const LEFT_OUT: &str =
-    "/cluster/(leader|nodes|backup|init)|/keys/|/payments/webhook|/oauth/(userinfo|introspect|revoke)";
+    "/cluster/(leader|nodes|backup|init)|/keys/|/v1/webhooks|/payments/webhook|/oauth/(userinfo|introspect|revoke)";
 /// What is about the one who is signed in, and what would end the session that asks.
 const SIGNED_IN: &str = "^/api/v1/(account|sessions)";
 const SIGNS_OUT: &str = "/sessions/";
@@ -184,9 +184,10 @@ impl Demo {
         );
         seen += &self.call("POST", "orders", &order)?;
         // An index a little ahead of the log is answered with 503, as documented: no fault, but 2 s of waiting each.
+        // The change feed would wait for 30 s.
         // A run that lost its credentials on the way would pass everything and test nothing: it fails.
         let mut settings = "[warnings]\nfail-on = [\"missing_auth\"]\n\n\
-            [parameters]\n\"header.X-Min-Log-Index\" = 1\n\n"
+            [parameters]\n\"header.X-Min-Log-Index\" = 1\n\"query.wait\" = 0\n\n"
             .to_owned();
         for (member, prefix) in IDS {
             let mut values = ids(&seen, prefix);

@@ -1,13 +1,14 @@
 //! One HTTP/1.1 keep-alive connection over hyper, for one request at a time. The caller's own task drives it, so nothing
 //! outlives a call, and nothing is ever repeated behind the caller's back.
 
+use std::net::SocketAddr;
 use std::pin::Pin;
 use std::task::{Context, Poll};
 use std::time::Duration;
 use std::{fmt, io};
 
 use http_body_util::{BodyExt as _, Full};
-use hyper::body::Bytes;
+use hyper::body::{Bytes, Incoming};
 use hyper::client::conn::http1;
 use hyper::header::{CONTENT_LENGTH, CONTENT_TYPE, HOST, HeaderValue};
 use hyper::{HeaderMap, Request};
@@ -20,6 +21,8 @@ use crate::{Address, Stream};
 const HEAD_BYTES_MAX: usize = 64 << 10;
 /// Bytes of a response's body that is kept in memory.
 const BODY_BYTES_MAX: usize = 256 << 20;
+/// Time for a body that is only read to keep the connection.
+const UNWANTED_BODY_WITHIN: Duration = Duration::from_secs(1);
 
 /// No answer came, or none that could be read.
 #[derive(Debug)]
@@ -86,6 +89,8 @@ impl Response<'_> {
 /// A kept connection to one server.
 pub struct Connection {
     address: Address,
+    /// Where it connects, in place of looking the host up.
+    only_at: Option<Vec<SocketAddr>>,
     host: String,
     /// Taken out during a call and put back only after a whole response: half an exchange is of no use to the next call.
     open: Option<Box<Open>>,
@@ -129,7 +134,18 @@ impl Connection {
         // Without the default port, as browsers send it: some services know themselves by that name only.
         let usual = if address.tls { ":443" } else { ":80" };
         let host = host.strip_suffix(usual).unwrap_or(&host).to_owned();
-        Self { address, host, open: None, headers: HeaderMap::new(), body: Vec::new(), body_max }
+        Self { address, only_at: None, host, open: None, headers: HeaderMap::new(), body: Vec::new(), body_max }
+    }
+
+    /// Never looks the host up, but connects to one of these.
+    #[must_use]
+    pub fn only_at(self, addresses: Vec<SocketAddr>) -> Self {
+        Self { only_at: Some(addresses), ..self }
+    }
+
+    /// Whether the next request needs no new connection.
+    pub fn is_open(&self) -> bool {
+        self.open.is_some()
     }
 
     /// Over a stream that is open already.
@@ -151,6 +167,15 @@ impl Connection {
         let answered = tokio::time::timeout(within, self.exchange(request, None::<fn(&[u8]) -> io::Result<()>>)).await;
         let status = answered.map_err(|_| HttpError::TimedOut)??;
         Ok(Response { status, headers: &self.headers, body: &self.body })
+    }
+
+    /// Posts a body to a server of whose response only the head matters. A body that is too large, slow or broken costs the
+    /// connection, but is no error.
+    pub async fn notify(&mut self, path: &str, headers: &str, body: &[u8]) -> Result<Response<'_>, HttpError> {
+        let (open, status, body) = self.begin(self.request("POST", path, headers, body)?).await?;
+        let rest = self.finish(open, body, None::<fn(&[u8]) -> io::Result<()>>);
+        drop(tokio::time::timeout(UNWANTED_BODY_WITHIN, rest).await);
+        Ok(Response { status, headers: &self.headers, body: &[] })
     }
 
     /// Sends a request without a body and passes the response's body on as it arrives. Returns the status and, unless that
@@ -186,13 +211,38 @@ impl Connection {
         request: Request<Full<Bytes>>,
         take: Option<impl FnMut(&[u8]) -> io::Result<()>>,
     ) -> Result<u16, HttpError> {
+        let (open, status, body) = self.begin(request).await?;
+        self.finish(open, body, take.filter(|_| status == 200)).await?;
+        Ok(status)
+    }
+
+    async fn connect(&self) -> Result<Box<Open>, HttpError> {
+        let stream = match &self.only_at {
+            Some(addresses) => Stream::connect_at(&self.address, addresses.as_slice()).await,
+            None => Stream::connect(&self.address).await,
+        };
+        Open::over(stream?).await
+    }
+
+    /// Sends the request and reads the head of the response.
+    async fn begin(&mut self, request: Request<Full<Bytes>>) -> Result<(Box<Open>, u16, Incoming), HttpError> {
         let mut open = match self.open.take() {
             Some(open) => open,
-            None => Box::pin(async { Open::over(Stream::connect(&self.address).await?).await }).await?,
+            None => Box::pin(self.connect()).await?,
         };
         let response = open.sender.send_request(request);
-        let (head, mut body) = open.drive(response).await?.into_parts();
-        let mut take = take.filter(|_| head.status == 200);
+        let (head, body) = open.drive(response).await?.into_parts();
+        self.headers = head.headers;
+        Ok((open, head.status.as_u16(), body))
+    }
+
+    /// Reads the body, and keeps the connection if it can take another request.
+    async fn finish(
+        &mut self,
+        mut open: Box<Open>,
+        mut body: Incoming,
+        mut take: Option<impl FnMut(&[u8]) -> io::Result<()>>,
+    ) -> Result<(), HttpError> {
         self.body.clear();
         while let Some(frame) = open.drive(body.frame()).await {
             let Ok(data) = frame?.into_data() else { continue };
@@ -204,11 +254,10 @@ impl Connection {
                 None => self.body.extend_from_slice(&data),
             }
         }
-        self.headers = head.headers;
         // One more turn lets hyper find out whether the connection can take another request.
         open.drive(std::future::ready(())).await;
         self.open = Some(open).filter(|open| open.sender.is_ready());
-        Ok(head.status.as_u16())
+        Ok(())
     }
 }
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 use std::{fmt, io};
 
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
-use tokio::net::TcpStream;
+use tokio::net::{TcpStream, ToSocketAddrs};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
@@ -29,12 +29,17 @@ pub enum Stream {
 impl Stream {
     /// Connects, and shakes hands if the address asks for TLS.
     pub async fn connect(address: &Address) -> Result<Self, HttpError> {
+        Self::connect_at(address, (address.host.as_str(), address.port)).await
+    }
+
+    /// The same, but to socket addresses of the caller's choice.
+    pub(crate) async fn connect_at(address: &Address, at: impl ToSocketAddrs) -> Result<Self, HttpError> {
         let told = |e: &dyn fmt::Display| {
             HttpError::Connect(format!(
                 "cannot connect to {address} ({e}): is the node running? Use --server to choose another one"
             ))
         };
-        let connected = tokio::time::timeout(CONNECT_WITHIN, TcpStream::connect((address.host.as_str(), address.port)));
+        let connected = tokio::time::timeout(CONNECT_WITHIN, TcpStream::connect(at));
         let stream = connected.await.map_err(|_| told(&"no response within 5 s"))?.map_err(|e| told(&e))?;
         stream.set_nodelay(true).map_err(|e| told(&e))?;
         if !address.tls {

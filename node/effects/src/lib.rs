@@ -4,7 +4,7 @@
 //! Why nothing is done twice and nothing is forgotten: a task is in the replicated state before anybody acts on it, and
 //! leaves it only by a command that says what came of it. Each call carries a key that the provider does once, however
 //! often it is made; so a leader that was cut off in the middle, a deposed one that acts late, and its successor all do
-//! the same thing. Letters alone may come twice, see there. Deliberately not here: what follows from an answer
+//! the same thing. Only letters and webhooks may come twice, see there. Deliberately not here: what follows from an answer
 //! (`booking::payments`), how the provider and mail servers speak.
 //!
 //! | file | what |
@@ -15,6 +15,7 @@
 //! | `outbox` `turns` | what is to be done, of any kind: attempts, back-off; whose turn it is |
 //! | `tasks` `duties` | tasks at the payment provider; one of them, from call to report |
 //! | `letters` | letters sent, or held back for the night |
+//! | `webhooks` | changes pushed to other programs |
 //! | `reconcile` | asking after payments that nobody told of, and ending intents that nobody knows |
 
 mod duties;
@@ -25,6 +26,7 @@ pub mod provider;
 mod reconcile;
 mod tasks;
 mod turns;
+mod webhooks;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,10 +34,12 @@ use std::time::Duration;
 use booking::State;
 use booking::contacts::Way;
 use booking::letters::Mail;
+use booking::webhooks::deliveries::DeliveryId;
 use raft::Cluster;
 
 pub use payees::Payees;
 pub use provider::{Failure, Intent, IntentStatus, NewIntent, NewRefund, Provider, RefundStatus, Refunded};
+pub use webhooks::Sent;
 
 /// How eager it is. Everything has a bound here.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -104,6 +108,16 @@ impl Pace {
         pause_last: Duration::from_mins(5),
         ..Self::DEFAULT
     };
+    /// What is right for webhooks. Each has calls of its own, so one that hangs takes none from the others; the pauses are
+    /// those for a server that is down.
+    pub const WEBHOOKS: Self = Self {
+        calls_max: 1_024,
+        calls_per_organization_max: usize::MAX,
+        calls_per_destination_max: 8,
+        pause_first: Duration::from_secs(1),
+        pause_last: Duration::from_secs(30),
+        ..Self::DEFAULT
+    };
 }
 
 /// Carries out the tasks at the cluster's provider whenever this node leads, until it is dropped.
@@ -143,12 +157,25 @@ where
     F: Future<Output = Result<(), Failure>> + Send,
 {
     let letters = letters::Letters { cluster: &cluster, way, send: &send, held_until, pace: &pace };
+    work_while_leading(&cluster, &letters, &pace).await;
+}
+
+/// Sends deliveries to webhooks whenever this node leads, until it is dropped. `send` makes one request, within a time of its own.
+pub async fn send_webhooks<S, F>(cluster: Cluster, send: S, pace: Pace)
+where
+    S: Fn(DeliveryId) -> F + Send + Sync,
+    F: Future<Output = Sent> + Send,
+{
+    work_while_leading(&cluster, &webhooks::Webhooks { cluster: &cluster, send: &send, pace: &pace }, &pace).await;
+}
+
+async fn work_while_leading(cluster: &Cluster, kind: &impl outbox::Kind, pace: &Pace) {
     loop {
-        wait_to_lead(&cluster, &pace).await;
+        wait_to_lead(cluster, pace).await;
         tokio::select! {
             biased;
             () = cluster.wait_until_leads(false) => {}
-            () = outbox::work(&cluster, &letters, &pace) => {}
+            () = outbox::work(cluster, kind, pace) => {}
         }
     }
 }

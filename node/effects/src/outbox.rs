@@ -1,5 +1,5 @@
 //! What is to be done outside, of one kind: followed by the feed, tried by turns, again after a growing pause.
-//! Deliberately not here: how it is done (`tasks`, `letters`), whose turn it is (`turns`).
+//! Deliberately not here: how it is done (`tasks`, `letters`, `webhooks`), whose turn it is (`turns`).
 
 use std::time::Duration;
 
@@ -26,6 +26,10 @@ pub(crate) trait Kind {
 
     /// What of this kind is different, or new.
     fn changed(change: &Change) -> Option<Self::Id>;
+    /// Those that a change to something else concerns.
+    fn affected(_cluster: &Cluster, _change: &Change) -> Vec<Self::Id> {
+        Vec::new()
+    }
     /// All there are after one, in their order.
     fn after(state: &State, last: Option<Self::Id>) -> impl Iterator<Item = Self::Id>;
     /// Whose turn it takes, and where it goes; none if there is nothing to do, or not any more.
@@ -61,7 +65,13 @@ pub(crate) async fn work<K: Kind>(cluster: &Cluster, kind: &K, pace: &Pace) {
         tokio::select! {
             biased;
             item = feed.recv() => match item {
-                Ok(item) => item.changes.iter().filter_map(K::changed).for_each(|id| look(cluster, kind, &mut turns, id)),
+                Ok(item) => {
+                    for change in &item.changes {
+                        for id in K::changed(change).into_iter().chain(K::affected(cluster, change)) {
+                            look(cluster, kind, &mut turns, id);
+                        }
+                    }
+                }
                 // Some changes were missed.
                 Err(_) => read_all(cluster, kind, &mut turns),
             },

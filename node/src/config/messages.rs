@@ -1,4 +1,4 @@
-//! How people are told besides by e-mail: `[sms]` and `[push]`.
+//! What is sent besides e-mails: `[sms]`, `[push]` and `[webhooks]`.
 
 use std::path::PathBuf;
 
@@ -38,6 +38,23 @@ pub(crate) struct Push {
     pub(crate) services: Vec<String>,
 }
 
+/// `[webhooks]`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct Webhooks {
+    /// Whether this node sends them while it leads.
+    pub(crate) send: bool,
+    /// Networks that webhooks may be sent to although they are private, or without TLS.
+    pub(crate) allowed_networks: Vec<String>,
+}
+
+impl Webhooks {
+    /// The rules have checked them.
+    pub(crate) fn networks(&self) -> Vec<api::Network> {
+        self.allowed_networks.iter().filter_map(|network| network.parse().ok()).collect()
+    }
+}
+
 impl Default for Sms {
     fn default() -> Self {
         Self {
@@ -60,5 +77,11 @@ impl Default for Push {
         let services =
             ["fcm.googleapis.com", "updates.push.services.mozilla.com", "*.push.apple.com", "*.notify.windows.com"];
         Self { contact: String::new(), services: services.map(str::to_owned).to_vec() }
+    }
+}
+
+impl Default for Webhooks {
+    fn default() -> Self {
+        Self { send: true, allowed_networks: Vec::new() }
     }
 }

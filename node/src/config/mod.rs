@@ -7,7 +7,7 @@ mod read;
 mod rules;
 mod secret;
 
-pub(crate) use messages::{Push, Sms};
+pub(crate) use messages::{Push, Sms, Webhooks};
 pub(crate) use read::{Mistakes, load};
 pub(crate) use secret::{FormerSecret, Secrets, read_private, read_secret, read_secrets};
 
@@ -48,6 +48,8 @@ pub(crate) struct Config {
     pub(crate) sms: Sms,
     /// Notifications in browsers.
     pub(crate) push: Push,
+    /// Changes pushed to other programs.
+    pub(crate) webhooks: Webhooks,
     /// People, and what is kept of what they do.
     pub(crate) accounts: Accounts,
     /// What is printed.

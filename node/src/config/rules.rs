@@ -35,6 +35,7 @@ pub(super) fn check(config: &Config) -> Result<(), Mistakes> {
     mail(config, &mut c);
     sms(config, &mut c);
     push(config, &mut c);
+    networks("webhooks.allowed_networks", &config.webhooks.allowed_networks, &mut c);
     let days = config.tokens.signing_key_days;
     c.rule((1..=3_650).contains(&days), "tokens.signing_key_days", days, "1 to 3650");
     let days = config.accounts.audit_days;
@@ -74,14 +75,18 @@ fn node_and_http(config: &Config, c: &mut Checked) {
     }
 }
 
+fn networks(key: &str, networks: &[String], c: &mut Checked) {
+    for network in networks {
+        if let Err(rule) = network.parse::<api::Network>() {
+            c.rule(false, key, format!("{network:?}"), rule);
+        }
+    }
+}
+
 /// Who may be in front of the node, and what it shows to clients itself.
 fn clients(config: &Config, c: &mut Checked) {
     let http = &config.http;
-    for network in &http.trusted_proxies {
-        if let Err(rule) = network.parse::<api::Network>() {
-            c.rule(false, "http.trusted_proxies", format!("{network:?}"), rule);
-        }
-    }
+    networks("http.trusted_proxies", &http.trusted_proxies, c);
     let is_name = |name: &str| !name.is_empty() && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
     c.rule(is_name(&http.proxy_header), "http.proxy_header", &http.proxy_header, "must be the name of a header");
     let files = [("http.tls_cert", &http.tls_cert), ("http.tls_key", &http.tls_key)];

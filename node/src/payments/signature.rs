@@ -10,7 +10,7 @@ const TOLERANCE_S: u64 = 300;
 /// Signatures of one call: several while a secret is being changed.
 const SIGNATURES_MAX: usize = 8;
 
-/// The secret that the provider signs with.
+/// The secret that a payment provider, or one of our own webhooks, signs with.
 pub(crate) struct WebhookSecret(Hmac<Sha256>);
 
 impl WebhookSecret {
@@ -25,6 +25,11 @@ impl WebhookSecret {
 
     fn over(&self, id: &str, timestamp: &str, body: &[u8]) -> Hmac<Sha256> {
         self.0.clone().chain_update(id).chain_update(".").chain_update(timestamp).chain_update(".").chain_update(body)
+    }
+
+    /// One signature for `webhook-signature`.
+    pub(crate) fn sign(&self, id: &str, timestamp: &str, body: &[u8]) -> String {
+        format!("v1,{}", STANDARD.encode(self.over(id, timestamp, body).finalize().into_bytes()))
     }
 
     /// Checks a call at a time in ms; says what is wrong.

@@ -94,6 +94,9 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
         duties.spawn(accounts.work(cluster.clone(), api.clone()));
     }
     takers.work(&duties, &cluster, &api);
+    if config.webhooks.send {
+        duties.spawn(crate::webhooks::send_all(cluster.clone(), api.clone(), config.webhooks.networks()));
+    }
     let (stop, stopping) = oneshot::channel::<()>();
     let mut serving = std::pin::pin!(api.serve(listener, async { drop(stopping.await) }));
     let why = tokio::select! {
@@ -216,5 +219,6 @@ fn api_config(config: &Config, secrets: &Secrets) -> api::Config {
     api.sends_texts = !config.sms.url.is_empty();
     let config::Push { contact, services } = config.push.clone();
     api.push = api::Push { services, contact };
+    api.webhook_networks = config.webhooks.networks();
     api
 }

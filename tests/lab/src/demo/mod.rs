@@ -126,7 +126,9 @@ pub async fn run(args: DemoArgs, output: Output) -> anyhow::Result<()> {
     let memory = Memory::read(&folder)?;
     memory.as_ref().map_or(Ok(()), |m| m.agrees(&args))?;
     let mut provider = Provider::prepare(&folder, args.port + PROVIDER_OFFSET)?;
-    let mut cluster = LocalCluster::prepare(&folder, &ports, &provider.for_nodes().section()?)?;
+    // So that webhooks can be tried with a server on this machine.
+    let settings = provider.for_nodes().section()? + "\n[webhooks]\nallowed_networks = [\"127.0.0.0/8\", \"::1\"]\n";
+    let mut cluster = LocalCluster::prepare(&folder, &ports, &settings)?;
     let mut signals = StopSignals::listen(false)?;
     let set_up = tokio::select! {
         done = set_up(&mut cluster, &mut provider, memory, &args, output) => done,

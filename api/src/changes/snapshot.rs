@@ -1,0 +1,99 @@
+//! `/api/v1/changes/snapshot`: all of an organization's objects, page by page, and the point from which the feed goes on.
+//! That point is fixed before the first page is read, so whatever changes while the pages are read is in the feed.
+
+use axum::extract::State as Shared;
+use booking::State;
+use booking::ids::{EntryId, EventId, OrderId, OrganizationId, ShowtimeId};
+use booking::notices::{Object, Point};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::view::{self, DataJson};
+use super::{Cursor, WEIGHT_MAX, limit, open};
+use crate::app::App;
+use crate::problem::Problem;
+use crate::reading::{Consistency, Reading};
+use crate::reply::Reply;
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Query {
+    cursor: Option<String>,
+    limit: Option<usize>,
+    consistency: Option<Consistency>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = ChangeSnapshot)]
+struct SnapshotJson {
+    /// Events, then showtimes, orders with their tickets and refunds, and waitlist entries.
+    items: Vec<DataJson>,
+    next_cursor: Option<String>,
+    /// Where to start reading the feed once you have all pages.
+    after: String,
+}
+
+/// The last object that was listed: which of the four lists it is in, and its id.
+type Last = (u8, u128);
+
+fn last(id: &str) -> Option<Last> {
+    let event = || id.parse().ok().map(|EventId(id)| (0, id));
+    let showtime = || id.parse().ok().map(|ShowtimeId(id)| (1, id));
+    let order = || id.parse().ok().map(|OrderId(id)| (2, id));
+    event().or_else(showtime).or_else(order).or_else(|| id.parse().ok().map(|EntryId(id)| (3, id)))
+}
+
+fn objects(state: &State, organization: OrganizationId, last: Option<Last>) -> impl Iterator<Item = Object> {
+    // The first id that is left of a list.
+    let from = move |list: u8| match last {
+        Some((of, _)) if of > list => None,
+        Some((of, id)) if of == list => id.checked_add(1),
+        Some(_) | None => Some(0),
+    };
+    let events = from(0)
+        .into_iter()
+        .flat_map(move |from| state.events().filter(move |one| one.id.0 >= from && one.organization == organization));
+    let showtimes = from(1).into_iter().flat_map(move |from| {
+        state.showtimes().filter(move |one| one.id.0 >= from && one.organization == organization)
+    });
+    let orders =
+        from(2).into_iter().flat_map(move |from| state.orders_of(organization, OrderId(from)..=OrderId(u128::MAX)));
+    let entries = from(3).into_iter().flat_map(|from| state.entries(EntryId(from)));
+    (events.cloned().map(Object::Event))
+        .chain(showtimes.cloned().map(Object::Showtime))
+        .chain(orders.cloned().map(Object::Order))
+        .chain(entries.filter(move |one| one.organization == organization).cloned().map(Object::Entry))
+}
+
+#[utoipa::path(get, path = "/api/v1/changes/snapshot", tag = "Changes and webhooks", summary = "Read everything, to start the feed from",
+    description = "Read all pages, then follow `/changes` from `after`. Whatever changed in the meantime is in the feed.",
+    params(
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the previous page"),
+        ("limit" = Option<u32>, Query, minimum = 1, maximum = 500, description = "Maximum number of items; 100 by default")),
+    responses((status = 200, description = "A page of objects", body = SnapshotJson)))]
+pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
+    let query: Query = reading.query()?;
+    let limit = limit(query.limit)?;
+    let read = |text: &str| text.split_once('.').and_then(|(after, id)| Some((after.parse().ok()?, last(id)?)));
+    let wrong = || Problem::malformed("query", "cursor", "this is not a cursor of this list");
+    let (after, last): (Option<Cursor>, _) =
+        query.cursor.as_deref().map(|text| read(text).ok_or_else(wrong)).transpose()?.unzip();
+    let organization = open(&app, &reading, query.consistency).await?;
+    let (page, more, after, index) = {
+        let state = app.cluster.state();
+        let mut rest = objects(&state, organization, last);
+        let (mut page, mut weight) = (Vec::new(), 0);
+        while page.len() < limit
+            && weight < WEIGHT_MAX
+            && let Some(object) = rest.next()
+        {
+            weight += view::weight(&object);
+            page.push(object);
+        }
+        let now = Cursor { point: Point::end_of(state.index()), epoch: Some(state.meta().epoch) };
+        (page, rest.next().is_some(), after.unwrap_or(now), state.index())
+    };
+    let next_cursor = page.last().filter(|_| more).map(|last| format!("{after}.{}", view::ids(last).0));
+    let items = page.iter().map(|object| view::data(&app, object)).collect();
+    Ok(Reply::ok(&SnapshotJson { items, next_cursor, after: after.to_string() })?.at(index))
+}
