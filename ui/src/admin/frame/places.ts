@@ -47,6 +47,7 @@ export const pages: Record<string, () => Promise<{ default: Page }>> = {
   vouchers: () => import('../vouchers/Vouchers.svelte'),
   staff: () => import('../staff/Staff.svelte'),
   apps: () => import('../apps/Apps.svelte'),
+  webhooks: () => import('../webhooks/Webhooks.svelte'),
   outbox: () => import('../outbox/Outbox.svelte'),
 };
 
@@ -94,6 +95,7 @@ export const menu: { group: FrameKey; places: Place[] }[] = [
       { word: 'payments', name: 'nav.payments', for: 'owner' },
       { word: 'staff', name: 'nav.staff', for: 'owner' },
       { word: 'apps', name: 'nav.apps', for: 'owner' },
+      { word: 'webhooks', name: 'nav.webhooks', for: 'owner' },
       { word: 'keys', name: 'nav.keys', for: 'owner' },
       { word: 'privacy', name: 'nav.personal', for: 'staff' },
       { word: 'audit', name: 'nav.audit', for: 'owner' },
