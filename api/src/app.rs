@@ -38,6 +38,7 @@ use crate::readers::Readers;
 use crate::seats::Snapshots;
 use crate::tickets::fonts::Fonts;
 use crate::tokens::Tokens;
+use crate::traces::Traces;
 use crate::ui::Files;
 
 /// How the edge is set up.
@@ -101,6 +102,8 @@ pub struct Config {
     pub push: Push,
     /// Networks that webhooks may be sent to although they are private, or without TLS.
     pub webhook_networks: Vec<Network>,
+    /// One of so many requests is traced, besides those whose callers ask for it; with none, no request at all.
+    pub trace_one_in: Option<u32>,
     /// What time it is for the rest of the world.
     pub clock: WallClock,
 }
@@ -148,6 +151,7 @@ impl Config {
             sends_texts: false,
             push: Push::default(),
             webhook_networks: Vec::new(),
+            trace_one_in: None,
             clock: WallClock(Arc::new(SystemClock)),
         }
     }
@@ -193,6 +197,7 @@ pub(crate) struct Inner {
     pub(crate) attempts: Attempts,
     pub(crate) rates: Rates,
     pub(crate) lobby: Lobby,
+    pub(crate) traces: Traces,
     /// Connections and live sockets, by address.
     pub(crate) connections: Arc<Shares>,
     pub(crate) sockets: Arc<Shares>,
@@ -253,6 +258,9 @@ impl App {
         let tokens = Tokens::of(&config.secret, former, shared, config.clock.clone());
         let hub = Hub::new(&cluster, config.sockets_max, config.live_threads).map_err(Error::Threads)?;
         let search = crate::search::start(&cluster, &hub, config.search_folder.clone()).map_err(Error::Threads)?;
+        if config.trace_one_in.is_some() {
+            cluster.keep_timeline();
+        }
         let start = draw() as u64;
         let app = Self(Arc::new(Inner {
             tokens,
@@ -270,6 +278,7 @@ impl App {
             attempts: Attempts::default(),
             rates: Rates::new(&config.quotas),
             lobby: Lobby::default(),
+            traces: Traces::default(),
             connections: Shares::of(config.connections_per_address),
             sockets: Shares::of(config.sockets_per_address),
             certificate,

@@ -21,6 +21,7 @@ use crate::problem::{Kind, Problem};
 use crate::reading::{Id, Reading};
 use crate::reply::Reply;
 use crate::tokens::same;
+use crate::traces::spans;
 use crate::{audit, organizations};
 
 /// A member of the cluster. Node IDs are strings because they exceed what some languages can store in a number.
@@ -78,12 +79,14 @@ pub(crate) struct ThisNodeJson {
 }
 
 /// What one node asks another for an operator.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-enum Question {
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) enum Question {
     /// What it says of itself.
     Look,
     /// The same, once it is out of service, or back in it.
     Drain(bool),
+    /// When it synced and applied these log entries.
+    Times(Vec<u64>),
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -213,13 +216,14 @@ pub(crate) fn answer(app: &App, question: &[u8]) -> Vec<u8> {
     match serde_json::from_slice(question) {
         Ok(Question::Look) => {}
         Ok(Question::Drain(draining)) => app.out_of_service.store(draining, Ordering::Relaxed),
+        Ok(Question::Times(indexes)) => return serde_json::to_vec(&spans::times(app, &indexes)).unwrap_or_default(),
         // A newer program's.
         Err(_) => return Vec::new(),
     }
     serde_json::to_vec(&of_this_node(app)).unwrap_or_default()
 }
 
-async fn ask(app: &App, node: u64, question: Question) -> Option<Value> {
+pub(crate) async fn ask(app: &App, node: u64, question: Question) -> Option<Value> {
     let question = serde_json::to_vec(&question).unwrap_or_default();
     let answer = app.cluster.ask_program(node, question).await?;
     serde_json::from_slice(&answer).ok()

@@ -31,7 +31,7 @@ use crate::{compression, conditional, tickets};
 pub(crate) const LOG_INDEX: HeaderName = HeaderName::from_static("x-log-index");
 /// Whether the answer is a repeat of an earlier one.
 pub(crate) const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
-const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
+pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 const MIN_LOG_INDEX: HeaderName = HeaderName::from_static("x-min-log-index");
 
 /// A request's id, for what it asks to be done.
@@ -243,7 +243,7 @@ fn preflight() -> Response {
         header::ACCESS_CONTROL_ALLOW_HEADERS,
         HeaderValue::from_static(
             "authorization, content-type, idempotency-key, if-match, if-none-match, x-altcha, x-hold-token, x-min-log-index, \
-             x-organization, x-queue-ticket",
+             x-organization, x-queue-ticket, traceparent, tracestate",
         ),
     );
     headers.insert(header::ACCESS_CONTROL_MAX_AGE, HeaderValue::from_static("600"));

@@ -32,6 +32,7 @@
 //! | `letters/` | what people are told by mail |
 //! | `contacts/` `push/` | how else they are reached; notifications of browsers |
 //! | `keys` `organizations` `brand` `cluster` `backup` `operation` `metrics` | running it |
+//! | `traces/` | sampled requests as spans, for OpenTelemetry |
 //! | `audit` `privacy` | who did what; erasing buyers' personal data |
 //! | `ui/` | the web UI: its files, and what its pages carry |
 //! | `docs` `error` | the OpenAPI document and the pages; why the edge cannot be served |
@@ -113,6 +114,7 @@ mod tasks;
 mod tickets;
 mod time;
 mod tokens;
+mod traces;
 mod transfers;
 mod ui;
 mod unread;
@@ -140,6 +142,7 @@ pub use queues::draw::{places as drawn_places, seed_hash};
 pub use rates::{Quota, Quotas};
 pub use time::moment_ms;
 pub use tokens::{secret_name, secrets_clash};
+pub use traces::spans::{Attribute, Span};
 pub use visit::REQUESTS;
 pub use webhooks::Target;
 pub use webhooks::deliveries::Parcel;
@@ -227,6 +230,11 @@ impl Api {
         webhooks::deliveries::parcel(&self.app, id)
     }
 
+    /// The spans of the requests that were traced since the last call.
+    pub async fn spans(&self) -> Vec<Span> {
+        traces::spans::take(&self.app).await
+    }
+
     /// Live sockets open now.
     pub fn sockets(&self) -> usize {
         self.app.hub.sockets()
@@ -234,7 +242,7 @@ impl Api {
 
     /// Answers one request without a connection, for tests.
     pub async fn answer(&self, request: Request<Body>) -> Response<Body> {
-        edge::answer(&self.app, &mut self.router.clone(), request, None).await
+        traces::answer(&self.app, &mut self.router.clone(), request, None).await
     }
 }
 

@@ -20,9 +20,9 @@ use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinSet;
 
 use crate::app::App;
-use crate::edge;
 use crate::error::Error;
 use crate::peer::Peer;
+use crate::traces;
 
 /// Time for a client to shake hands.
 const HANDSHAKE_WITHIN: Duration = Duration::from_secs(10);
@@ -118,7 +118,7 @@ async fn talk(
 ) -> hyper::Result<()> {
     let service = service_fn(|request: hyper::Request<Incoming>| {
         let mut router = router.clone();
-        async move { Ok::<_, Infallible>(edge::answer(app, &mut router, request.map(Body::new), Some(from)).await) }
+        async move { Ok::<_, Infallible>(traces::answer(app, &mut router, request.map(Body::new), Some(from)).await) }
     });
     let serving = http1::Builder::new()
         .timer(TokioTimer::new())

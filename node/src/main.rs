@@ -6,6 +6,7 @@
 //! | `cli/` `config/` `run/` | the command line; the configuration; a node from start to end |
 //! | `payments/` `mail/` `effects/` | the payment provider over HTTP; letters by SMTP; what the leader does in the outside world (a crate) |
 //! | `sms` `push` `webhooks` | text messages through a gateway; notifications for browsers; changes for other programs |
+//! | `traces/` | traces for an OpenTelemetry collector |
 //! | `client/` | asking a cluster over HTTP, and telling what came of it (a crate) |
 //! | `watch/` `doctor/` | what `usher watch` and `doctor` do; `demo`, `bench` and `mock-psp` are in `tests/lab` (a crate) |
 //! | `sync_file_range` `batch_scheduling` | the two with `unsafe`: a system call that must not be there; one that no crate has |
@@ -20,6 +21,7 @@ mod push;
 mod run;
 mod sms;
 mod sync_file_range;
+mod traces;
 mod watch;
 mod webhooks;
 

@@ -35,9 +35,7 @@ pub(crate) fn set_up(config: &config::Sms) -> Result<Option<Gateway>, Mistakes> 
         return Ok(None);
     }
     let wrong = |why: String| Mistakes(vec![why]);
-    let host = config.url.find("://").map_or(0, |at| at + 3);
-    let path = config.url.get(host..).and_then(|rest| rest.find(['/', '?'])).map_or(config.url.len(), |at| host + at);
-    let (base, path) = config.url.split_at(path);
+    let (address, path) = Address::with_path(&config.url).map_err(|why| wrong(format!("sms.url: {why}")))?;
     let secret = if config.secret_file.as_os_str().is_empty() {
         String::new()
     } else {
@@ -51,8 +49,8 @@ pub(crate) fn set_up(config: &config::Sms) -> Result<Option<Gateway>, Mistakes> 
         lines.map(|(name, value)| format!("{}: {}\r\n", name.to_ascii_lowercase(), value.replace("{secret}", &secret)));
     let headers: String = lines.collect();
     Ok(Some(Gateway {
-        address: base.parse().map_err(|why| wrong(format!("sms.url: {why}")))?,
-        path: if path.starts_with('/') { path.to_owned() } else { format!("/{path}") },
+        address,
+        path,
         method: config.method.clone(),
         is_form: headers.contains("content-type: application/x-www-form-urlencoded"),
         headers,

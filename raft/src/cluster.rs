@@ -25,6 +25,7 @@ use crate::salvage::{self, Salvaged};
 use crate::snapshot;
 use crate::start::{self, Restored};
 use crate::status::{Member, Metrics, Role, Status};
+use crate::timeline::{self, EntryTimes, Proposed};
 use crate::work::on_thread;
 
 /// A digest at a coming index is waited for so long.
@@ -84,7 +85,23 @@ impl Cluster {
     /// Ends within the request deadline: [`Error::NoLeader`] if nothing was logged, [`Error::Unknown`] if it may have
     /// been, [`Error::Busy`] if too many come or wait, [`Error::TooLarge`] above 8 MiB.
     pub async fn propose(&self, lane: u128, request: booking::Request) -> Result<Answer, Error> {
-        self.0.propose(lane, &request).await
+        let began = self.0.timeline.now();
+        let answered = self.0.propose(lane, &request).await;
+        if let Some(took) = began.zip(self.0.timeline.now()) {
+            let index = answered.as_ref().ok().map(|answer| answer.index);
+            timeline::note_proposal(|| Proposed { took, index, leader: self.0.leadership.borrow().leader });
+        }
+        answered
+    }
+
+    /// From now on, keeps the times that traces are made of.
+    pub fn keep_timeline(&self) {
+        self.0.timeline.switch_on();
+    }
+
+    /// When this node synced and applied one of its latest entries.
+    pub fn entry_times(&self, index: u64) -> Option<EntryTimes> {
+        self.0.timeline.of(index)
     }
 
     /// Fails with [`Error::Busy`] if the leader has just refused others and would refuse whoever begins something too: to

@@ -20,6 +20,7 @@
 //! | `codec` `types` | bytes; openraft's types |
 //! | `runtime` `work` `random` | tasks; what blocks, on threads; random bytes |
 //! | `watched` `sync` `histogram` | values that others wait for; locks; durations |
+//! | `timeline` | when entries were synced and applied, for traces |
 //! | `fuzz` | the decoders, for `tests/fuzz` |
 
 mod admission;
@@ -55,6 +56,7 @@ mod snapshot;
 mod start;
 mod status;
 mod sync;
+mod timeline;
 mod types;
 mod watched;
 mod work;
@@ -74,4 +76,5 @@ pub use salvage::Salvaged;
 pub use start::Restored;
 pub use status::{Member, Metrics, Role, Status};
 pub use storage::{FILE_BYTES_MAX, FileHash};
+pub use timeline::{EntryTimes, Proposed, Stretch, with_proposals};
 pub use work::{Job, Threads, Work};

@@ -14,6 +14,7 @@ use tokio::time::Instant;
 
 use crate::codec;
 use crate::histogram::Histogram;
+use crate::timeline::Timeline;
 use crate::types::{Entry, LogId, Types, Vote, from_storage, to_storage};
 
 /// Bytes of entries read for one append request; a follower that catches up has some 64 of them on their way.
@@ -24,11 +25,12 @@ const READ_BYTES: u64 = 1 << 20;
 pub(crate) struct LogStore {
     log: Log,
     sync_us: Arc<Histogram>,
+    timeline: Arc<Timeline>,
 }
 
 impl LogStore {
-    pub(crate) fn new(log: Log, sync_us: Arc<Histogram>) -> Self {
-        Self { log, sync_us }
+    pub(crate) fn new(log: Log, sync_us: Arc<Histogram>, timeline: Arc<Timeline>) -> Self {
+        Self { log, sync_us, timeline }
     }
 
     fn entries(&self, range: std::ops::Range<u64>, max_bytes: u64) -> io::Result<Vec<Entry>> {
@@ -127,12 +129,16 @@ impl RaftLogStorage<Types> for LogStore {
         I: IntoIterator<Item = Entry> + Send,
         I::IntoIter: Send,
     {
-        let entries = entries
+        let entries: Vec<_> = entries
             .into_iter()
             .map(|entry| storage::Entry { id: to_storage(entry.log_id()), body: codec::entry_body(&entry.payload) })
             .collect();
-        let (began, sync_us) = (Instant::now(), Arc::clone(&self.sync_us));
+        let indexes = entries.first().zip(entries.last()).map(|(first, last)| first.id.index..=last.id.index);
+        let (began, sync_us, timeline) = (Instant::now(), Arc::clone(&self.sync_us), Arc::clone(&self.timeline));
         let done = move |result: io::Result<()>| {
+            if let Some(indexes) = indexes {
+                timeline.synced(indexes, began);
+            }
             sync_us.add(u64::try_from(began.elapsed().as_micros()).unwrap_or(u64::MAX));
             callback.io_completed(result);
         };

@@ -79,7 +79,10 @@ impl Machine {
                     }
                 }
                 node.time.applied(at_ms);
-                node.replica.apply(id, at_ms, requests)
+                let began = node.timeline.now();
+                let outcomes = node.replica.apply(id, at_ms, requests);
+                node.timeline.applied(id.index, began);
+                outcomes
             }
         };
         if id.leader_id.node_id == self.me {

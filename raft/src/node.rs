@@ -24,6 +24,7 @@ use crate::reads::Rounds;
 use crate::replica::Replica;
 use crate::runtime::{Scoped, Tasks};
 use crate::sync::lock;
+use crate::timeline::Timeline;
 use crate::types::{LogId, Peer, Raft, Vote, from_storage};
 use crate::watched;
 use crate::write_behind::{Progress, WriteBehind};
@@ -128,6 +129,7 @@ pub(crate) struct Node {
     pub(crate) full: Full,
     pub(crate) rounds: Rounds,
     pub(crate) counters: Counters,
+    pub(crate) timeline: Arc<Timeline>,
     pub(crate) leadership: watched::Sender<Leadership>,
     /// Boot time when a leader was last heard.
     leader_heard_ms: AtomicU64,
@@ -177,6 +179,7 @@ impl Node {
             time,
             rounds: Rounds::default(),
             counters: Counters::default(),
+            timeline: Arc::default(),
             leadership: watched::Sender::new(Leadership::default()),
             leader_heard_ms: AtomicU64::new(0),
             on_duty_ms: AtomicU64::new(0),

@@ -211,7 +211,7 @@ async fn open(node: &Arc<Node>, identity: Identity, joined_before: bool) -> Resu
     } else if found.copy.is_some() {
         node.replica.replace(Held::default(), false);
     }
-    let store = LogStore::new(log.clone(), Arc::clone(&node.counters.sync_us));
+    let store = LogStore::new(log.clone(), Arc::clone(&node.counters.sync_us), Arc::clone(&node.timeline));
     let stored = Stored { snapshots: found.snapshots.clone(), log: log.clone() };
     let machine = Machine { node: Arc::clone(node), me: identity.node_id, stored };
     let config = Arc::new(config(node.options.timings)?);

@@ -20,10 +20,11 @@ struct Script {
 }
 
 /// Those that run with every change.
-const SCRIPTS: [Script; 8] = [
+const SCRIPTS: [Script; 9] = [
     Script { file: "tests/clients/books.py", imports: "openpyxl, pypdf" },
     Script { file: "tests/clients/changes.py", imports: "aiosmtpd, cryptography, standardwebhooks" },
     Script { file: "tests/clients/draw.py", imports: "altcha" },
+    Script { file: "tests/clients/traces.py", imports: "aiosmtpd, cryptography, opentelemetry.proto" },
     Script { file: "tests/clients/webhooks.py", imports: "standardwebhooks" },
     Script {
         file: "tests/clients/tickets.py",

@@ -14,6 +14,16 @@ pub struct Address {
     pub port: u16,
 }
 
+impl Address {
+    /// Reads a whole URL: its address, and its path with the query.
+    pub fn with_path(url: &str) -> Result<(Self, String), String> {
+        let host = url.find("://").map_or(0, |at| at + 3);
+        let path = url.get(host..).and_then(|rest| rest.find(['/', '?'])).map_or(url.len(), |at| host + at);
+        let (base, path) = url.split_at(path);
+        Ok((base.parse()?, if path.starts_with('/') { path.to_owned() } else { format!("/{path}") }))
+    }
+}
+
 impl FromStr for Address {
     type Err = String;
 

@@ -6,10 +6,12 @@ mod messages;
 mod read;
 mod rules;
 mod secret;
+mod traces;
 
 pub(crate) use messages::{Push, Sms, Webhooks};
 pub(crate) use read::{Mistakes, load};
 pub(crate) use secret::{FormerSecret, Secrets, read_private, read_secret, read_secrets};
+pub(crate) use traces::Traces;
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
@@ -34,6 +36,8 @@ pub(crate) struct Config {
     pub(crate) memory: Memory,
     /// Logging.
     pub(crate) log: Log,
+    /// Traces for OpenTelemetry.
+    pub(crate) traces: Traces,
     /// Bounds.
     pub(crate) limits: Limits,
     /// How much is taken of whom.

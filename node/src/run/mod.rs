@@ -82,6 +82,7 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
     let accounts = crate::payments::own_accounts(&config.payments, &config.home_url())?;
     let stripe = accounts.clone().map(|accounts| -> Arc<dyn api::payments::Gateway> { accounts });
     let takers = Takers::set_up(config)?;
+    let collector = crate::traces::set_up(&config.traces)?;
     let api = Api::new(api::Config { payments, stripe, ..api_config(config, secrets) }, cluster.clone())?;
     let listen = config.http.listen;
     let listener = TcpListener::bind(listen).await.with_context(|| format!("http.listen = {listen}"))?;
@@ -94,6 +95,9 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
         duties.spawn(accounts.work(cluster.clone(), api.clone()));
     }
     takers.work(&duties, &cluster, &api);
+    if let Some(collector) = collector {
+        duties.spawn(collector.export(api.clone()));
+    }
     if config.webhooks.send {
         duties.spawn(crate::webhooks::send_all(cluster.clone(), api.clone(), config.webhooks.networks()));
     }
@@ -220,5 +224,6 @@ fn api_config(config: &Config, secrets: &Secrets) -> api::Config {
     let config::Push { contact, services } = config.push.clone();
     api.push = api::Push { services, contact };
     api.webhook_networks = config.webhooks.networks();
+    api.trace_one_in = (!config.traces.url.is_empty()).then_some(config.traces.one_in);
     api
 }
