@@ -14,6 +14,8 @@ WORKDIR /src
 RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev make && rm -rf /var/lib/apt/lists/*
 COPY . .
 COPY --from=ui /ui/dist ui/dist
+# For `usher --version`: --build-arg USHER_COMMIT=$(git rev-parse HEAD)
+ARG USHER_COMMIT
 RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/src/target \
     cargo build --locked --profile dist --package node && install -s target/dist/usher /usher
 

@@ -34,7 +34,7 @@ pub(crate) use cluster::local_address;
 
 /// A box office that cannot oversell: server, command line, demo and benchmarks in one program.
 #[derive(Debug, Parser)]
-#[command(name = "usher", version, propagate_version = true, after_help = exit::MANUAL)]
+#[command(name = "usher", version = env!("USHER_VERSION"), propagate_version = true, after_help = exit::MANUAL)]
 struct Cli {
     #[command(flatten)]
     globals: Globals,
