@@ -1,15 +1,19 @@
-//! Writes the table of the web UI's built files (`ui/dist`) for `src/ui/files.rs` to embed; an empty one where the UI was
-//! not built. It must name the folder as an input: else a program that was built before the UI would stay without it.
+//! Writes the table of the web UI's built files for `src/ui/files.rs` to embed. They come from `ui/dist`. If that is empty, an
+//! optimised build (such as `cargo install`) builds the UI itself, outside the sources; any other build goes without it.
+//! `USHER_BUILD_UI=yes` or `no` overrides this choice, and with `yes` the build fails if the UI cannot be built.
 
 use std::error::Error;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::process::Command;
+use std::{env, fs, io};
+
+/// What `ui/` may contain besides its sources.
+const NOT_SOURCES: [&str; 3] = ["dist", "node_modules", "screenshots"];
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let dist = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../ui/dist");
-    fs::create_dir_all(&dist)?;
-    println!("cargo::rerun-if-changed={}", dist.display());
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    let dist = built_ui(&Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../ui"), &out.join("ui"))?;
     let mut files = Vec::new();
     collect(&dist, &mut files)?;
     files.sort();
@@ -26,8 +30,73 @@ fn main() -> Result<(), Box<dyn Error>> {
         writeln!(table, "    ({path:?}, include_bytes!({file:?}), {packed}),")?;
     }
     table.push_str("]\n");
-    fs::write(Path::new(&env::var("OUT_DIR")?).join("ui.rs"), table)?;
+    fs::write(out.join("ui.rs"), table)?;
     Ok(())
+}
+
+/// The folder with the built UI; an empty one if the program goes without.
+fn built_ui(ui: &Path, copy: &Path) -> Result<PathBuf, Box<dyn Error>> {
+    let dist = ui.join("dist");
+    // It must be an input even while it is empty, or a program that was built before the UI would stay without it.
+    fs::create_dir_all(&dist)?;
+    println!("cargo::rerun-if-changed={}", dist.display());
+    println!("cargo::rerun-if-env-changed=USHER_BUILD_UI");
+    let (wanted, required) = match env::var("USHER_BUILD_UI").unwrap_or_default().as_str() {
+        "yes" => (true, true),
+        "no" => (false, false),
+        "" => (env::var("PROFILE")? == "release", false),
+        other => return Err(format!("USHER_BUILD_UI must be yes or no, not {other:?}").into()),
+    };
+    if !wanted || fs::read_dir(&dist)?.next().is_some() {
+        return Ok(dist);
+    }
+    let Err(why) = build(ui, copy) else { return Ok(copy.join("dist")) };
+    if required {
+        println!("cargo::error=The web UI cannot be built: {why}.");
+    } else {
+        println!("cargo::warning=Usher is built WITHOUT its web pages: {why}.");
+        println!("cargo::warning=Build again with USHER_BUILD_UI=yes to see npm's messages and stop at this error.");
+    }
+    Ok(dist)
+}
+
+/// Builds the UI in a copy of its sources.
+fn build(ui: &Path, copy: &Path) -> Result<(), Box<dyn Error>> {
+    if copy.exists() {
+        fs::remove_dir_all(copy)?;
+    }
+    let mut sources = Vec::new();
+    for entry in fs::read_dir(ui)? {
+        let path = entry?.path();
+        if NOT_SOURCES.iter().any(|name| path.ends_with(name)) {
+            continue;
+        }
+        println!("cargo::rerun-if-changed={}", path.display());
+        if path.is_dir() {
+            collect(&path, &mut sources)?;
+        } else {
+            sources.push(path);
+        }
+    }
+    for source in sources {
+        let to = copy.join(source.strip_prefix(ui)?);
+        fs::create_dir_all(to.parent().unwrap_or(copy))?;
+        fs::copy(source, to)?;
+    }
+    // All its packages are development dependencies, which npm would leave out under NODE_ENV=production.
+    npm(copy, &["ci", "--include=dev"])?;
+    npm(copy, &["run", "build"])?;
+    Ok(fs::remove_dir_all(copy.join("node_modules"))?)
+}
+
+fn npm(folder: &Path, args: &[&str]) -> Result<(), String> {
+    const NEEDS: &str = "the UI needs Node 20.19 or later and access to the npm registry";
+    // Cargo reads this script's standard output as instructions.
+    match Command::new("npm").current_dir(folder).args(args).stdout(io::stderr()).status() {
+        Ok(status) if status.success() => Ok(()),
+        Ok(status) => Err(format!("`npm {}` failed ({status}); {NEEDS}", args.join(" "))),
+        Err(error) => Err(format!("npm cannot be started ({error}); {NEEDS}")),
+    }
 }
 
 fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), Box<dyn Error>> {
