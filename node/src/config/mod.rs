@@ -118,6 +118,8 @@ pub(crate) struct ClusterSection {
     pub(crate) secret_file: PathBuf,
     /// Secrets that were shared before, the latest first.
     pub(crate) former_secrets: Vec<FormerSecret>,
+    /// Peer addresses of the nodes that join without a command.
+    pub(crate) nodes: Vec<String>,
     /// A leader shows itself this often.
     pub(crate) heartbeat_ms: u64,
     /// Shortest wait before an election.
@@ -382,6 +384,7 @@ impl Default for ClusterSection {
         Self {
             secret_file: "/etc/usher/cluster.secret".into(),
             former_secrets: Vec::new(),
+            nodes: Vec::new(),
             heartbeat_ms: 60,
             election_min_ms: 250,
             election_max_ms: 500,

@@ -7,6 +7,8 @@ use super::{Config, Mistakes, ProviderKind, Security};
 
 /// Shortest heartbeat: below it a node does little else.
 const HEARTBEAT_MIN_MS: u64 = 10;
+/// Addresses in `cluster.nodes`. The leader tries those that have not joined every few seconds.
+const NODES_MAX: usize = 9;
 /// Smallest distance between snapshots.
 const SNAPSHOT_BYTES_MIN: u64 = 64 << 10;
 /// Smallest memory that a node starts in.
@@ -115,13 +117,16 @@ fn is_base_url(url: &str) -> bool {
     authority.is_some_and(|a| !a.is_empty() && !a.contains(['/', '?', '#', '@']) && !a.contains(char::is_whitespace))
 }
 
+fn is_host_and_port(address: &str) -> bool {
+    address
+        .rsplit_once(':')
+        .is_some_and(|(host, port)| !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0))
+}
+
 fn peers(config: &Config, c: &mut Checked) {
     let peers = &config.peers;
     let address = config.peer_address();
-    let whole = address
-        .rsplit_once(':')
-        .is_some_and(|(host, port)| !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0));
-    c.rule(whole, "peers.advertise", format!("{address:?}"), "must be a host and a port");
+    c.rule(is_host_and_port(&address), "peers.advertise", format!("{address:?}"), "must be a host and a port");
     c.rule(
         !peers.listen.ip().is_unspecified() || !peers.advertise.is_empty(),
         "peers.advertise",
@@ -146,6 +151,12 @@ fn cluster(config: &Config, c: &mut Checked) {
             2027-03-31T18:00:00Z";
         c.rule(former.until_ms().is_some(), "cluster.former_secrets", former.file.display(), rule);
     }
+    for address in &cluster.nodes {
+        let is_peer_address = is_host_and_port(address) && !address.contains('/');
+        c.rule(is_peer_address, "cluster.nodes", format!("{address:?}"), "must be a host and a port");
+    }
+    let count = cluster.nodes.len();
+    c.rule(count <= NODES_MAX, "cluster.nodes", format!("{count} addresses"), &format!("must be at most {NODES_MAX}"));
     c.rule(
         cluster.heartbeat_ms >= HEARTBEAT_MIN_MS && cluster.heartbeat_ms <= cluster.election_min_ms / 3,
         "cluster.heartbeat_ms",
@@ -381,6 +392,14 @@ mod tests {
             ]
         );
         assert!(found.iter().any(|m| m.contains("200")), "{found:?}");
+    }
+
+    #[test]
+    fn nodes_that_join_by_themselves_are_a_few_peer_addresses() {
+        let with = |nodes: &[&str]| mistakes(|c| c.cluster.nodes = nodes.iter().map(ToString::to_string).collect());
+        assert_eq!(with(&["node1.internal:8180", "[::1]:8180"]), [""; 0]);
+        assert_eq!(with(&["node1.internal", "http://node1.internal:8080", ":8180"]).len(), 3);
+        assert_eq!(with(&["node1.internal:8180"; NODES_MAX + 1]).len(), 1);
     }
 
     #[test]

@@ -2,9 +2,10 @@
 //! itself, which people print and copy.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
+use rustix::process::{getegid, geteuid};
 use serde::{Deserialize, Serialize};
 use toml::value::Datetime;
 
@@ -12,6 +13,8 @@ use super::{ClusterSection, Mistakes};
 
 /// Permission bits of everybody but the owner.
 const OTHERS: u32 = 0o077;
+/// The bit that lets the file's group read it.
+const GROUP_READS: u32 = 0o040;
 /// Fewest characters; the same bound as in `raft`.
 const CHARS_MIN: usize = 16;
 
@@ -96,17 +99,37 @@ pub(crate) fn read_secret(key: &str, file: &Path) -> Result<String, String> {
 pub(crate) fn read_private(key: &str, file: &Path) -> Result<String, String> {
     let name = file.display();
     let told = |what: String| format!("{key} = {name}: {what}");
-    let mode = fs::metadata(file).map_err(|e| told(e.to_string()))?.permissions().mode();
-    if mode & OTHERS != 0 {
+    let about = fs::metadata(file).map_err(|e| told(e.to_string()))?;
+    let mode = about.mode();
+    if mode & refused_bits((about.uid(), about.gid()), (geteuid().as_raw(), getegid().as_raw())) != 0 {
         return Err(told(format!("other users can read or change it (mode {:o}): chmod 600 {name}", mode & 0o777)));
     }
     let text = fs::read_to_string(file).map_err(|e| told(e.to_string()))?;
     Ok(text.trim().to_owned())
 }
 
+/// The permissions that a secret's file must not have, given its user and group and ours. Root may share a file with the service
+/// through the service's own group: Kubernetes has no other way to hand a secret to a process that is not root.
+fn refused_bits((owner, group): (u32, u32), (user, our_group): (u32, u32)) -> u32 {
+    let shared_by_root = owner == 0 && user != 0 && group != 0 && group == our_group;
+    if shared_by_root { OTHERS & !GROUP_READS } else { OTHERS }
+}
+
 #[cfg(test)]
 mod tests {
+    use std::os::unix::fs::PermissionsExt;
+
     use super::*;
+
+    #[test]
+    fn only_root_may_share_a_secret_and_only_with_the_group_of_the_service() {
+        let service = (10_001, 10_001);
+        assert_eq!(refused_bits((0, 10_001), service), 0o037);
+        assert_eq!(refused_bits((0, 100), service), 0o077);
+        assert_eq!(refused_bits(service, service), 0o077);
+        assert_eq!(refused_bits((0, 0), (10_001, 0)), 0o077);
+        assert_eq!(refused_bits((0, 100), (0, 100)), 0o077);
+    }
 
     #[test]
     fn a_secret_that_others_can_read_is_refused() {

@@ -22,7 +22,7 @@ pub(super) async fn examine(config: &Config) -> Vec<Finding> {
             return mistakes.into_iter().map(|mistake| Finding::error(CHECK, mistake, remedy)).collect();
         }
     };
-    let mut findings = vec![Finding::ok(CHECK, "only its owner can read it")];
+    let mut findings = vec![Finding::ok(CHECK, "other users cannot read it")];
     let now_ms = SystemClock.wall_ms();
     findings.extend(config.cluster.former_secrets.iter().map(|former| is_good(former, now_ms)));
     let former = secrets.former.iter().filter(|former| former.until_ms > now_ms);

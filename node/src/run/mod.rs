@@ -4,6 +4,7 @@
 //! is stored, HTTP. Stop, when asked: refuse new connections and say so at `readyz`, tell viewers to move on, answer
 //! what is in flight, hand leadership over, write the state down. Asked twice: at once; nothing acknowledged is lost.
 
+mod joining;
 mod logging;
 mod memory;
 mod messages;
@@ -100,6 +101,9 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
     }
     if config.webhooks.send {
         duties.spawn(crate::webhooks::send_all(cluster.clone(), api.clone(), config.webhooks.networks()));
+    }
+    if !config.cluster.nodes.is_empty() {
+        duties.spawn(joining::work(cluster.clone(), config.cluster.clone()));
     }
     let (stop, stopping) = oneshot::channel::<()>();
     let mut serving = std::pin::pin!(api.serve(listener, async { drop(stopping.await) }));
