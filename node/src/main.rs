@@ -9,12 +9,13 @@
 //! | `traces/` | traces for an OpenTelemetry collector |
 //! | `client/` | asking a cluster over HTTP, and telling what came of it (a crate) |
 //! | `watch/` `doctor/` | what `usher watch` and `doctor` do; `demo`, `bench` and `mock-psp` are in `tests/lab` (a crate) |
-//! | `sync_file_range` `batch_scheduling` | the two with `unsafe`: a system call that must not be there; one that no crate has |
+//! | `sync_file_range` `batch_scheduling` `host_names` | those with `unsafe`: a system call that must not be there; one that no crate has; looking up hosts in a static program |
 
 mod batch_scheduling;
 mod cli;
 mod config;
 mod doctor;
+mod host_names;
 mod mail;
 mod payments;
 mod push;
@@ -32,5 +33,6 @@ use std::process::ExitCode;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
+    host_names::set_up();
     cli::main()
 }

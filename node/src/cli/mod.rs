@@ -20,6 +20,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use anyhow::Context as _;
 use clap::{Args, CommandFactory, Parser, Subcommand};
 use client::{Address, Output, Rest, complain};
 use lab::bench::{self, BenchArgs};
@@ -143,6 +144,11 @@ enum Command {
         /// The shell.
         shell: clap_complete::Shell,
     },
+    /// Write a man page for each command.
+    ManPages {
+        /// The folder to write them to, such as /usr/local/share/man/man1.
+        folder: PathBuf,
+    },
 }
 
 /// Parses the arguments, runs the command and returns the exit code.
@@ -197,6 +203,9 @@ fn dispatch(cli: Cli) -> anyhow::Result<()> {
             clap_complete::generate(shell, &mut Cli::command(), "usher", &mut std::io::stdout());
             Ok(())
         }
+        Command::ManPages { folder } => std::fs::create_dir_all(&folder)
+            .and_then(|()| clap_mangen::generate_to(Cli::command(), &folder))
+            .with_context(|| folder.display().to_string()),
     }
 }
 
