@@ -49,6 +49,11 @@ pub(crate) fn stripe(lane: &Lane<'_>) -> Result<()> {
     run(lane, &Script { file: "tests/clients/stripe_payments.py", imports: "localstripe, stripe" }, None)
 }
 
+/// The Kubernetes manifest, against the schemas and as real processes.
+pub(crate) fn pods(lane: &Lane<'_>) -> Result<()> {
+    run(lane, &Script { file: "tests/deploy/pods.py", imports: "kubernetes_validate, yaml" }, None)
+}
+
 fn run(lane: &Lane<'_>, script: &Script, template: Option<&Path>) -> Result<()> {
     let python = step::tool("python3").context("python3 is not installed")?;
     let import = format!("import {}", script.imports);

@@ -1,8 +1,9 @@
 //! The README's two commands and their relatives: `cargo xtask demo`, `test`, `nightly`, `faults`, `fuzz`, `simulate`,
-//! `torture`.
+//! `torture`, `package`.
 //! `demo`, `fuzz`, `simulate`, `torture`, `nightly`: each its command. `suite`: which checks there are; `schema`: the one against
 //! the OpenAPI document; `clients`: those that use libraries of others; `ui`: the web UI. `programs`: building what they run;
 //! `lane`: running it, one thing beside another; `step`: a program within a limit.
+//! `package/`: the packages for operators.
 //! Deliberately not here: installing what a machine lacks (`.ci/run` does), and anything the product itself needs.
 
 #![expect(clippy::print_stdout, clippy::print_stderr, reason = "it speaks to whoever runs it")]
@@ -12,6 +13,7 @@ mod demo;
 mod fuzz;
 mod lane;
 mod nightly;
+mod package;
 mod programs;
 mod schema;
 mod simulate;
@@ -25,8 +27,10 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
 cargo xtask test [STEP…]   every check and test, or only: fmt deny ui unit cluster schema clients
-                           browser raft rules types clippy
-cargo xtask nightly [STEP…] what is random or takes long, or only: seeds commands schema torture upgrade
+                           browser pods raft rules types clippy
+cargo xtask nightly [STEP…] what is random or takes long, or only: seeds commands schema torture upgrade packages
+cargo xtask package        a Debian package, an archive and an image definition in target/package;
+                           --program FILE: of a static program that is already built
 cargo xtask faults         the long fault runs: ten times longer, and many random seeds; up to two hours
 cargo xtask fuzz [TARGET…] --seconds N --runs N --keep: every decoder under libFuzzer; --keep makes the corpora anew
 cargo xtask simulate       --seeds N --minutes M: a cluster in one thread on simulated time, for each of many seeds
@@ -41,6 +45,7 @@ fn main() -> ExitCode {
         Some("demo") => demo::run(rest),
         Some("test") => suite::test(rest),
         Some("nightly") => nightly::run(rest),
+        Some("package") => package::run(rest),
         Some("faults") => suite::faults(rest),
         Some("fuzz") => fuzz::run(rest),
         Some("simulate") => simulate::run(rest),

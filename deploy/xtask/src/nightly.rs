@@ -10,26 +10,27 @@ use anyhow::{Context, Result};
 
 use crate::lane::{Lane, Run};
 use crate::programs::{named, usher};
-use crate::{clients, schema, step, suite};
+use crate::{clients, package, schema, step, suite};
 
 const MINUTE: Duration = Duration::from_mins(1);
 /// Simulated clusters with seeds that nobody has tried, and the seconds of faults in each.
 const FRESH_SEEDS: u64 = 200;
 const FRESH_SECONDS: u64 = 30;
-/// The version that people come from: the newest one in the manual's table of formats.
+/// The version that people come from: the newest one in the table of `deploy/upgrade.md`.
 const RELEASED: &str = "f0b5a46";
 /// Real processes under all faults, for so long.
 const TORTURE_SECONDS: &str = "90";
 
 type Step = (&'static str, fn(&Lane<'_>) -> Result<()>);
 
-const STEPS: [Step; 6] = [
+const STEPS: [Step; 7] = [
     ("seeds", seeds),
     ("commands", |lane| suite::random(lane, 200)),
     ("schema", schema::at_night),
     ("stripe", clients::stripe),
     ("torture", torture),
     ("upgrade", upgrade),
+    ("packages", packages),
 ];
 
 /// Runs all of them, or the named ones, and says what took how long.
@@ -62,6 +63,17 @@ fn torture(lane: &Lane<'_>) -> Result<()> {
         lane.run(&format!("torture of {nodes} nodes"), torture.env("USHER_BIN", usher()), 15 * MINUTE)?;
     }
     Ok(())
+}
+
+/// Each package on a bare root. `USHER_STATIC` names a static program to package in place of a new one.
+fn packages(lane: &Lane<'_>) -> Result<()> {
+    if let Some(tool) = ["debootstrap", "buildah"].into_iter().find(|tool| step::tool(tool).is_none()) {
+        return suite::missing(tool, "tests/deploy/packages.py");
+    }
+    let folder = package::build(lane, std::env::var_os("USHER_STATIC").map(PathBuf::from))?;
+    let mut install = Command::new(step::tool("python3").context("python3 is not installed")?);
+    install.current_dir(step::root()).arg("tests/deploy/packages.py").arg(folder);
+    lane.run("install the packages", &mut install, 20 * MINUTE)
 }
 
 /// A cluster of the released version, upgraded node by node while it sells.

@@ -28,7 +28,7 @@ const QUICK: &[Step] = &[step("fmt", fmt), step("deny", deny), step("ui", ui::ch
 /// how long sales are interrupted.
 const ROUNDS: [[&[Step]; 2]; 3] = [
     [&[step("unit", unit)], &[step("raft", raft)]],
-    [&[step("cluster", cluster)], &[]],
+    [&[step("cluster", cluster), step("pods", clients::pods)], &[]],
     [&[step("browser", ui::browser)], &[step("schema", schema::check), step("clients", clients::check)]],
 ];
 /// What only computes: it takes what the rounds leave of the processor. Last comes what keeps all cores busy to its end.

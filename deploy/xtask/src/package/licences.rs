@@ -1,0 +1,140 @@
+//! The list of licences: everything of others that is in the program, with the texts that came with it. Deliberately not here: which
+//! licences are allowed (`deny.toml`).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+
+use super::{entries, output};
+use crate::step;
+
+/// The npm packages whose code is in the web UI. The others only build and test it.
+const IN_THE_UI: [&str; 6] = ["altcha-lib", "clsx", "esm-env", "openapi-fetch", "svelte", "zxing-wasm"];
+/// How the names of files with licences begin.
+const NAMES: [&str; 6] = ["copying", "copyright", "licence", "license", "notice", "unlicense"];
+
+/// Something of others.
+struct Part {
+    name: String,
+    licence: String,
+    texts: Vec<PathBuf>,
+}
+
+/// The whole list for a program of this target: a line for each part, then each different text once.
+pub(super) fn list(target: &str) -> Result<String> {
+    let parts: Vec<Part> = [system()?, crates(target)?, ui()?].into_iter().flatten().collect();
+    let mut list = String::from("Usher is under the MIT licence. It contains the following work of others.\n\n");
+    let mut texts: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    for Part { name, licence, texts: files } in &parts {
+        writeln!(list, "{name}: {licence}")?;
+        for file in files {
+            let text = fs::read(file).with_context(|| file.display().to_string())?;
+            texts.entry(String::from_utf8_lossy(&text).trim().to_owned()).or_default().insert(name);
+        }
+    }
+    for (text, names) in texts {
+        let names: Vec<&str> = names.into_iter().collect();
+        writeln!(list, "\n{}\nOf {}\n\n{text}", "=".repeat(80), names.join(", "))?;
+    }
+    Ok(list)
+}
+
+/// What no package manager of ours lists.
+fn system() -> Result<Vec<Part>> {
+    let part = |name: &str, licence: &str, texts: &[PathBuf]| Part {
+        name: name.to_owned(),
+        licence: licence.to_owned(),
+        texts: texts.to_vec(),
+    };
+    let glibc = output(Command::new("dpkg-query").args(["--show", "--showformat=${Version}\n", "libc6"]))?;
+    let glibc = format!("GNU C Library {}", glibc.lines().next().unwrap_or_default());
+    let of_glibc = ["/usr/share/doc/libc6/copyright", "/usr/share/common-licenses/LGPL-2.1"].map(PathBuf::from);
+    Ok(vec![
+        part(&glibc, "LGPL-2.1-or-later", &of_glibc),
+        part("Rust standard library", "MIT OR Apache-2.0", &["/usr/share/common-licenses/Apache-2.0".into()]),
+        part("Noto fonts", "OFL-1.1", &[step::root().join("api/src/tickets/fonts/OFL.txt")]),
+        part("Bricolage Grotesque font", "OFL-1.1", &[step::root().join("ui/src/fonts/OFL.txt")]),
+        // Compiled into the WebAssembly file of zxing-wasm.
+        part("ZXing-C++", "Apache-2.0", &["/usr/share/common-licenses/Apache-2.0".into()]),
+    ])
+}
+
+/// The crates that are linked into the program, with the C libraries that some of them bring.
+fn crates(target: &str) -> Result<Vec<Part>> {
+    let metadata = ["metadata", "--locked", "--format-version=1", "--filter-platform", target];
+    let metadata = output(step::cargo().args(metadata))?;
+    let manifests = metadata.split("\"manifest_path\":\"").skip(1).filter_map(|rest| rest.split('"').next());
+    let folders: Vec<&Path> = manifests.filter_map(|manifest| Path::new(manifest).parent()).collect();
+    let mut tree = step::cargo();
+    tree.args(["tree", "--locked", "--package=node", "--edges=normal,no-proc-macro", "--target", target]);
+    let tree = output(tree.args(["--prefix=none", "--format={p}|{l}|"]))?;
+    let linked: BTreeMap<&str, &str> =
+        tree.lines().map(|line| line.split('|')).filter_map(|mut cells| cells.next().zip(cells.next())).collect();
+    // Our own are followed by their folder in brackets.
+    let others = linked.into_iter().filter(|(name, _)| !name.ends_with(')'));
+    let part = |(name, licence): (&str, &str)| {
+        let folder = folders.iter().find(|folder| folder.ends_with(name.replace(" v", "-")));
+        let texts = texts_in(folder.with_context(|| format!("the sources of {name} were not found"))?)?;
+        Ok(Part { name: name.to_owned(), licence: licence.to_owned(), texts })
+    };
+    others.map(part).collect()
+}
+
+fn ui() -> Result<Vec<Part>> {
+    let part = |name: &str| {
+        let folder = step::root().join("ui/node_modules").join(name);
+        let texts = texts_in(&folder).context("run `npm ci` in ui/")?;
+        ensure!(!texts.is_empty(), "{name} comes without a licence");
+        let about = "const { name, version, license } = require('./package.json'); `${name} v${version}|${license}`";
+        let about = output(Command::new("node").current_dir(&folder).args(["--input-type=commonjs", "-p", about]))?;
+        let (name, licence) = about.trim().split_once('|').context("node printed something else")?;
+        Ok(Part { name: name.to_owned(), licence: licence.to_owned(), texts })
+    };
+    IN_THE_UI.into_iter().map(part).collect()
+}
+
+/// Every file in and below a folder.
+fn files_in(folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut found = Vec::new();
+    for path in entries(folder)? {
+        if path.is_dir() {
+            found.extend(files_in(&path)?);
+        } else {
+            found.push(path);
+        }
+    }
+    Ok(found)
+}
+
+fn texts_in(folder: &Path) -> Result<Vec<PathBuf>> {
+    let is_licence = |file: &PathBuf| {
+        let name = file.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+        NAMES.iter().any(|start| name.starts_with(start)) && file.extension().is_none_or(|kind| kind != "rs")
+    };
+    Ok(files_in(folder)?.into_iter().filter(is_licence).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_package_that_the_ui_imports_is_listed() {
+        let ui = step::root().join("ui");
+        let manifest = fs::read_to_string(ui.join("package.json")).unwrap();
+        let packages = manifest.split_once("ependencies\"").unwrap().1.lines().skip(1);
+        let files = files_in(&ui.join("src")).unwrap();
+        let shipped = files.iter().filter(|file| !file.to_string_lossy().contains(".test."));
+        let sources: String = shipped.filter_map(|file| fs::read_to_string(file).ok()).collect();
+        let is_imported = |name: &&str| {
+            let forms = [format!("from '{name}'"), format!("from '{name}/"), format!("import('{name}")];
+            forms.iter().any(|form| sources.contains(form))
+        };
+        let imported: Vec<&str> = packages.filter_map(|line| line.split('"').nth(1)).filter(is_imported).collect();
+        assert!(imported.contains(&"svelte") && imported.iter().all(|name| IN_THE_UI.contains(name)), "{imported:?}");
+    }
+}

@@ -1,0 +1,100 @@
+//! The program that is packaged: building it, and checking one that was built before.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail, ensure};
+
+use super::output;
+use crate::lane::Lane;
+use crate::{step, ui};
+
+const BUILD_LIMIT: Duration = Duration::from_hours(2);
+/// From this version on, a static glibc looks up hosts without loading modules.
+const GLIBC_MIN: (u32, u32) = (2, 34);
+
+/// A static `usher` with its web UI.
+pub(super) struct Program {
+    pub(super) file: PathBuf,
+    /// Such as `0.1.0+20261226.091500.55c7967c01`: later commits sort later.
+    pub(super) version: String,
+    /// The time of its commit in seconds since 1970, if git knows it.
+    pub(super) committed: Option<u64>,
+    /// As Debian and container registries call it.
+    pub(super) architecture: &'static str,
+    /// As Rust calls it.
+    pub(super) target: &'static str,
+}
+
+/// Builds it for this machine's architecture.
+pub(super) fn build(lane: &Lane<'_>) -> Result<PathBuf> {
+    let glibc = output(Command::new("getconf").arg("GNU_LIBC_VERSION"))?;
+    let mut numbers = glibc.trim().split([' ', '.']).filter_map(|part| part.parse::<u32>().ok());
+    let (major, minor) = GLIBC_MIN;
+    let is_new_enough = numbers.next().zip(numbers.next()) >= Some(GLIBC_MIN);
+    ensure!(is_new_enough, "packages are built with glibc {major}.{minor} or later, not {}", glibc.trim());
+    ensure!(step::tool("npm").is_some(), "packages contain the web UI, which needs Node to be built");
+    ui::build(lane)?;
+    let mut cargo = step::cargo();
+    cargo.args(["rustc", "--locked", "--profile", "dist", "--package", "node", "--bin", "usher"]);
+    lane.run("build a static usher", cargo.args(["--", "-C", "target-feature=+crt-static"]), BUILD_LIMIT)?;
+    Ok(step::target().join("dist/usher"))
+}
+
+impl Program {
+    /// Fails if the file is not fit for packages. It must run on this machine.
+    pub(super) fn examine(file: &Path) -> Result<Self> {
+        let name = file.display();
+        let file = file.canonicalize().with_context(|| name.to_string())?;
+        let elf = output(Command::new("readelf").env("LC_ALL", "C").args(["--file-header", "--segments"]).arg(&file))?;
+        ensure!(!elf.contains("INTERP"), "{name} is not linked statically; deploy/packages.md says how to build it");
+        let (architecture, target) = match elf.lines().find_map(|line| line.trim().strip_prefix("Machine:")) {
+            Some(machine) if machine.ends_with("X86-64") => ("amd64", "x86_64-unknown-linux-gnu"),
+            Some(machine) if machine.ends_with("AArch64") => ("arm64", "aarch64-unknown-linux-gnu"),
+            _ => bail!("{name} is neither for x86-64 nor for arm64"),
+        };
+        // The name of a file that every build of the UI has.
+        let has_ui = Command::new("grep").args(["--quiet", "--fixed-strings", "/sources.txt"]).arg(&file).status()?;
+        ensure!(has_ui.success(), "{name} was built without its web UI");
+        let said = output(Command::new(&file).arg("--version"))?;
+        let (version, commit) = version_and_commit(&said).with_context(|| format!("{name} says {said:?}"))?;
+        let dated = commit.and_then(date_of);
+        let version = match commit.zip(dated.as_ref()) {
+            Some((commit, (_, date))) => format!("{version}+{date}.{commit}"),
+            None => version.to_owned(),
+        };
+        Ok(Self { file, version, committed: dated.map(|(seconds, _)| seconds), architecture, target })
+    }
+}
+
+/// Reads what `usher --version` prints.
+fn version_and_commit(said: &str) -> Option<(&str, Option<&str>)> {
+    let said = said.trim().strip_prefix("usher ")?;
+    match said.split_once(" (commit ") {
+        Some((version, commit)) => Some((version, Some(commit.strip_suffix(')')?))),
+        None => Some((said, None)),
+    }
+}
+
+/// When a commit was made: in seconds since 1970, and as digits in UTC.
+fn date_of(commit: &str) -> Option<(u64, String)> {
+    let mut git = Command::new("git");
+    git.current_dir(step::root()).env("TZ", "UTC");
+    git.args(["show", "--no-patch", "--format=%ct %cd", "--date=format-local:%Y%m%d.%H%M%S", commit]);
+    let shown = output(&mut git).ok()?;
+    let (seconds, date) = shown.trim().split_once(' ')?;
+    Some((seconds.parse().ok()?, date.to_owned()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_version_is_read_with_or_without_its_commit() {
+        assert_eq!(version_and_commit("usher 0.1.0 (commit 55c7967c01)\n"), Some(("0.1.0", Some("55c7967c01"))));
+        assert_eq!(version_and_commit("usher 0.1.0\n"), Some(("0.1.0", None)));
+        assert_eq!(version_and_commit("busybox 1.35\n"), None);
+    }
+}
