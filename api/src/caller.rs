@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, header};
+use axum::http::{HeaderMap, HeaderName, header};
 use booking::State;
 use booking::accounts::{OPERATOR, User};
 use booking::command::Actor;
@@ -25,6 +25,8 @@ use crate::visit::Visit;
 
 /// Tokens of one request at most: as many as an order may take over holds.
 const TOKENS_MAX: usize = booking::limits::HOLDS_PER_ORDER_MAX;
+/// The header with tokens of holds.
+const HOLD_TOKEN: HeaderName = HeaderName::from_static("x-hold-token");
 
 /// Who calls.
 #[derive(Debug, Clone, Default)]
@@ -113,7 +115,7 @@ impl Caller {
         {
             caller.sign_in(app, session, headers).await?;
         }
-        for value in headers.get_all("x-hold-token") {
+        for value in headers.get_all(HOLD_TOKEN) {
             for token in value.to_str().unwrap_or_default().split(',').map(str::trim).filter(|t| !t.is_empty()) {
                 let token = app.tokens.read_hold(token).ok_or_else(|| Kind::TokenInvalid.problem())?;
                 if caller.tokens.len() >= TOKENS_MAX {
@@ -317,6 +319,13 @@ impl Caller {
     pub(crate) fn held_ticket(&self, app: &App, id: TicketId) -> Option<u16> {
         (1..=TRANSFERS_PER_TICKET_MAX).find(|generation| app.tokens.opens_ticket(&self.tickets, id, *generation))
     }
+}
+
+/// Whether the headers have anything for [`Caller::read`] to check. If not, the caller is nobody in particular.
+pub(crate) fn has_credentials(app: &App, headers: &HeaderMap) -> bool {
+    headers.contains_key(header::AUTHORIZATION)
+        || headers.contains_key(HOLD_TOKEN)
+        || sessions::shown(app, headers).is_some()
 }
 
 /// Whether somebody who runs the cluster has no second factor where one is needed: then neither this nor any other work can

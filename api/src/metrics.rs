@@ -52,6 +52,8 @@ pub(crate) struct Metrics {
     pub(crate) connections_refused: AtomicU64,
     /// Requests that panicked.
     pub(crate) panics: AtomicU64,
+    /// Requests for a place in a queue that were answered before the router.
+    pub(crate) queue_shortcuts: AtomicU64,
 }
 
 impl Metrics {
@@ -80,6 +82,8 @@ impl Metrics {
         let refused = "Connections closed at once because their address had reached its limit.";
         page.one("usher_http_connections_refused_total", "counter", refused, get(&self.connections_refused));
         page.one("usher_http_panics_total", "counter", "Requests whose handler panicked.", get(&self.panics));
+        let shortcuts = "Requests for a position in a queue that were answered by the fast path.";
+        page.one("usher_queue_shortcuts_total", "counter", shortcuts, get(&self.queue_shortcuts));
         let name = "usher_rate_limited_total";
         page.head(name, "counter", "Requests refused by the limits in [rates].");
         for (limit, refused) in app.rates.refused() {

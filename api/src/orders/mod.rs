@@ -160,7 +160,7 @@ pub(crate) async fn acting(
 ) -> Result<(Option<OrganizationId>, OrganizationId), Problem> {
     let caller = &action.caller;
     let order = app.must_find(|s| s.order(id).cloned()).await?;
-    let staff = caller.organization_with(&[Scope::Sell]).filter(|mine| *mine == order.organization);
+    let staff = caller.sells(order.organization).then_some(order.organization);
     if staff.is_some() || bears(app, caller, &order) {
         return Ok((staff, order.organization));
     }
@@ -198,8 +198,7 @@ pub(crate) async fn cancel(Shared(app): Shared<App>, Id(id): Id<OrderId>, action
 
 /// As whom the caller reads the order, if it may see it.
 fn reader(caller: &Caller, order: &Order) -> For {
-    let staff = caller.organization_with(&[Scope::Read, Scope::Sell]) == Some(order.organization);
-    if staff { For::Staff } else { For::Buyer }
+    if caller.reads_orders(order.organization) { For::Staff } else { For::Buyer }
 }
 
 /// Whether the caller may see the order: staff of its organization, or whoever bears the token of one of its holds.

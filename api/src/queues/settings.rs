@@ -117,16 +117,17 @@ fn control(app: &App, state: &State, id: ShowtimeId) -> ControlJson {
     let Some((showtime, queue)) = state.showtime(id).zip(state.queue(id)) else {
         return ControlJson { health: 100, ..ControlJson::default() };
     };
-    let now_ms = app.now_ms();
+    let outlook = Outlook::of(app, state, id, queue);
+    let Outlook { now_ms, enough_for, .. } = outlook;
     ControlJson {
         settings: SettingsJson::of(&queue.settings),
-        queue: Some(view(state, (showtime, queue), Outlook::of(app, state, showtime.id, queue), None)),
+        queue: Some(view(state, (showtime, queue), outlook, None)),
         members_waiting: queue.members.waiting(),
         admitted: queue.public.admitted + queue.members.admitted,
         inside: state.people_inside(queue, now_ms),
         per_minute: Line::ALL.into_iter().map(|line| queue.speed(line, now_ms)).sum::<u32>().min(queue.pace()),
         health: queue.health,
-        enough_for: state.enough_for(id, queue),
+        enough_for,
         partners_places: state.taken_by_partners(queue),
         under_attack: app.lobby.proofs.is_under_attack(now_ms),
     }

@@ -2,10 +2,10 @@
 //! asks how things stand. It skips the router, and writes what is the same for everybody only once for each log entry.
 //! Anything unusual is left to the route, which gives the same answer.
 
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use booking::State;
 use booking::ids::ShowtimeId;
@@ -14,6 +14,7 @@ use booking::queues::Queue;
 use super::tickets::{self, Ticket};
 use super::{Holder, Outlook, draw, is_near, public, spare_connections, ticket_view, view};
 use crate::app::App;
+use crate::caller::has_credentials;
 use crate::reply::Reply;
 
 /// The common part includes the current time, so it expires after this many ms even without a new log entry.
@@ -67,16 +68,10 @@ impl Recent {
     }
 }
 
-/// Credentials have to be checked, and count against limits of their own.
-fn has_credentials(headers: &HeaderMap) -> bool {
-    headers
-        .keys()
-        .any(|name| name == header::AUTHORIZATION || name == header::COOKIE || name.as_str() == "x-hold-token")
-}
-
 /// The answer to `GET /api/v1/showtimes/{showtime}/queue`, if it is the usual case.
 pub(crate) fn answer(app: &App, request: &Parts) -> Option<Response> {
-    if request.uri.query().is_some() || has_credentials(&request.headers) {
+    // Credentials have to be checked, and count against limits of their own.
+    if request.uri.query().is_some() || has_credentials(app, &request.headers) {
         return None;
     }
     let id = request.uri.path().strip_prefix("/api/v1/showtimes/")?.strip_suffix("/queue")?.parse().ok()?;
@@ -95,5 +90,6 @@ pub(crate) fn answer(app: &App, request: &Parts) -> Option<Response> {
     body.extend_from_slice(&common.start);
     serde_json::to_writer(&mut body, &ticket).ok()?;
     body.push(b'}');
+    app.metrics.queue_shortcuts.fetch_add(1, Ordering::Relaxed);
     Some(spare_connections(app, Reply::bytes("application/json", body.into()).into_response()))
 }

@@ -8,7 +8,7 @@ use axum::http::Request;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use futures_util::future::join_all;
-use raft::ManualClock;
+use raft::{FormerSecret, ManualClock, Secret};
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -16,7 +16,7 @@ use tokio::sync::oneshot;
 
 use crate::accounts::register;
 use crate::live::serve;
-use crate::support::{Answer, House, Node, id};
+use crate::support::{Answer, House, Node, SECRET, id};
 
 const NOW_MS: u64 = 1_800_000_000_000;
 const OPENS: &str = "2027-01-15T08:10:00Z";
@@ -161,26 +161,44 @@ async fn a_crowd_is_drawn_as_was_promised_and_costs_the_log_a_few_entries() {
     assert_eq!(room.join(&[], &visitor(500)).await.expect(200)["ticket"]["place"], 101);
 }
 
+/// How many requests a node has answered by the shortcut.
+async fn shortcuts(node: &Node) -> usize {
+    let page = String::from_utf8(node.staff("GET", "/metrics", &Value::Null).await.body).unwrap();
+    page.lines().find_map(|line| line.strip_prefix("usher_queue_shortcuts_total ")).unwrap().parse().unwrap()
+}
+
+/// How the queue stands, and whether the shortcut said so. Either way the answer must be the route's.
+async fn position(node: &Node, path: &str, headers: &[(&str, &str)]) -> (Value, bool) {
+    let before = shortcuts(node).await;
+    // A query is left to the route.
+    let routed = node.ask("GET", &format!("{path}?consistency=local"), headers, &Value::Null).await;
+    assert_eq!(shortcuts(node).await, before);
+    let plain = node.ask("GET", path, headers, &Value::Null).await;
+    assert_eq!(plain.expect(200), routed.expect(200));
+    for name in ["content-type", "cache-control", "content-security-policy"] {
+        assert_eq!(plain.header(name), routed.header(name));
+    }
+    (plain.json(), shortcuts(node).await > before)
+}
+
 #[tokio::test]
 async fn the_shortcut_answers_as_the_route_does() {
     let settings = |paused: bool| json!({ "enabled": true, "pace": 6, "members_code": "FRIENDS", "paused": paused });
     let room = Room::new(settings(false)).await;
+    let path = room.path("/queue");
     let joined = join_all((0..12).map(async |nth| room.join(&[], &visitor(nth)).await.expect(200))).await;
     let compare = async |when: &str| {
         for ticket in joined.iter().map(token).chain(["uqt_forged"]) {
-            let (headers, path) = ([("x-queue-ticket", ticket)], room.path("/queue"));
-            // A query is left to the route.
-            let routed = room.node.ask("GET", &format!("{path}?consistency=local"), &headers, &Value::Null).await;
-            let short = room.node.ask("GET", &path, &headers, &Value::Null).await;
-            assert_eq!(short.expect(200), routed.expect(200), "{when}");
-            for name in ["content-type", "cache-control", "content-security-policy"] {
-                assert_eq!(short.header(name), routed.header(name), "{when}");
-            }
+            let (queue, is_short) = position(&room.node, &path, &[("x-queue-ticket", ticket)]).await;
+            let is_usual = queue["ticket"]["token"] == ticket && queue["refresh_seconds"] == 10;
+            assert_eq!(is_short, is_usual, "{when}: {queue}");
         }
     };
     compare("before the draw").await;
+    assert_eq!(shortcuts(&room.node).await, joined.len());
     room.pass(10 * MINUTE_MS, 1).await;
     compare("after the draw").await;
+    assert!(shortcuts(&room.node).await > joined.len() + 6, "most are far back in the line");
     room.set(settings(true)).await;
     compare("in a pause").await;
     for before in &joined {
@@ -189,9 +207,30 @@ async fn the_shortcut_answers_as_the_route_does() {
     compare("with tickets that have been replaced").await;
     room.clock.pass(60 * MINUTE_MS);
     compare("an hour later").await;
+}
 
-    let headers = [("x-queue-ticket", token(&joined[0])), ("authorization", "Bearer nonsense")];
-    room.node.ask("GET", &room.path("/queue"), &headers, &Value::Null).await.problem(401, "token-invalid");
+#[tokio::test]
+async fn the_shortcut_leaves_credentials_and_former_secrets_to_the_route() {
+    let room = Room::new(json!({ "enabled": true })).await;
+    let (path, joined) = (room.path("/queue"), room.join(&[], &visitor(1)).await.expect(200));
+    let ticket = ("x-queue-ticket", token(&joined));
+    for (cookie, is_short) in [("theme=dark; _ga=1", true), ("theme=dark; usher_session=ended", false)] {
+        assert_eq!(position(&room.node, &path, &[ticket, ("cookie", cookie)]).await.1, is_short, "{cookie}");
+    }
+    for credential in [("authorization", "Bearer nonsense"), ("x-hold-token", "nonsense")] {
+        room.node.ask("GET", &path, &[ticket, credential], &Value::Null).await.problem(401, "token-invalid");
+    }
+
+    // The route gives a ticket of the former secret a new signature, with which it takes the shortcut again.
+    let rotated = room.node.beside(|config| {
+        config.secret = b"another secret for tests only".to_vec();
+        config.former_secrets =
+            vec![FormerSecret { secret: Secret::new(SECRET.as_bytes()).unwrap(), until_ms: u64::MAX }];
+    });
+    let (renewed, is_short) = position(&rotated, &path, &[ticket]).await;
+    assert!(!is_short && token(&renewed) != ticket.1, "{renewed}");
+    assert_eq!(renewed["ticket"]["number"], joined["ticket"]["number"]);
+    assert_eq!(position(&rotated, &path, &[("x-queue-ticket", token(&renewed))]).await, (renewed, true));
 }
 
 #[tokio::test]
