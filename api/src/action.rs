@@ -17,7 +17,7 @@ use serde_json::Value;
 use crate::app::App;
 use crate::caller::Caller;
 use crate::edge::RequestId;
-use crate::idempotency;
+use crate::idempotency::{self, Marked};
 use crate::mismatch::plainly;
 use crate::peer::{Peer, site};
 use crate::problem::{Kind, Problem};
@@ -96,16 +96,27 @@ impl Action {
         self.sender().map_or(Ok(()), |peer| app.rates.of_letter(peer))
     }
 
-    /// Its once-only mark.
+    /// Its once-only mark, with the body as it was sent.
     pub(crate) fn mark(&self) -> Result<Idempotency, Problem> {
         self.mark_of(&self.body)
     }
 
-    /// The same, with something in place of a body with secrets in it.
+    /// The same with another form of its body, or with something in place of a body with secrets in it.
     pub(crate) fn mark_of(&self, body: &[u8]) -> Result<Idempotency, Problem> {
         let actor = self.caller.actor();
         let alone = actor == Actor::Buyer && self.caller.is_nobody();
         idempotency::mark(&self.parts.headers, (actor, alone), (&self.parts.method, self.parts.uri.path(), body))
+    }
+
+    /// What to propose so that it happens once. `mark` is given each form of the body.
+    pub(crate) fn marked(
+        &self,
+        app: &App,
+        command: Command,
+        mark: impl Fn(&[u8]) -> Result<Idempotency, Problem>,
+    ) -> Result<Marked, Problem> {
+        let (body, other) = idempotency::forms(app, self.headers(), &self.body);
+        Ok(Marked { request: self.request(mark(&body)?, command), other: other.as_deref().map(mark).transpose()? })
     }
 
     /// What to propose for whoever calls. From where is told of those whose deeds the audit log has, and of nobody else.

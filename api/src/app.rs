@@ -362,7 +362,7 @@ impl App {
 
     /// Has a command carried out. `lane` is the organization whose turn it takes.
     pub(crate) async fn propose(&self, action: &Action, lane: u128, command: Command) -> Result<Answer, Problem> {
-        Ok(self.cluster.propose(lane, action.request(action.mark()?, command)).await?)
+        action.marked(self, command, |body| action.mark_of(body))?.propose(self, lane).await
     }
 
     /// Looks something up; if this node does not know it, makes sure that it is not just behind and looks again.

@@ -17,6 +17,7 @@ use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::App;
+use crate::idempotency::Marked;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Id, Reading};
 use crate::reply::Reply;
@@ -378,7 +379,7 @@ pub(crate) async fn init(Shared(app): Shared<App>, action: Action) -> Result<Rep
     let command = organizations::command(&app, name);
     let request = Request { actor: Actor::Node, idempotency: Some(mark), command, origin: None };
     let scopes = Scope::NAMES.map(|(scope, _)| scope).to_vec();
-    let (answer, organization, key) = organizations::found(&app, request, scopes).await?;
+    let (answer, organization, key) = organizations::found(&app, Marked { request, other: None }, scopes).await?;
     let cluster = format!("{:032x}", app.cluster.status().cluster_id);
     Ok(Reply::created(&FoundedJson { cluster, organization, key })?.answered(&answer))
 }

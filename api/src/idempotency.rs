@@ -1,17 +1,26 @@
 //! Idempotency keys: turns `Idempotency-Key`, caller, method, path and body into the hashes that the rules compare.
+//! JSON is hashed in a normal form, so that white space and the order of members do not matter.
 //! Deliberately not here: recorded responses (see `booking::idempotency`).
 
+use axum::body::Bytes;
 use axum::http::{HeaderMap, HeaderValue, Method};
-use booking::command::{Actor, Idempotency, ScanTicket};
+use booking::Rejection;
+use booking::command::{Actor, Idempotency, Request, ScanTicket};
+use raft::Answer;
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use crate::app::draw;
+use crate::action::BODY_BYTES_MAX;
+use crate::app::{App, draw};
 use crate::problem::Problem;
 
 /// Most characters of a key.
 const KEY_CHARS_MAX: usize = 255;
 /// Fewest characters of a key that is the only credential of its request.
 const KEY_CHARS_MIN_ALONE: usize = 16;
+/// Once these rules are in force, every node knows the normal form of JSON.
+const NORMAL_FORM_SINCE: u32 = 7;
+const KEY_HEADER: &str = "idempotency-key";
 
 fn first_half(hash: Sha256) -> u128 {
     let hash: [u8; 32] = hash.finalize().into();
@@ -38,7 +47,7 @@ pub(crate) fn mark(
     (actor, alone): (Actor, bool),
     (method, path, body): (&Method, &str, &[u8]),
 ) -> Result<Idempotency, Problem> {
-    let Some(value) = headers.get("idempotency-key") else { return Ok(minted()) };
+    let Some(value) = headers.get(KEY_HEADER) else { return Ok(minted()) };
     let wrong = |detail: &str| Problem::malformed("header", "Idempotency-Key", detail);
     let key = value.as_bytes();
     if key.is_empty() || key.len() > KEY_CHARS_MAX || !key.iter().all(u8::is_ascii_graphic) {
@@ -55,6 +64,49 @@ pub(crate) fn mark(
         fingerprint: hash_of(&[method, path.as_bytes(), body]),
         minted: false,
     })
+}
+
+/// The forms under which a body may have been recorded: the one to record now, and the other one if there are two.
+/// Older versions compare bytes as they were sent, so those are recorded for as long as the cluster may have such a node.
+pub(crate) fn forms(app: &App, headers: &HeaderMap, body: &Bytes) -> (Bytes, Option<Bytes>) {
+    let normal = headers.contains_key(KEY_HEADER).then(|| normal_form(body)).flatten();
+    match normal.map(Bytes::from).filter(|normal| normal != body) {
+        Some(normal) if app.cluster.state().meta().rules_version >= NORMAL_FORM_SINCE => (normal, Some(body.clone())),
+        normal => (body.clone(), normal),
+    }
+}
+
+/// JSON without white space and with its members sorted. Other bodies have none, and neither have large ones such as
+/// seating plans, which must not be parsed on a thread that serves requests.
+fn normal_form(body: &[u8]) -> Option<Vec<u8>> {
+    if body.is_empty() || body.len() > BODY_BYTES_MAX {
+        return None;
+    }
+    let mut value: Value = serde_json::from_slice(body).ok()?;
+    value.sort_all_objects();
+    serde_json::to_vec(&value).ok()
+}
+
+/// A request with its mark, and the mark of its body's other form (see [`forms`]).
+pub(crate) struct Marked {
+    pub(crate) request: Request,
+    pub(crate) other: Option<Idempotency>,
+}
+
+impl Marked {
+    /// Has it carried out. If its key is taken, that may be by this very request in its other form: then it gets that
+    /// answer. Only such a repeat, or a key that really was reused, costs a second entry in the log.
+    pub(crate) async fn propose(self, app: &App, lane: u128) -> Result<Answer, Problem> {
+        let Self { mut request, mut other } = self;
+        loop {
+            let again = other.take().map(|mark| Request { idempotency: Some(mark), ..request.clone() });
+            let answer = app.cluster.propose(lane, request).await?;
+            match again {
+                Some(again) if matches!(answer.outcome, Err(Rejection::IdempotencyKeyReused)) => request = again,
+                Some(_) | None => return Ok(answer),
+            }
+        }
+    }
 }
 
 /// The mark of a request without a key: for the node's own retries only.

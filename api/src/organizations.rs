@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::App;
+use crate::idempotency::Marked;
 use crate::lists::{ListQuery, Page, page};
 use crate::outcome::Outcome;
 use crate::problem::Problem;
@@ -42,11 +43,11 @@ pub(crate) struct OrganizationJson {
 /// makes both once.
 pub(crate) async fn found(
     app: &App,
-    request: Request,
+    marked: Marked,
     scopes: Vec<Scope>,
 ) -> Result<(raft::Answer, OrganizationId, String), Problem> {
-    let (actor, origin) = (request.actor, request.origin.clone());
-    let answer = app.cluster.propose(0, request).await?;
+    let (actor, origin) = (marked.request.actor, marked.request.origin.clone());
+    let answer = marked.propose(app, 0).await?;
     let id = *answer.organization()?;
     let command = Command::CreateApiKey(keys::make(app, id, "first key", scopes));
     let key = id.0 ^ 0x6669_7273_7420_6b65_7920_6f66_2061_6e20;
@@ -70,10 +71,10 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     action.caller.must_have(&[Scope::Cluster])?;
     let body: OrganizationBody = action.json()?;
     let command = command(&app, &body.name);
-    let request = action.request(action.mark()?, command);
+    let marked = action.marked(&app, command, |body| action.mark_of(body))?;
     let scopes =
         vec![Scope::Read, Scope::Catalogue, Scope::Sell, Scope::Keys, Scope::Scan, Scope::Members, Scope::Audit];
-    let (answer, id, key) = found(&app, request, scopes).await?;
+    let (answer, id, key) = found(&app, marked, scopes).await?;
     let view = OrganizationJson { id, name: body.name, key: Some(key), created_at: None };
     Ok(Reply::created(&view)?.answered(&answer))
 }

@@ -196,7 +196,7 @@ pub(crate) async fn take(Shared(app): Shared<App>, action: Action) -> Result<Rep
             .detail("this is not the current code from the app: check that your phone's clock is right"));
     };
     let command = SetSecondFactor { user, seed, step, session: who.session };
-    let answer = app.cluster.propose(0, secret_request(&app, &action, Command::SetSecondFactor(command))?).await?;
+    let answer = secret_request(&app, &action, Command::SetSecondFactor(command))?.propose(&app, 0).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer));
     }
@@ -222,7 +222,7 @@ pub(crate) async fn remove(Shared(app): Shared<App>, action: Action) -> Result<R
     let found = app.must_find(|state| state.user(user).cloned()).await?;
     let proof = Some(prove(&app, &action, &found, &body.code).await?);
     let command = Command::RemoveSecondFactor(RemoveSecondFactor { user, proof });
-    let answer = app.cluster.propose(0, secret_request(&app, &action, command)?).await?;
+    let answer = secret_request(&app, &action, command)?.propose(&app, 0).await?;
     changed(&app, &answer, user).await
 }
 

@@ -10,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use booking::accounts::{Purpose, Role, User};
 use booking::command::{AskLink, DeleteUser, FollowLink, SetPassword, UpdateUser};
 use booking::ids::{LinkId, OrganizationId, UserId};
-use booking::{Command, Reply as Done, Request};
+use booking::{Command, Reply as Done};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -18,7 +18,7 @@ use utoipa::ToSchema;
 use crate::action::Action;
 use crate::app::App;
 use crate::caller::lacks_factor;
-use crate::idempotency;
+use crate::idempotency::{self, Marked};
 use crate::outcome::Outcome;
 use crate::people;
 use crate::problem::{Kind, Problem};
@@ -154,7 +154,7 @@ pub(crate) async fn ask(Shared(app): Shared<App>, action: Action) -> Result<Resp
     }
     let id = app.mint(LinkId::mint);
     let command = Command::AskLink(AskLink { id, email, of });
-    let answer = app.cluster.propose(0, secret_request(&app, &action, command)?).await?;
+    let answer = secret_request(&app, &action, command)?.propose(&app, 0).await?;
     answer.accepted()?;
     Ok(Reply::accepted().answered(&answer).into_response())
 }
@@ -201,10 +201,10 @@ pub(crate) async fn follow(Shared(app): Shared<App>, action: Action) -> Result<R
     let user = app.mint(UserId::mint);
     let name = body.name.as_deref().map(|name| people::name("/name", name)).transpose()?;
     let follow = |password| Command::FollowLink(Box::new(FollowLink { link, user, name: name.clone(), password }));
-    let request = secret_request(&app, &action, follow(password))?;
+    let mut marked = secret_request(&app, &action, follow(password))?;
     // Whoever follows it is nobody before, and may be a member after.
-    let request = Request { origin: Some(Box::new(action.origin())), ..request };
-    let mut answer = app.cluster.propose(0, request).await?;
+    marked.request.origin = Some(Box::new(action.origin()));
+    let mut answer = marked.propose(&app, 0).await?;
     // Many orders get the new address bit by bit.
     while let Ok(Done::Link(_)) = &answer.outcome {
         answer = app.cluster.propose(0, action.request(idempotency::minted(), follow(None))).await?;
@@ -231,9 +231,8 @@ pub(crate) async fn follow(Shared(app): Shared<App>, action: Action) -> Result<R
 }
 
 /// A request whose body has a secret in it: what stands in the log for it gives no hint at it.
-pub(crate) fn secret_request(app: &App, action: &Action, command: Command) -> Result<Request, Problem> {
-    let body = app.tokens.request(&action.body);
-    Ok(action.request(action.mark_of(&body)?, command))
+pub(crate) fn secret_request(app: &App, action: &Action, command: Command) -> Result<Marked, Problem> {
+    action.marked(app, command, |body| action.mark_of(&app.tokens.request(body)))
 }
 
 #[utoipa::path(get, path = "/api/v1/account", tag = "Accounts", summary = "Get your account",
@@ -291,8 +290,7 @@ pub(crate) async fn password(Shared(app): Shared<App>, action: Action) -> Result
     let password = passwords::hash(&app, "/new", body.new).await?;
     let session = Some(who.session);
     let command = SetPassword { user: who.user.id, password_at: found.password_at, password, renewed: false, session };
-    let request = secret_request(&app, &action, Command::SetPassword(command))?;
-    let answer = app.cluster.propose(0, request).await?;
+    let answer = secret_request(&app, &action, Command::SetPassword(command))?.propose(&app, 0).await?;
     changed(&app, &answer, who.user.id).await
 }
 
@@ -311,7 +309,7 @@ pub(crate) async fn delete(Shared(app): Shared<App>, action: Action) -> Result<R
     let body: DeleteBody = action.json()?;
     passwords::prove(&app, &action, who.user.id, ("this", body.password)).await?;
     let delete = || Command::DeleteUser(DeleteUser { user: who.user.id });
-    let mut answer = app.cluster.propose(0, secret_request(&app, &action, delete())?).await?;
+    let mut answer = secret_request(&app, &action, delete())?.propose(&app, 0).await?;
     // Many orders are gone through bit by bit.
     while let Ok(Done::User(_)) = &answer.outcome {
         answer = app.cluster.propose(0, action.request(idempotency::minted(), delete())).await?;

@@ -212,8 +212,7 @@ pub(crate) async fn add(Shared(app): Shared<App>, action: Action) -> Result<Repl
         count: read.count,
         proof,
     };
-    let request = secret_request(&app, &action, Command::AddPasskey(Box::new(command)))?;
-    let answer = app.cluster.propose(0, request).await?;
+    let answer = secret_request(&app, &action, Command::AddPasskey(Box::new(command)))?.propose(&app, 0).await?;
     changed(&app, &answer, user).await
 }
 

@@ -83,7 +83,8 @@ fn parameters(route: &Route, operation: &mut Map<String, Value>) {
     if method != Method::GET {
         let key = json!({ "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[!-~]+$" });
         let why = "Makes retries safe: a request repeated with the same key, method, path and body is carried out once and \
-            gets the first answer again, even if that was a refusal. At least 16 characters without a token.";
+            gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of \
+            members do not matter. At least 16 characters without a token.";
         take("header", "Idempotency-Key", key, why);
         if method == Method::PATCH {
             let version = "The `ETag` of the version you changed. After a 412, read the resource again and send your change \

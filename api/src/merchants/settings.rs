@@ -191,7 +191,7 @@ pub(crate) async fn save_keys(Shared(app): Shared<App>, action: Action) -> Resul
     let key = key.map(|key| key_slot.seal(&app.tokens, key)).transpose()?;
     let webhook_secret = secret.map(|secret| secret_slot.seal(&app.tokens, secret)).transpose()?;
     let command = command(organization, MerchantChange::SaveKeys { mode, reference, key, webhook_secret });
-    let answer = app.cluster.propose(organization.0, secret_request(&app, &action, command)?).await?;
+    let answer = secret_request(&app, &action, command)?.propose(&app, organization.0).await?;
     changed(&app, organization, &answer).await
 }
 

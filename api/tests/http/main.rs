@@ -19,6 +19,7 @@ mod example;
 mod extra;
 mod factor;
 mod holds;
+mod idempotency;
 mod images;
 mod isolation;
 mod issuer;

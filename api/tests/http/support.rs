@@ -61,13 +61,14 @@ pub(crate) struct Node {
 }
 
 pub(crate) async fn cluster() -> Cluster {
-    cluster_at(Arc::new(SystemClock)).await
+    cluster_at(Arc::new(SystemClock), booking::RULES_VERSION).await
 }
 
-async fn cluster_at(clock: Arc<dyn Clock>) -> Cluster {
+async fn cluster_at(clock: Arc<dyn Clock>, rules_version: u32) -> Cluster {
     let secret = Secret::new(SECRET.as_bytes()).unwrap();
     let listen = "127.0.0.1:0".parse().unwrap();
-    let options = Options::new(listen, "127.0.0.1:1", "http://localhost", "/data".into(), secret);
+    let mut options = Options::new(listen, "127.0.0.1:1", "http://localhost", "/data".into(), secret);
+    options.rules_version = rules_version;
     let parts = Parts {
         disk: Arc::new(MemDisk::new()),
         copy: false,
@@ -96,14 +97,19 @@ impl Node {
 
     /// A founded node with this clock, whose edge is set up otherwise.
     pub(crate) async fn start_changed(clock: Arc<dyn Clock>, change: impl FnOnce(&mut Config)) -> Self {
-        let mut node = Self::over(cluster_at(clock.clone()).await, clock, String::new(), change);
+        Self::start_under(booking::RULES_VERSION, clock, change).await
+    }
+
+    /// The same under these rules, as in a cluster whose oldest node knows no newer ones.
+    pub(crate) async fn start_under(rules: u32, clock: Arc<dyn Clock>, change: impl FnOnce(&mut Config)) -> Self {
+        let mut node = Self::over(cluster_at(clock.clone(), rules).await, clock, String::new(), change);
         let headers = [("x-cluster-secret", SECRET)];
         let founded = node.ask("POST", "/api/v1/cluster/init", &headers, &json!({"organization": "House"})).await;
         founded.expect(201)["key"].as_str().unwrap().clone_into(&mut node.key);
         // A new cluster begins under the first rules and raises them a moment later.
         let began = Instant::now();
-        while node.cluster.status().rules_version < booking::RULES_VERSION {
-            assert!(began.elapsed() < Duration::from_secs(30), "the newest rules are not in force");
+        while node.cluster.status().rules_version < rules {
+            assert!(began.elapsed() < Duration::from_secs(30), "the rules are not in force");
             tokio::task::yield_now().await;
         }
         node
