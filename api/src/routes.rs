@@ -142,6 +142,7 @@ rows! {
     contacts::of_order                       Token     Change,
     contacts::of_entry                       Token     Change,
     tickets::list                            Token     LookUp,
+    tickets::csv::export                     ORDERS    Read,
     tickets::calendar::read                  Token     LookUp,
     tickets::read                            Token     LookUp,
     tickets::keys::list                      Nothing   Read,

@@ -1,15 +1,19 @@
 //! `GET /api/v1/orders.csv`: all orders that a search finds, as CSV, written while they are read. The lines here are
 //! for programs and never change; those for people are in `sheet`. Deliberately not here: accounts (see `books`).
 
+use std::convert::Infallible;
 use std::sync::Arc;
 
-use axum::body::{Body, Bytes};
+use axum::body::Body;
 use axum::extract::State as Shared;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use booking::ids::{OrderId, OrganizationId};
 use booking::orders::{Order, Payment};
-use futures_util::stream;
+use futures_util::{StreamExt, stream};
+use utoipa::IntoParams;
+use utoipa::openapi::RefOr;
+use utoipa::openapi::path::{Parameter, ParameterIn};
 
 use super::search::{Found, Wanted};
 use super::sheet::Sheet;
@@ -25,8 +29,10 @@ use crate::problem::Problem;
 use crate::reading::{Consistency, Reading, fresh};
 use crate::time::Time;
 
-/// Lines that are made at a time.
-const LINES_AT_ONCE: usize = 250;
+/// Orders that are looked for at a time.
+const ORDERS_AT_ONCE: usize = 250;
+/// A piece of the file ends with the order that makes it this long.
+const PIECE_BYTES: usize = 32 * 1024;
 const COLUMNS: &str = "order,placed_at,state,name,email,phone,language,payment,currency,total_minor,refunded_minor,tickets,\
     valid_tickets,showtimes,answers,note\r\n";
 
@@ -46,14 +52,25 @@ pub(crate) fn cell(line: &mut String, text: &str) {
     line.push('"');
 }
 
+/// A line of these cells.
+pub(crate) fn cells(texts: &[&str]) -> String {
+    let mut line = String::new();
+    for text in texts {
+        cell(&mut line, text);
+        line.push(',');
+    }
+    line.pop();
+    line.push_str("\r\n");
+    line
+}
+
 /// `houses` name the places that answers are for: of an order with answers only.
 fn line(order: &Order, houses: &[House], method: &str) -> String {
     let buyer = &order.buyer;
     let showtimes: std::collections::BTreeSet<_> = order.parts.iter().map(|part| part.showtime).collect();
     let showtimes: Vec<String> = showtimes.into_iter().map(|id| id.to_string()).collect();
     let valid = order.tickets.iter().filter(|ticket| ticket.is_valid()).count();
-    let mut line = String::new();
-    for text in [
+    cells(&[
         order.id.to_string().as_str(),
         &Time(order.placed_at_ms).to_string(),
         state_name(order.state),
@@ -78,54 +95,84 @@ fn line(order: &Order, houses: &[House], method: &str) -> String {
         &showtimes.join(" "),
         &answers::text(order, houses),
         &order.note,
-    ] {
-        cell(&mut line, text);
-        line.push(',');
-    }
-    line.pop();
-    line.push_str("\r\n");
-    line
+    ])
 }
 
-/// What is left to be written.
-struct Rest {
+/// The line of an order for programs.
+fn line_for_programs(app: &App, order: &Order) -> String {
+    let state = app.cluster.state();
+    let method = state.payee(order.id).map_or(app.payment_method(), |_| STRIPE);
+    let is_answered = order.asked.iter().any(|of| !of.answers.is_empty());
+    let houses = if is_answered { houses(&state, order) } else { None };
+    drop(state);
+    line(order, &houses.unwrap_or_default(), method)
+}
+
+/// The orders of an export that are left to be written.
+pub(crate) struct Export {
     app: App,
-    wanted: Wanted,
     organization: OrganizationId,
-    /// None for programs.
-    sheet: Option<Sheet>,
-    /// The page to write, or after which order the next one begins.
-    page: Option<Found>,
+    pub(crate) wanted: Arc<Wanted>,
+    /// Those that have been found, and after which order to look on.
+    found: std::vec::IntoIter<Arc<Order>>,
     after: Option<OrderId>,
+    index: u64,
 }
 
-impl Rest {
-    fn next(mut self) -> Option<(Result<Bytes, std::convert::Infallible>, Self)> {
-        let page = match (self.page.take(), self.after) {
-            (Some(page), _) => page,
-            (None, after) => self.wanted.find(&self.app, self.organization, (Some(after?), LINES_AT_ONCE)),
-        };
-        self.after = page.next;
-        if let Some(sheet) = &self.sheet {
-            let state = self.app.cluster.state();
-            let line = |order: &Arc<Order>| sheet.lines(&state, order, &houses(&state, order).unwrap_or_default());
-            let lines: String = page.orders.iter().map(line).collect();
-            drop(state);
-            return Some((Ok(lines.into()), self));
+impl Export {
+    /// The orders that a query finds, once the state is fresh enough.
+    pub(crate) async fn of(app: App, organization: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
+        query.whole()?;
+        fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+        let wanted = Arc::new(Wanted::of(&app, organization, query)?);
+        let Found { orders, next, index } = wanted.find(&app, organization, (None, ORDERS_AT_ONCE));
+        Ok(Self { app, organization, wanted, found: orders.into_iter(), after: next, index })
+    }
+
+    /// The next piece of the file; none at its end.
+    fn piece(&mut self, lines: impl Fn(&App, &Order) -> String) -> Option<String> {
+        if self.found.as_slice().is_empty() {
+            let page = self.wanted.find(&self.app, self.organization, (Some(self.after?), ORDERS_AT_ONCE));
+            (self.found, self.after) = (page.orders.into_iter(), page.next);
         }
-        let methods: Vec<&str> = {
-            let (state, shared) = (self.app.cluster.state(), self.app.payment_method());
-            page.orders.iter().map(|order| state.payee(order.id).map_or(shared, |_| STRIPE)).collect()
-        };
-        let houses: Vec<Vec<House>> = {
-            let state = self.app.cluster.state();
-            let answered = |order: &Order| order.asked.iter().any(|of| !of.answers.is_empty());
-            let of = |order: &Arc<Order>| if answered(order) { houses(&state, order) } else { None };
-            page.orders.iter().map(|order| of(order).unwrap_or_default()).collect()
-        };
-        let orders = page.orders.iter().zip(&houses).zip(methods);
-        let lines: String = orders.map(|((order, houses), method)| line(order, houses, method)).collect();
-        Some((Ok(lines.into()), self))
+        let mut piece = String::new();
+        while piece.len() < PIECE_BYTES
+            && let Some(order) = self.found.next()
+        {
+            piece.push_str(&lines(&self.app, &order));
+        }
+        Some(piece)
+    }
+
+    /// A file of `head` and the `lines` of each order, written while it is sent.
+    pub(crate) fn file(
+        self,
+        disposition: &'static str,
+        head: String,
+        lines: impl Fn(&App, &Order) -> String + Send + 'static,
+    ) -> Response {
+        let index = self.index;
+        let rest = stream::unfold((self, lines), |(mut export, lines)| async move {
+            // A fast reader must not keep this thread from other requests.
+            tokio::task::yield_now().await;
+            Some((export.piece(&lines)?, (export, lines)))
+        });
+        let pieces = stream::iter([head]).chain(rest).map(Ok::<_, Infallible>);
+        let mut response = Response::new(Body::from_stream(pieces));
+        let headers = response.headers_mut();
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-8; header=present"));
+        headers.insert(header::CONTENT_DISPOSITION, HeaderValue::from_static(disposition));
+        headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        headers.insert(LOG_INDEX, index.into());
+        response
+    }
+}
+
+/// In the OpenAPI document, the same filters as the list of orders has.
+impl IntoParams for Export {
+    fn into_params(_: impl Fn() -> Option<ParameterIn>) -> Vec<Parameter> {
+        let of_list = <super::__path_list as utoipa::Path>::operation().parameters.into_iter().flatten();
+        of_list.filter_map(|one| if let RefOr::T(parameter) = one { Some(parameter) } else { None }).collect()
     }
 }
 
@@ -153,24 +200,15 @@ impl Rest {
 pub(crate) async fn export(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
     let organization = listing(&reading.caller)?;
     let mut query: ListQuery = reading.query()?;
-    query.whole()?;
     let sheet = Sheet::wanted(query.language.take().as_deref(), query.each.take().as_deref())?;
-    fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let wanted = Wanted::of(&app, organization, &query)?;
-    let first = wanted.find(&app, organization, (None, LINES_AT_ONCE));
-    let index = first.index;
-    let rest = Rest { app, wanted, organization, sheet, page: Some(first), after: None };
-    let columns = sheet.map_or_else(|| Bytes::from_static(COLUMNS.as_bytes()), |sheet| sheet.head().into());
-    let head = stream::iter([Ok(columns)]);
-    let lines = stream::unfold(rest, |rest| async move { rest.next() });
-    let mut response = Response::new(Body::from_stream(futures_util::StreamExt::chain(head, lines)));
-    let file = sheet.map_or("attachment; filename=\"orders.csv\"", |sheet| sheet.file());
-    let headers = response.headers_mut();
-    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-8; header=present"));
-    headers.insert(header::CONTENT_DISPOSITION, HeaderValue::from_static(file));
-    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    headers.insert(LOG_INDEX, index.into());
-    Ok(response)
+    let export = Export::of(app, organization, &query).await?;
+    let Some(sheet) = sheet else {
+        return Ok(export.file("attachment; filename=\"orders.csv\"", COLUMNS.to_owned(), line_for_programs));
+    };
+    Ok(export.file(sheet.file(), sheet.head(), move |app, order| {
+        let state = app.cluster.state();
+        sheet.lines(&state, order, &houses(&state, order).unwrap_or_default())
+    }))
 }
 
 #[cfg(test)]

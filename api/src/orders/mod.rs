@@ -237,7 +237,7 @@ pub(crate) fn find(
 }
 
 /// The organization whose orders staff may list.
-fn listing(caller: &Caller) -> Result<OrganizationId, Problem> {
+pub(crate) fn listing(caller: &Caller) -> Result<OrganizationId, Problem> {
     Ok(caller.staff_of(&[Scope::Read, Scope::Sell])?.organization)
 }
 

@@ -60,7 +60,7 @@ pub(super) struct Found {
 
 /// Which orders are wanted.
 #[derive(Debug)]
-pub(super) struct Wanted {
+pub(crate) struct Wanted {
     showtime: Option<ShowtimeId>,
     /// Who has the seat that was asked for, by serial number.
     owner: Option<u64>,
@@ -127,6 +127,11 @@ impl Wanted {
             changed_since: query.changed_since.map(|at| at.0),
             sort: query.sort.unwrap_or_default(),
         })
+    }
+
+    /// Whether a part of a wanted order is for the showtime or event that was asked for.
+    pub(crate) fn wants_showtime(&self, id: ShowtimeId) -> bool {
+        self.showtime.is_none_or(|wanted| wanted == id) && self.of_event.as_ref().is_none_or(|of| of.contains(&id))
     }
 
     fn wants(&self, app: &App, order: &Order) -> bool {

@@ -316,7 +316,7 @@ fn is_for_buyers(step: &OrderStep) -> bool {
 }
 
 /// The name of an order's state.
-pub(super) fn state_name(state: OrderState) -> &'static str {
+pub(crate) fn state_name(state: OrderState) -> &'static str {
     match state {
         OrderState::Pending => "pending",
         OrderState::Paid => "paid",

@@ -1,9 +1,10 @@
 //! `/api/v1/orders/{order}/tickets`, `/api/v1/tickets/{ticket}`: tickets as JSON, as a code to show, and on paper.
 //! `code`: what a code says; `keys`: those that sign them; `qr` `paper` `pdf` `fonts` `words`: how it looks; `calendar`: the order's
-//! dates. Deliberately not here: scans (see `door`).
+//! dates; `csv`: all of them as a table. Deliberately not here: scans (see `door`).
 
 pub(crate) mod calendar;
 pub(crate) mod code;
+pub(crate) mod csv;
 pub(crate) mod fonts;
 pub(crate) mod keys;
 mod paper;
@@ -23,6 +24,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::caller::Caller;
+use crate::idempotency::hash_of;
 use crate::lists::Page;
 use crate::moving::codes;
 use crate::orders;
@@ -78,7 +80,7 @@ pub(crate) struct TicketJson<'a> {
     /// The person it was transferred to.
     #[serde(skip_serializing_if = "Option::is_none")]
     holder: Option<HolderJson<'a>>,
-    /// The content of its QR code. Only returned for a single ticket, to its holder and to staff who sell.
+    /// The content of its QR code. Only for its holder and staff who sell, and not within an order.
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<String>,
 }
@@ -184,7 +186,16 @@ fn may_enter(app: &App, caller: &Caller, order: &Order, ticket: &Ticket) -> Resu
 
 /// A ticket's code, signed with the organization's newest key.
 fn code_of(app: &App, state: &State, order: &Order, ticket: &Ticket) -> Option<String> {
-    let key = state.organization(order.organization)?.ticket_key;
+    sign(app, signing_key(state, order)?, order, ticket)
+}
+
+/// The number of the key that signs an order's tickets.
+fn signing_key(state: &State, order: &Order) -> Option<u16> {
+    Some(state.organization(order.organization)?.ticket_key)
+}
+
+/// A ticket's code, signed with this key. It needs no state, which must not be held while many codes are signed.
+fn sign(app: &App, key: u16, order: &Order, ticket: &Ticket) -> Option<String> {
     let showtime = order.parts.get(usize::from(ticket.part))?.showtime;
     let claim = code::Claim { key, ticket: ticket.id, showtime, generation: ticket.generation };
     code::write(&app.tokens, order.organization, &claim)
@@ -251,7 +262,7 @@ async fn printed(app: &App, order: &Arc<Order>, houses: &[House], ids: &[TicketI
 #[utoipa::path(get, path = "/api/v1/orders/{order}/tickets", tag = "Holds and orders",
     summary = "List an order's tickets",
     description = "As JSON, or with `Accept: application/pdf` as a PDF of the valid tickets, one on each page; 409 \
-        `conflict` if there are none.",
+        `conflict` if there are none. Valid tickets have their `code` for their holder and for staff with the scope `sell`.",
     responses((status = 200, description = "The tickets",
             content((Page<TicketJson> = "application/json"),
         (String = "application/pdf")))))]
@@ -272,8 +283,16 @@ pub(crate) async fn list(Shared(app): Shared<App>, Id(id): Id<OrderId>, reading:
         }
         return Ok(printed(&app, &order, &houses, &mine).await?.at(index).hashed());
     }
-    let items = order.tickets.iter().filter_map(|t| view(&order, &houses, t)).collect();
-    Ok(Reply::ok(&Page { items, next_cursor: None })?.at(index).version(order.version))
+    let key = signing_key(&app.cluster.state(), &order);
+    let with_code = |ticket| {
+        let key = key.filter(|_| may_enter(&app, &reading.caller, &order, ticket).is_ok());
+        Some(TicketJson { code: key.and_then(|key| sign(&app, key, &order, ticket)), ..view(&order, &houses, ticket)? })
+    };
+    let items: Vec<TicketJson> = order.tickets.iter().filter_map(with_code).collect();
+    // Neither who may have the codes nor the key that signs them is part of the order's version.
+    let codes: Vec<&[u8]> = items.iter().filter_map(|ticket| ticket.code.as_deref()).map(str::as_bytes).collect();
+    let variant = format!("{:x}", hash_of(&codes));
+    Ok(Reply::ok(&Page { items, next_cursor: None })?.at(index).variant(order.version, &variant))
 }
 
 #[utoipa::path(get, path = "/api/v1/tickets/{ticket}", tag = "Holds and orders", summary = "Get a ticket",

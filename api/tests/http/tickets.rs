@@ -53,7 +53,7 @@ async fn a_code_is_for_whoever_goes_in_and_lets_in_once() {
     assert!(code.starts_with("USHER1:") && code.len() == 159, "{code}");
     assert_eq!(sold.code(&sold.node.key, 0).await, code, "staff who sell print it again");
     let listed = &sold.order["tickets"][0];
-    assert!(listed.get("code").is_none(), "an order's list has none");
+    assert!(listed.get("code").is_none(), "an order itself has none");
     let seat = json!({"section": "Hall", "row": "1", "number": "1"});
     assert_eq!((&listed["seat"], &listed["entrance"]), (&seat, &json!("North")));
 
@@ -93,6 +93,36 @@ async fn a_code_is_for_whoever_goes_in_and_lets_in_once() {
     // Another organization's door: its showtime is not found, and the code is none of its own.
     sold.node.with(theirs, "POST", &path, &json!({"code": "nonsense"})).await.problem(404, "not-found");
     sold.node.with(theirs, "POST", &path, &json!({"code": code})).await.problem(404, "not-found");
+}
+
+#[tokio::test]
+async fn an_orders_list_of_tickets_has_the_codes_that_the_caller_may_see() {
+    let sold = sold().await;
+    let (node, path) = (&sold.node, format!("/api/v1/orders/{}/tickets", id(&sold.order)));
+    let listed = async |token: &str| {
+        let answer = sold.get(token, &path, "application/json").await;
+        let codes = [0, 1].map(|nth| answer.expect(200)["items"][nth]["code"].as_str().map(str::to_owned));
+        (codes, answer.header("etag").to_owned())
+    };
+    let both = [Some(sold.code(&sold.token, 0).await), Some(sold.code(&sold.token, 1).await)];
+    let (codes, tag) = listed(&sold.token).await;
+    assert_eq!((&codes, &listed(&node.key).await.0), (&both, &both));
+    let reads = node.staff("POST", "/api/v1/keys", &json!({"name": "books", "scopes": ["read"]})).await.expect(201);
+    let (codes, other_tag) = listed(reads["secret"].as_str().unwrap()).await;
+    assert!(codes == [None, None] && other_tag != tag, "{codes:?} {other_tag}");
+
+    // The tag still names the order's version.
+    let headers = [("authorization", &*format!("Bearer {}", node.key)), ("if-match", &tag)];
+    let order = format!("/api/v1/orders/{}", id(&sold.order));
+    node.ask("PATCH", &order, &headers, &json!({"note": "aisle"})).await.expect(200);
+
+    let zoe = json!({"name": "Zoe", "email": "zoe@example.org"});
+    node.with(&sold.token, "POST", &format!("{}/transfer", sold.path(0)), &zoe).await.expect(200);
+    assert_eq!(listed(&sold.token).await.0, [None, both[1].clone()], "what was passed on is no longer the buyer's");
+    node.staff("POST", &format!("{order}/refunds"), &json!({"tickets": [sold.ticket(1)]})).await.expect(201);
+    let ([passed_on, refunded], _) = listed(&node.key).await;
+    assert_eq!(refunded, None);
+    assert_eq!(sold.scan(&json!({"code": passed_on})).await["verdict"], "admitted");
 }
 
 #[tokio::test]
