@@ -13,7 +13,7 @@ use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use booking::audit::{CLUSTER, Deed};
 use booking::command::ReportAction;
-use booking::ids::OrganizationId;
+use booking::ids::{ClientId, KeyId, OrganizationId, UserId};
 use booking::keys::Scope;
 use booking::{Actor, Command, Request, State};
 use futures_util::stream;
@@ -27,7 +27,7 @@ use crate::edge::LOG_INDEX;
 use crate::hex::hex;
 use crate::idempotency;
 use crate::lists::{ListQuery, Page};
-use crate::orders::csv::cell;
+use crate::orders::csv::cells;
 use crate::outcome::Outcome;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Reading, fresh};
@@ -129,11 +129,26 @@ struct Found {
     index: u64,
 }
 
+/// Whether it is how the log could name somebody.
+fn is_actor(text: &str) -> bool {
+    matches!(text, "node" | "buyer")
+        || text.parse::<UserId>().is_ok()
+        || text.parse::<KeyId>().is_ok()
+        || text.parse::<ClientId>().is_ok()
+}
+
 impl Wanted {
     fn of(whose: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
-        let known = |name: &String| booking::audit::Action::ALL.iter().any(|action| action.name() == name);
-        if query.action.as_ref().is_some_and(|name| !known(name)) {
-            return Err(Problem::malformed("query", "action", "there is no such action"));
+        let actions: Vec<&str> = booking::audit::Action::ALL.iter().map(|action| action.name()).collect();
+        if query.action.as_deref().is_some_and(|name| !actions.contains(&name)) {
+            return Err(Problem::malformed("query", "action", &format!("expected one of {}", actions.join(", "))));
+        }
+        if query.actor.as_deref().is_some_and(|actor| !is_actor(actor)) {
+            return Err(Problem::malformed(
+                "query",
+                "actor",
+                "expected the id of a user, API key or client, or node or buyer",
+            ));
         }
         let (actor, action, object) = (query.actor.clone(), query.action.clone(), query.object.clone());
         let done = (query.from.map_or(0, |at| at.0), query.until.map_or(u64::MAX, |at| at.0));
@@ -225,8 +240,7 @@ const COLUMNS: &str =
     "number,at,actor,actor_name,action,object,object_name,name,count,address,request_id,previous,hash\r\n";
 
 fn line(deed: &DeedJson) -> String {
-    let mut line = String::new();
-    for text in [
+    cells(&[
         deed.number.to_string().as_str(),
         &deed.at.to_string(),
         &deed.actor,
@@ -240,13 +254,7 @@ fn line(deed: &DeedJson) -> String {
         deed.request_id.as_deref().unwrap_or_default(),
         &deed.previous,
         &deed.hash,
-    ] {
-        cell(&mut line, text);
-        line.push(',');
-    }
-    line.pop();
-    line.push_str("\r\n");
-    line
+    ])
 }
 
 #[utoipa::path(get, path = "/api/v1/audit.csv", tag = "Organization",

@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 use crate::action::Action;
 use crate::app::App;
 use crate::holds::{AreaBody, Places, resolve};
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::places::House;
 use crate::problem::{Kind, Problem};
@@ -107,6 +107,7 @@ pub(crate) async fn create(
 }
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/blocks", tag = "Seating", summary = "List a showtime's blocks",
+    params(Sorted),
     responses((status = 200, description = "A page of blocks", body = Page<BlockJson>)))]
 pub(crate) async fn list(
     Shared(app): Shared<App>,
@@ -116,12 +117,12 @@ pub(crate) async fn list(
     let organization = reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<BlockId>()?);
-    query.only(&[])?;
+    let limit = query.limit()?;
+    query.only(&["sort"])?;
     let state = app.cluster.state();
     let house = House::of(&state, showtime).filter(|h| h.showtime.organization == organization);
     let house = house.ok_or_else(|| Kind::NotFound.problem())?;
-    let blocks = state.blocks_of(showtime).filter(|b| after.is_none_or(|a| b.id > a));
+    let blocks = query.sorted(state.blocks_of(showtime), |b| b.id)?;
     Ok(Reply::ok(&page(blocks, limit, |b| b.id, |b| view(b, &house)))?.at(state.index()).hashed())
 }
 

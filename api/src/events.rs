@@ -15,7 +15,7 @@ use crate::action::Action;
 use crate::app::App;
 use crate::events::questions::QuestionJson;
 use crate::images::{self, ShownBody};
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
@@ -216,20 +216,19 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
 }
 
 #[utoipa::path(get, path = "/api/v1/events", tag = "Catalogue", summary = "List events",
-    params(("organization" = Option<String>, Query, description = "Only of this organization")),
+    params(Sorted,
+        ("organization" = Option<String>, Query, description = "Only of this organization")),
     responses((status = 200, description = "A page of events", body = Page<EventJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<EventId>()?);
+    let limit = query.limit()?;
     let of: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
-    query.only(&["organization"])?;
+    query.only(&["organization", "sort"])?;
     let state = app.cluster.state();
-    let seen = state.events().filter(|e| {
-        after.is_none_or(|a| e.id > a)
-            && of.is_none_or(|o| e.organization == o)
-            && visibility::lists_event(&reading.caller, e)
-    });
+    let seen = query
+        .sorted(state.events(), |e| e.id)?
+        .filter(|e| of.is_none_or(|o| e.organization == o) && visibility::lists_event(&reading.caller, e));
     Ok(Reply::ok(&page(seen, limit, |e| e.id, |e| view(e, state.intervals(e.id), &state)))?.at(state.index()).hashed())
 }
 

@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::{App, BEHIND, own_request};
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Id, Reading, fresh};
@@ -185,15 +185,16 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
 }
 
 #[utoipa::path(get, path = "/api/v1/keys", tag = "Organization", summary = "List API keys",
+    params(Sorted),
     responses((status = 200, description = "A page of API keys, without their secrets", body = Page<KeyJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
     let organization = reading.caller.staff(Scope::Keys)?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<KeyId>()?);
-    query.only(&[])?;
+    let limit = query.limit()?;
+    query.only(&["sort"])?;
     let state = app.cluster.state();
-    let keys = state.api_keys(organization).filter(|k| after.is_none_or(|a| k.id > a));
+    let keys = query.sorted(state.api_keys(organization), |k| k.id)?;
     Ok(Reply::ok(&page(keys, limit, |k| k.id, |k| view(&app, k)))?.at(state.index()).hashed())
 }
 

@@ -1,10 +1,12 @@
 //! Lists in pages: `?limit=` and `?cursor=`, where the cursor is the id of the last item on the page.
 
+use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::str::FromStr;
 
+use booking::ids::ParseIdError;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
 
 use crate::problem::Problem;
 use crate::reading::Consistency;
@@ -21,9 +23,8 @@ pub(crate) struct Page<T> {
     pub(crate) next_cursor: Option<String>,
 }
 
-/// The query of a list.
+/// The query of a list. Every list calls [`ListQuery::only`], which refuses what it does not know.
 #[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct ListQuery {
     limit: Option<usize>,
     cursor: Option<String>,
@@ -67,16 +68,19 @@ pub(crate) struct ListQuery {
     pub(crate) until: Option<Time>,
     /// Only to addresses that contain this (mails).
     pub(crate) to: Option<String>,
-    /// Which come first (mails, orders).
+    /// Which come first.
     pub(crate) sort: Option<Sort>,
     /// For whom a table is written (orders).
     pub(crate) language: Option<String>,
     /// What has a line of its own in it (orders).
     pub(crate) each: Option<String>,
+    /// What no list has.
+    #[serde(flatten)]
+    unknown: BTreeMap<String, String>,
 }
 
 /// Which things of a list come first.
-#[derive(Debug, Clone, Copy, Default, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Sort {
     /// The oldest.
@@ -84,6 +88,15 @@ pub(crate) enum Sort {
     Oldest,
     /// The newest.
     Newest,
+}
+
+/// The parameter `sort` in the OpenAPI document.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Query)]
+#[expect(dead_code, reason = "it only describes what `ListQuery` reads")]
+pub(crate) struct Sorted {
+    /// `oldest` (the default) or `newest` first
+    sort: Option<String>,
 }
 
 impl ListQuery {
@@ -119,10 +132,12 @@ impl ListQuery {
     }
 
     /// A filter by id.
-    pub(crate) fn filter<I: FromStr>(name: &str, value: Option<&String>) -> Result<Option<I>, Problem> {
-        let read = |text: &String| {
-            text.parse().map_err(|_| Problem::malformed("query", name, "this is not an id of the right kind"))
-        };
+    pub(crate) fn filter<I: FromStr<Err = ParseIdError>>(
+        name: &str,
+        value: Option<&String>,
+    ) -> Result<Option<I>, Problem> {
+        let read =
+            |text: &String| I::from_str(text).map_err(|error| Problem::malformed("query", name, &error.to_string()));
         value.map(read).transpose()
     }
 
@@ -152,12 +167,39 @@ impl ListQuery {
             ("language", self.language.is_some()),
             ("each", self.each.is_some()),
         ];
-        for (name, is_given) in given {
-            if is_given && !filters.contains(&name) {
-                return Err(Problem::malformed("query", name, "this list does not have this filter"));
-            }
-        }
-        Ok(())
+        let given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
+        let Some(name) = given.chain(self.unknown.keys().map(String::as_str)).find(|name| !filters.contains(name))
+        else {
+            return Ok(());
+        };
+        let has = if filters.is_empty() { "none".to_owned() } else { filters.join(", ") };
+        Err(Problem::malformed("query", name, &format!("this list does not have this filter; it has {has}")))
+    }
+
+    /// Things that come in the order of their ids: as `sort` asks, and from where the page begins.
+    pub(crate) fn sorted<S, I: FromStr + Ord>(
+        &self,
+        mut things: impl DoubleEndedIterator<Item = S>,
+        id: impl Fn(&S) -> I,
+    ) -> Result<impl Iterator<Item = S>, Problem> {
+        let (sort, after) = (self.sort.unwrap_or_default(), self.after::<I>()?);
+        let in_order = std::iter::from_fn(move || match sort {
+            Sort::Oldest => things.next(),
+            Sort::Newest => things.next_back(),
+        });
+        Ok(in_order.skip_while(move |thing| match (&after, sort) {
+            (None, _) => false,
+            (Some(after), Sort::Oldest) => id(thing) <= *after,
+            (Some(after), Sort::Newest) => id(thing) >= *after,
+        }))
+    }
+
+    /// A page of a short list without filters, which comes whole unless `limit` is given. Its cursor is a position.
+    pub(crate) fn of_short<T>(&self, all: impl Iterator<Item = T>) -> Result<Page<T>, Problem> {
+        self.only(&[])?;
+        let limit = if self.limit.is_some() { self.limit()? } else { usize::MAX };
+        let rest = all.zip(1_usize..).skip(self.after()?.unwrap_or(0));
+        Ok(page(rest, limit, |(_, position)| *position, |(item, _)| item))
     }
 }
 

@@ -1,6 +1,7 @@
 //! A request that only reads: its caller, its query, and how fresh the response must be. Deliberately not here:
 //! `X-Min-Log-Index`, which applies to every request (see `edge`).
 
+use std::error::Error as _;
 use std::str::FromStr;
 
 use axum::extract::{FromRequestParts, Query, RawPathParams};
@@ -88,8 +89,17 @@ pub(crate) fn languages(headers: &HeaderMap) -> impl Iterator<Item = String> {
 /// The query of an address.
 pub(crate) fn query<T: DeserializeOwned>(uri: &Uri) -> Result<T, Problem> {
     Query::try_from_uri(uri).map(|Query(query)| query).map_err(|error| {
-        let why = std::error::Error::source(&error).map_or_else(|| error.to_string(), ToString::to_string);
-        Problem::malformed("query", "", &why)
+        let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
+        match causes.find_map(|cause| cause.downcast_ref::<serde_path_to_error::Error<serde_urlencoded::de::Error>>()) {
+            Some(wrong) => {
+                let name = wrong.path().iter().next().map(ToString::to_string).unwrap_or_default();
+                let why = wrong.inner().to_string();
+                // Numbers are read by the standard library, whose errors do not say what it wants.
+                let is_number = why.starts_with("invalid digit") || why.starts_with("cannot parse integer");
+                Problem::malformed("query", &name, if is_number { "expected a whole number" } else { &why })
+            }
+            None => Problem::malformed("query", "", &error.body_text()),
+        }
     })
 }
 

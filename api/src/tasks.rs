@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::App;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Id, Reading, fresh};
@@ -83,24 +83,25 @@ fn view(task: &Task) -> TaskJson {
 }
 
 #[utoipa::path(get, path = "/api/v1/tasks", tag = "Holds and orders", summary = "List pending tasks",
-    description = "Your organization's, oldest first.",
-    params(("state" = Option<String>, Query,
+    description = "Your organization's.",
+    params(Sorted,
+        ("state" = Option<String>, Query,
             description = "`trouble`: only tasks that fail; they are retried unless `for_good` is set")),
     responses((status = 200, description = "A page of tasks", body = Page<TaskJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
     let organization = reading.caller.staff(Scope::Sell)?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let (limit, after) = (query.limit()?, query.after::<TaskId>()?);
-    query.only(&["state"])?;
+    let limit = query.limit()?;
+    query.only(&["state", "sort"])?;
     let trouble = match query.state.as_deref() {
         None => false,
         Some("trouble") => true,
         Some(_) => return Err(Problem::malformed("query", "state", "expected trouble")),
     };
     let state = app.cluster.state();
-    let from = after.map_or(TaskId(0), |a| TaskId(a.0.saturating_add(1)));
-    let seen = state.tasks(from).filter(|t| t.organization == organization && (!trouble || t.trouble.is_some()));
+    let tasks = query.sorted(state.tasks(TaskId(0)), |t| t.id)?;
+    let seen = tasks.filter(|t| t.organization == organization && (!trouble || t.trouble.is_some()));
     Ok(Reply::ok(&page(seen, limit, |t| t.id, |t| view(t)))?.at(state.index()).hashed())
 }
 

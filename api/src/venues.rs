@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::App;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
@@ -131,20 +131,19 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
 }
 
 #[utoipa::path(get, path = "/api/v1/venues", tag = "Catalogue", summary = "List venues",
-    params(("organization" = Option<String>, Query, description = "Only of this organization")),
+    params(Sorted,
+        ("organization" = Option<String>, Query, description = "Only of this organization")),
     responses((status = 200, description = "A page of venues", body = Page<VenueJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<VenueId>()?);
+    let limit = query.limit()?;
     let of: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
-    query.only(&["organization"])?;
+    query.only(&["organization", "sort"])?;
     let state = app.cluster.state();
     let public = visibility::public_venues(&state);
-    let seen = state.venues().filter(|v| {
-        after.is_none_or(|a| v.id > a)
-            && of.is_none_or(|o| v.organization == o)
-            && (public.contains(&v.id) || reading.caller.sees(v.organization))
+    let seen = query.sorted(state.venues(), |v| v.id)?.filter(|v| {
+        of.is_none_or(|o| v.organization == o) && (public.contains(&v.id) || reading.caller.sees(v.organization))
     });
     Ok(Reply::ok(&page(seen, limit, |v| v.id, |v| view(&state, v)))?.at(state.index()).hashed())
 }

@@ -15,7 +15,7 @@ use utoipa::ToSchema;
 use crate::action::Action;
 use crate::app::{App, draw};
 use crate::caller::Caller;
-use crate::lists::{ListQuery, Page};
+use crate::lists::{ListQuery, Page, Sort, Sorted};
 use crate::money::MoneyJson;
 use crate::outcome::Outcome;
 use crate::prices::PerJson;
@@ -314,24 +314,26 @@ pub(crate) async fn bulk(Shared(app): Shared<App>, action: Action) -> Result<Rep
 }
 
 #[utoipa::path(get, path = "/api/v1/vouchers", tag = "Vouchers", summary = "List vouchers",
-    description = "Your organization's, oldest first. A page may have fewer items than `limit`; the list ends when \
+    description = "Your organization's. A page may have fewer items than `limit`; the list ends when \
         `next_cursor` is null.",
-    params(("code" = Option<String>, Query, description = "Only the active voucher with this code")),
+    params(Sorted,
+        ("code" = Option<String>, Query, description = "Only the active voucher with this code")),
     responses((status = 200, description = "A page of vouchers", body = Page<VoucherJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
     let organization = staff(&reading.caller)?;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<VoucherId>()?);
-    query.only(&["code"])?;
+    let limit = query.limit()?;
+    query.only(&["code", "sort"])?;
     let state = app.cluster.state();
     if let Some(code) = &query.code {
         let found = Code::read(&names::code(code)).and_then(|code| state.voucher_by_code(organization, &code));
-        let items = found.filter(|v| after.is_none_or(|a| v.id > a)).map(|v| view(v)).into_iter().collect();
+        let items = query.sorted(found.into_iter(), |v| v.id)?.map(|v| view(v)).collect();
         return Ok(Reply::ok(&Page { items, next_cursor: None })?.at(state.index()).hashed());
     }
-    let from = after.map_or(VoucherId(0), |a| VoucherId(a.0.saturating_add(1)));
-    let mut vouchers = state.vouchers(from);
+    // Oldest first, those before the cursor need not be looked at.
+    let from = query.after()?.filter(|_| query.sort != Some(Sort::Newest)).unwrap_or(VoucherId(0));
+    let mut vouchers = query.sorted(state.vouchers(from), |v| v.id)?;
     let (mut items, mut last) = (Vec::new(), None);
     for voucher in vouchers.by_ref().take(LOOKED_AT_MAX) {
         last = Some(voucher.id);

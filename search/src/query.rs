@@ -177,6 +177,10 @@ fn once<'a>(seen: &mut Vec<&'a str>, name: &'a str) -> Result<(), BadParameter> 
     Ok(())
 }
 
+/// What [`Query::read`] takes.
+const PARAMETERS: &str = "q, organization, city, category, tag, language, near, within_km, from, until, currency, \
+    price_min, price_max, accessible, places, sort, limit, cursor";
+
 impl Query {
     /// Reads parameters, decoded. Fails with the first that is wrong.
     pub fn read<'a>(parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> Result<Self, BadParameter> {
@@ -209,7 +213,7 @@ impl Query {
                 "sort" => query.sort = sort(given)?,
                 "limit" => query.limit = number(given, (1, LIMIT_MAX))?,
                 "cursor" => cursor = Some(given.1),
-                other => return bad(other, "there is no such parameter"),
+                other => return bad(other, format!("there is no such parameter; expected one of {PARAMETERS}")),
             }
         }
         query.agrees()?;
@@ -289,7 +293,7 @@ impl Typed {
             match given.0 {
                 "q" => typed.text = words(given)?,
                 "limit" => typed.limit = number(given, (1, SUGGESTIONS_MAX))?,
-                other => return bad(other, "there is no such parameter"),
+                other => return bad(other, "there is no such parameter; expected q or limit"),
             }
         }
         Ok(typed)

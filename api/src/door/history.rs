@@ -10,9 +10,9 @@ use utoipa::ToSchema;
 
 use super::{WayJson, verdict};
 use crate::app::App;
-use crate::lists::Page;
+use crate::lists::{ListQuery, Page};
 use crate::problem::{Kind, Problem};
-use crate::reading::{Consistency, Id, Reading};
+use crate::reading::{Consistency, Id, Reading, fresh};
 use crate::reply::Reply;
 use crate::time::Time;
 
@@ -65,14 +65,14 @@ fn by(actor: Actor) -> Option<String> {
 
 #[utoipa::path(get, path = "/api/v1/tickets/{ticket}/scans", tag = "At the door", summary = "List a ticket's scans",
     description = "In the order they were made. A ticket keeps 32 scans; beyond that, the oldest that admitted nobody \
-        are dropped first.", responses((status = 200, description = "The scans", body = Page<RecordedJson>)))]
+        are dropped first. Without `limit`, all are returned.", responses((status = 200, description = "The scans", body = Page<RecordedJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, Id(id): Id<TicketId>, reading: Reading) -> Result<Reply, Problem> {
     let organization = reading.caller.staff_of(&[Scope::Scan, Scope::Sell, Scope::Read])?.organization;
-    reading.fresh(&app, Consistency::Linearizable).await?;
+    let query: ListQuery = reading.query()?;
+    fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let state = app.cluster.state();
     let order = state.order_of_ticket(id).filter(|order| order.organization == organization);
     let order = order.ok_or_else(|| Kind::NotFound.problem())?;
     let ticket = order.ticket(id).ok_or_else(|| Kind::NotFound.problem())?;
-    let items = ticket.scans.iter().map(view).collect();
-    Ok(Reply::ok(&Page { items, next_cursor: None })?.at(state.index()).hashed())
+    Ok(Reply::ok(&query.of_short(ticket.scans.iter().map(view))?)?.at(state.index()).hashed())
 }

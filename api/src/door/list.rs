@@ -69,6 +69,7 @@ struct SignedJson<'a> {
 #[serde(deny_unknown_fields)]
 struct DoorListQuery {
     cursor: Option<String>,
+    consistency: Option<Consistency>,
 }
 
 fn page(state: &State, showtime: ShowtimeId, after: Option<OrderId>) -> DoorListJson {
@@ -130,7 +131,7 @@ fn sign(app: &App, key: u16, list: &SignedJson<'_>) -> Option<String> {
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, reading: Reading) -> Result<Reply, Problem> {
     let organization = of_door(&app, &reading.caller, id).await?;
     let query: DoorListQuery = reading.query()?;
-    crate::reading::fresh(&app, Consistency::Linearizable).await?;
+    crate::reading::fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let after = query.cursor.as_deref().map(str::parse::<OrderId>).transpose();
     let after = after.map_err(|_| Problem::malformed("query", "cursor", "not a cursor of this list"))?;
     let (list, key, index, at) = {

@@ -9,9 +9,9 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::lists::Page;
+use crate::lists::{ListQuery, Page};
 use crate::problem::{Kind, Problem};
-use crate::reading::{Consistency, Reading};
+use crate::reading::{Consistency, Reading, fresh};
 use crate::reply::Reply;
 use crate::visibility;
 
@@ -116,10 +116,11 @@ pub(crate) struct CategoryJson {
 }
 
 #[utoipa::path(get, path = "/api/v1/categories", tag = "Catalogue", summary = "List event categories",
-    description = "All categories of the events you can list, in alphabetical order.",
+    description = "All categories of the events you can list, in alphabetical order. Without `limit`, all are returned.",
     responses((status = 200, description = "The categories", body = Page<CategoryJson>)))]
 pub(crate) async fn categories(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.fresh(&app, Consistency::Local).await?;
+    let query: ListQuery = reading.query()?;
+    fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let state = app.cluster.state();
     let mut all: BTreeMap<String, (&str, usize)> = BTreeMap::new();
     for event in state.events().filter(|e| visibility::lists_event(&reading.caller, e)) {
@@ -127,8 +128,8 @@ pub(crate) async fn categories(Shared(app): Shared<App>, reading: Reading) -> Re
             all.entry(key(&event.details.category)).or_insert((&event.details.category, 0)).1 += 1;
         }
     }
-    let items = all.into_values().map(|(name, events)| CategoryJson { category: name.to_owned(), events }).collect();
-    Ok(Reply::ok(&Page { items, next_cursor: None })?.at(state.index()).hashed())
+    let items = all.into_values().map(|(name, events)| CategoryJson { category: name.to_owned(), events });
+    Ok(Reply::ok(&query.of_short(items)?)?.at(state.index()).hashed())
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use booking::keys::Scope;
 
 use super::{HoldJson, shown_at, view};
 use crate::app::App;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::places::{self, House};
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
@@ -20,8 +20,9 @@ use crate::reply::Reply;
 const AT_ONCE_MAX: usize = 250;
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/holds", tag = "Holds and orders",
-    summary = "List active holds", description = "Holds without an order, oldest first.",
-    params(("place" = Option<String>, Query, description = "Only the hold of the place with this ID")),
+    summary = "List active holds", description = "Holds without an order.",
+    params(Sorted,
+        ("place" = Option<String>, Query, description = "Only the hold of the place with this ID")),
     responses((status = 200, description = "A page of holds", body = Page<HoldJson>)))]
 pub(crate) async fn list(
     Shared(app): Shared<App>,
@@ -30,14 +31,14 @@ pub(crate) async fn list(
 ) -> Result<Reply, Problem> {
     let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
     let query: ListQuery = reading.query()?;
-    query.only(&["place"])?;
-    let (limit, after) = (query.limit()?, query.after::<HoldId>()?);
+    query.only(&["place", "sort"])?;
+    let limit = query.limit()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (inventory, active, logged_ms, index) = {
         let state = app.cluster.state();
         let ours = state.showtime(showtime).is_some_and(|showtime| showtime.organization == organization);
         let inventory = state.inventory(showtime).filter(|_| ours).ok_or_else(|| Kind::NotFound.problem())?;
-        let active = state.active_holds(showtime).filter(|id| after.is_none_or(|after| *id > after));
+        let active = state.active_holds(showtime);
         (inventory.clone(), active.collect::<Vec<HoldId>>(), state.now_ms(), state.index())
     };
     let seat = query.place.as_deref().map(|place| places::cell(&inventory, place)).transpose()?;
@@ -46,6 +47,7 @@ pub(crate) async fn list(
         ids.clear();
     }
     ids.sort_unstable();
+    let ids: Vec<HoldId> = query.sorted(ids.into_iter(), |id| *id)?.collect();
     let mut found: Vec<(House, Arc<Hold>)> = Vec::new();
     for some in ids.chunks(AT_ONCE_MAX) {
         let state = app.cluster.state();

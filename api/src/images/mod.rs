@@ -22,7 +22,7 @@ use utoipa::ToSchema;
 use crate::action::LargeAction;
 use crate::app::App;
 use crate::hex::hex;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
@@ -230,15 +230,16 @@ fn reader(reading: &Reading) -> Result<OrganizationId, Problem> {
 }
 
 #[utoipa::path(get, path = "/api/v1/images", tag = "Catalogue", summary = "List your organization's images",
+    params(Sorted),
     responses((status = 200, description = "A page of images", body = Page<ImageJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
     let organization = reader(&reading)?;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<ImageId>()?);
-    query.only(&[])?;
+    let limit = query.limit()?;
+    query.only(&["sort"])?;
     let state = app.cluster.state();
-    let mine = state.images().filter(|i| i.organization == organization && after.is_none_or(|a| i.id > a));
+    let mine = query.sorted(state.images(), |i| i.id)?.filter(|i| i.organization == organization);
     Ok(Reply::ok(&page(mine, limit, |i| i.id, |i| view(i, state.image_look(i.id))))?.at(state.index()).hashed())
 }
 

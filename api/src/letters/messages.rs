@@ -19,7 +19,7 @@ use super::wording::Said;
 use super::{looks, sheet};
 use crate::action::Action;
 use crate::app::App;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::names;
 use crate::outcome::Outcome;
 use crate::places::House;
@@ -328,18 +328,18 @@ fn done(answer: &raft::Answer) -> Result<RoundId, Problem> {
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/messages", tag = "Messages",
     summary = "List the messages to a showtime's ticket holders",
-    description = "Oldest first, with their progress. Reminders and thank-you messages are not included.",
+    description = "With their progress. Reminders and thank-you messages are not included.",
+    params(Sorted),
     responses((status = 200, description = "A page of messages", body = Page<MessageJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, reading: Reading) -> Result<Reply, Problem> {
     let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<RoundId>()?);
-    query.only(&[])?;
+    let limit = query.limit()?;
+    query.only(&["sort"])?;
     app.must_find(|state| ours(state, organization, id)).await?;
     let state = app.cluster.state();
-    let sent = state.rounds_of(id).filter(|round| round.message().is_some());
-    let sent = sent.filter(|round| after.is_none_or(|after| round.id > after));
+    let sent = query.sorted(state.rounds_of(id), |round| round.id)?.filter(|round| round.message().is_some());
     let page = page(sent, limit, |round| round.id, |round| view(&app, &state, round));
     Ok(Reply::ok(&page)?.at(state.index()).hashed())
 }

@@ -54,7 +54,7 @@ use crate::action::Action;
 use crate::app::App;
 use crate::audit;
 use crate::books::invoice_pdf;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::people;
 use crate::problem::Problem;
@@ -257,7 +257,8 @@ fn letter(mail: &Mail) -> LetterJson {
 
 #[utoipa::path(get, path = "/api/v1/orders/{order}/letters", tag = "Holds and orders",
     summary = "List the e-mails about an order",
-    description = "Oldest first, with their delivery state. Kept for 30 days.",
+    description = "With their delivery state. Kept for 30 days.",
+    params(Sorted),
     responses((status = 200, description = "A page of e-mails", body = Page<LetterJson>)))]
 pub(crate) async fn of_order(
     Shared(app): Shared<App>,
@@ -267,11 +268,11 @@ pub(crate) async fn of_order(
     let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let (limit, after) = (query.limit()?, query.after::<MailId>()?);
-    query.only(&[])?;
+    let limit = query.limit()?;
+    query.only(&["sort"])?;
     app.must_find(|state| state.order(id).filter(|order| order.organization == organization).map(|_| ())).await?;
     let state = app.cluster.state();
-    let letters = state.mails_of(id).filter(|mail| after.is_none_or(|after| mail.id > after));
+    let letters = query.sorted(state.mails_of(id), |mail| mail.id)?;
     Ok(Reply::ok(&page(letters, limit, |mail| mail.id, |mail| letter(mail)))?.at(state.index()).hashed())
 }
 

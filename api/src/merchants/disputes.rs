@@ -8,7 +8,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::money::MoneyJson;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Reading, fresh};
@@ -58,22 +58,23 @@ struct DisputedJson {
 }
 
 #[utoipa::path(get, path = "/api/v1/disputes", tag = "Holds and orders", summary = "List orders with disputes",
-    params(("state" = Option<String>, Query, description = "`open`: only those with an undecided dispute")),
-    responses((status = 200, description = "A page of orders, oldest first", body = Page<DisputedJson>)))]
+    params(Sorted,
+        ("state" = Option<String>, Query, description = "`open`: only those with an undecided dispute")),
+    responses((status = 200, description = "A page of orders", body = Page<DisputedJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
     let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let (limit, after) = (query.limit()?, query.after::<OrderId>()?);
-    query.only(&["state"])?;
+    let limit = query.limit()?;
+    query.only(&["state", "sort"])?;
     let only_open = match query.state.as_deref() {
         None => false,
         Some("open") => true,
         Some(_) => return Err(Problem::malformed("query", "state", "expected open")),
     };
     let state = app.cluster.state();
-    let from = after.map_or(OrderId(0), |after| OrderId(after.0.saturating_add(1)));
-    let orders = state.disputed_orders(organization, from);
+    let orders: Vec<_> = state.disputed_orders(organization, OrderId(0)).collect();
+    let orders = query.sorted(orders.into_iter(), |(order, _)| *order)?;
     let orders = orders.filter(|(_, all)| !only_open || all.iter().any(|dispute| dispute.state.is_open()));
     let view =
         |(order, all): (_, &[Dispute])| DisputedJson { order, disputes: all.iter().map(DisputeJson::of).collect() };

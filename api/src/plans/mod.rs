@@ -43,7 +43,7 @@ use utoipa::ToSchema;
 use crate::action::{Action, LargeAction};
 use crate::app::App;
 use crate::hex::hex;
-use crate::lists::{ListQuery, Page, page};
+use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
@@ -264,18 +264,17 @@ async fn take(
 }
 
 #[utoipa::path(get, path = "/api/v1/venues/{venue}/plans", tag = "Seating", summary = "List a venue's seating plans",
+    params(Sorted),
     responses((status = 200, description = "A page of plans", body = Page<PlanJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, Id(venue): Id<VenueId>, reading: Reading) -> Result<Reply, Problem> {
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let (limit, after) = (query.limit()?, query.after::<PlanId>()?);
-    query.only(&[])?;
+    let limit = query.limit()?;
+    query.only(&["sort"])?;
     let state = app.cluster.state();
     visibility::venue(&state, &reading.caller, venue).ok_or_else(|| Kind::NotFound.problem())?;
-    let seen = state.plans().filter(|p| {
-        p.venue == venue
-            && after.is_none_or(|a| p.id > a)
-            && (reading.caller.sees(p.organization) || visibility::plan_is_public(&state, p.id))
+    let seen = query.sorted(state.plans(), |p| p.id)?.filter(|p| {
+        p.venue == venue && (reading.caller.sees(p.organization) || visibility::plan_is_public(&state, p.id))
     });
     Ok(Reply::ok(&page(seen, limit, |p| p.id, |p| view(p, Some(p.id), None)))?.at(state.index()).hashed())
 }

@@ -118,7 +118,7 @@ async fn orders_are_listed_the_oldest_or_the_newest_first() {
         }
     }
     node.staff("GET", "/api/v1/orders?sort=best", &Value::Null).await.problem(400, "malformed-request");
-    node.staff("GET", "/api/v1/events?sort=newest", &Value::Null).await.problem(400, "malformed-request");
+    node.staff("GET", "/api/v1/invoices?sort=newest", &Value::Null).await.problem(400, "malformed-request");
 }
 
 #[tokio::test]

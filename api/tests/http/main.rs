@@ -25,6 +25,7 @@ mod isolation;
 mod issuer;
 mod letters;
 mod limits;
+mod lists;
 mod live;
 mod merchants;
 mod messages;
