@@ -28,6 +28,7 @@ use crate::outcome::Outcome;
 use crate::places::{self, AreaJson, House, ReceiptJson, SeatJson};
 use crate::problem::{Kind, Problem};
 use crate::queues::gate::{self, Terms};
+use crate::queues::{ProofHeader, TicketHeader};
 use crate::reading::{Consistency, Id, Reading};
 use crate::reply::Reply;
 use crate::time::Time;
@@ -384,7 +385,9 @@ fn command(
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/holds", tag = "Holds and orders", summary = "Hold seats",
     description = "All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 \
         while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says \
-        which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue.", request_body = HoldBody, responses((status = 201, description = "The hold", body = HoldJson)))]
+        which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue.",
+    params(TicketHeader, ProofHeader), request_body = HoldBody,
+    responses((status = 201, description = "The hold", body = HoldJson)))]
 pub(crate) async fn place(
     Shared(app): Shared<App>,
     Id(showtime): Id<ShowtimeId>,

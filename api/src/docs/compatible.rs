@@ -106,6 +106,11 @@ fn resolved<'a>(document: &'a Value, mut schema: &'a Value) -> &'a Value {
     schema
 }
 
+/// A picture is its bytes, whatever its schema says: the first released document called them a list of numbers.
+fn is_picture(media: &str) -> bool {
+    media.starts_with("image/")
+}
+
 /// Whether a value of one type is also one of the other.
 fn fits(kind: &str, into: &str) -> bool {
     kind == into || into == "any" || (kind == "integer" && into == "number")
@@ -131,6 +136,7 @@ impl<'a> Look<'a> {
             }
             for (media, content) in members(answer, "content") {
                 match now["content"].get(media) {
+                    Some(_) if is_picture(media) => {}
                     Some(now) => self.schema(&format!("{at}: "), &content["schema"], &now["schema"], Way::Read),
                     None => self.found.push(format!("{at} does not come as {media} any more")),
                 }
@@ -185,6 +191,7 @@ impl<'a> Look<'a> {
         }
         for (media, content) in members(old, "content") {
             match new["content"].get(media) {
+                Some(_) if is_picture(media) => {}
                 Some(now) => self.schema(&format!("{at}, body: "), &content["schema"], &now["schema"], Way::Sent),
                 None => self.found.push(format!("{at} does not take a body as {media} any more")),
             }

@@ -11,14 +11,27 @@ use crate::problem::Kind;
 use crate::rights::Needs;
 use crate::routes::Route;
 
+/// Media types that are not text.
+const BINARY: [&str; 7] = [
+    "application/octet-stream",
+    "application/pdf",
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "application/vnd.usher.seats",
+    "image/jpeg",
+    "image/png",
+    "image/webp",
+];
+
 /// Completes an operation.
 pub(super) fn complete(route: &Route, operation: &mut Map<String, Value>) {
     let (api, reads) = (route.path.starts_with("/api/"), route.method == Method::GET);
     // utoipa names operations after their functions, which repeat.
     operation.insert("operationId".to_owned(), id(route).into());
     parameters(route, operation);
+    operation.get_mut("requestBody").into_iter().for_each(content);
     let responses = operation.entry("responses").or_insert_with(|| json!({}));
     if let Some(responses) = responses.as_object_mut() {
+        responses.values_mut().for_each(content);
         if reads && api {
             responses.insert("304".to_owned(), json!({ "description": "Not modified", "headers": headers() }));
         }
@@ -26,6 +39,22 @@ pub(super) fn complete(route: &Route, operation: &mut Map<String, Value>) {
         responses.insert("default".to_owned(), refusal());
     }
     secure(operation, if api { route.needs() } else { Needs::Secret });
+}
+
+/// Corrects the schemas of a request's or response's body, which generators take at their word: files are bytes, not text
+/// or lists of numbers, and a form may be left out but cannot be null.
+fn content(body: &mut Value) {
+    for (media, content) in body.get_mut("content").and_then(Value::as_object_mut).into_iter().flatten() {
+        let Some(schema) = content.get_mut("schema") else { continue };
+        if BINARY.contains(&media.as_str()) {
+            *schema = json!({ "type": "string", "format": "binary" });
+        } else if media == "application/x-www-form-urlencoded"
+            && let Some(form) =
+                schema.get("oneOf").and_then(|either| either.as_array()?.iter().find(|one| one.get("$ref").is_some()))
+        {
+            *schema = form.clone();
+        }
+    }
 }
 
 /// What an operation is known by in generated clients: `get_events_event`.

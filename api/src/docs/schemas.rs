@@ -8,6 +8,11 @@ use crate::problem::Kind;
 const PATCHED: [&str; 7] =
     ["BrandBody", "ClientBody", "VenueBody", "EventBody", "ShowtimeBody", "VoucherBody", "WebhookBody"];
 
+/// Generators name a class after its schema's title, if there is one. These schemas' own names collide with the generated
+/// HTTP client, or with a member of theirs.
+const TITLES: [(&str, &str); 3] =
+    [("Client", "RegisteredClient"), ("RecoveryCodes", "RecoveryCodeList"), ("Views", "ViewList")];
+
 /// Adds and corrects components.
 pub(super) fn complete(document: &mut Value) {
     let Some(components) = document.get_mut("components").and_then(Value::as_object_mut) else { return };
@@ -32,6 +37,13 @@ pub(super) fn complete(document: &mut Value) {
     name_items(schemas);
     schemas.values_mut().for_each(tidy);
     write_out(document, false);
+    for (name, title) in TITLES {
+        if let Some(schema) =
+            document.pointer_mut(&format!("/components/schemas/{name}")).and_then(Value::as_object_mut)
+        {
+            schema.insert("title".to_owned(), title.into());
+        }
+    }
     for name in PATCHED {
         let Some(schemas) = document.pointer_mut("/components/schemas").and_then(Value::as_object_mut) else { return };
         let Some(mut patch) = schemas.get(name).map(undescribed) else { continue };

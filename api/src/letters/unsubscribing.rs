@@ -133,9 +133,16 @@ pub(crate) async fn page(app: Shared<App>, request: Request) -> Result<Response,
     ui::answer(app, request).await
 }
 
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "it only describes what `is_one_click` looks for")]
+struct OneClickForm {
+    #[schema(rename = "List-Unsubscribe")]
+    list_unsubscribe: String,
+}
+
 #[utoipa::path(post, path = "/unsubscribe/{token}", tag = "Organization", summary = "Unsubscribe with one click",
     description = "For mail programs (RFC 8058): the header `List-Unsubscribe` contains this address.",
-    request_body(content = String, content_type = "application/x-www-form-urlencoded",
+    request_body(content = inline(OneClickForm), content_type = "application/x-www-form-urlencoded",
         description = "`List-Unsubscribe=One-Click`, also as `multipart/form-data`"),
     responses((status = 200, description = "Unsubscribed", body = SubscriptionJson)))]
 pub(crate) async fn one_click(

@@ -156,6 +156,7 @@ pub(super) async fn enter(
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/queue/tickets", tag = "Queue", summary = "Join the queue",
     description = "The same person gets the same number until their turn is over. May be refused with \
         `proof-required` or `address-limit`.", request_body = JoinBody,
+    params(super::TicketHeader, super::ProofHeader),
     responses((status = 200, description = "The queue, with the ticket", body = super::QueueJson)))]
 pub(crate) async fn join(
     Shared(app): Shared<App>,

@@ -160,6 +160,26 @@ pub(crate) struct QueueJson {
     ticket: Option<TicketJson>,
 }
 
+/// The header with a queue ticket, in the OpenAPI document.
+#[derive(utoipa::IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "it only describes what `tickets::shown` reads")]
+pub(crate) struct TicketHeader {
+    /// The `token` of a queue ticket
+    #[param(rename = "X-Queue-Ticket", nullable = false)]
+    ticket: Option<String>,
+}
+
+/// The header with a proof of work, in the OpenAPI document.
+#[derive(utoipa::IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "it only describes what `proofs` reads")]
+pub(crate) struct ProofHeader {
+    /// The solved challenge of a `proof-required` refusal
+    #[param(rename = "X-Altcha", nullable = false)]
+    proof: Option<String>,
+}
+
 /// Somebody in a queue, as this node knows them now.
 struct Holder {
     ticket: Ticket,
@@ -296,7 +316,7 @@ fn spare_connections(app: &App, mut response: Response) -> Response {
 }
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/queue", tag = "Queue", summary = "See how the queue stands",
-    description = "With `X-Queue-Ticket`, also how that ticket stands.",
+    description = "With `X-Queue-Ticket`, also how that ticket stands.", params(TicketHeader),
     responses((status = 200, description = "The queue", body = QueueJson)))]
 pub(crate) async fn read(
     Shared(app): Shared<App>,

@@ -257,6 +257,7 @@ async fn answered(app: &App, answer: &Answer, id: EntryId, for_staff: bool) -> R
     description = "For tickets that are not available now; otherwise 409 `seats-available`. The buyer must confirm \
         the e-mail address through a link to get a place in line, except when signed in with that address or added by \
         staff. An address can join the waitlist of a showtime once: 409 `already-waiting` sends the link again.",
+    params(crate::queues::TicketHeader),
     request_body = JoinBody, responses((status = 201, description = "The waitlist entry", body = EntryJson)))]
 pub(crate) async fn join(
     Shared(app): Shared<App>,
