@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 
 use crate::lane::Lane;
 use crate::programs::usher;
-use crate::{step, suite};
+use crate::{step, suite, ui};
 
 const LIMIT: Duration = Duration::from_mins(5);
 
@@ -41,7 +41,18 @@ pub(crate) fn check(lane: &Lane<'_>) -> Result<()> {
     if template.exists() {
         std::fs::remove_dir_all(&template)?;
     }
-    SCRIPTS.iter().try_for_each(|script| run(lane, script, Some(&template)))
+    SCRIPTS.iter().try_for_each(|script| run(lane, script, Some(&template)))?;
+    generated(lane, &template)
+}
+
+/// Generated clients. The generator for TypeScript is among the UI's packages.
+fn generated(lane: &Lane<'_>, template: &Path) -> Result<()> {
+    let script = Script { file: "tests/clients/generated.py", imports: "mypy, openapi_python_client" };
+    if step::tool("npm").is_none() {
+        return suite::missing("Node", script.file);
+    }
+    ui::install(lane)?;
+    run(lane, &script, Some(template))
 }
 
 /// Payments through a stand-in for Stripe that fails calls at random, so it runs at night.

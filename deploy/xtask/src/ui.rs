@@ -26,7 +26,7 @@ fn npm(args: &[&str]) -> Command {
 }
 
 /// Installs what the lock file names, unless that was done since it changed last.
-fn install(lane: &Lane<'_>) -> Result<()> {
+pub(crate) fn install(lane: &Lane<'_>) -> Result<()> {
     let ui = step::root().join("ui");
     let changed = |file: &Path| file.metadata().and_then(|m| m.modified()).ok();
     let installed = changed(&ui.join("node_modules/.package-lock.json"));
