@@ -19,7 +19,7 @@ const KEY_CHARS_MAX: usize = 255;
 /// Fewest characters of a key that is the only credential of its request.
 const KEY_CHARS_MIN_ALONE: usize = 16;
 /// Once these rules are in force, every node knows the normal form of JSON.
-const NORMAL_FORM_SINCE: u32 = 7;
+const NORMAL_FORM_SINCE: u32 = 8;
 const KEY_HEADER: &str = "idempotency-key";
 
 fn first_half(hash: Sha256) -> u128 {

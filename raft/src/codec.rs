@@ -1,7 +1,7 @@
 //! The bytes of everything that leaves memory: log entries, records, messages between nodes.
 //! The only file that names bincode. Not the framing of streams (see `peers::frame`) nor files' own formats (`storage`).
 //!
-//! Every stored value starts with a version byte, the format that `deploy/README.md` tells operators of. Enums are
+//! Every stored value starts with a version byte, the format that `deploy/upgrade.md` tells operators of. Enums are
 //! append-only. Decoding is bounded by what was received, so a bad length cannot allocate more than that.
 
 use bincode::Options as _;
