@@ -15,7 +15,7 @@ use booking::ids::{BlockId, EntryId, HoldId, PlanId, RoundId, ShowtimeId};
 use booking::orders::Buyer;
 use booking::rounds::{Audience, Message};
 use booking::waitlist::Wishes;
-use booking::{Command, Idempotency, Reply, best_available};
+use booking::{Command, Idempotency, Reply, best_available, notices};
 
 use house::{House, SHOP, arena, hold_of, place_hold, sell};
 use measure::measure;
@@ -299,6 +299,37 @@ fn memory() {
     println!("memory: a hold of 2 seats with its recorded answer {} bytes", (resident_bytes() - before) / orders);
 }
 
+/// What the change feed adds to an order of two seats: the same sales under the rules before it and with it, in turns.
+#[expect(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and says its figures")]
+fn feed() {
+    let plan = arena(PLAN);
+    let mut sides = [notices::SINCE - 1, notices::SINCE].map(|rules| (House::new_under(rules), Duration::ZERO, 0));
+    for showtime in 0..20 {
+        for (house, took, bytes) in &mut sides {
+            let showtime = house.open(10 + showtime, &plan);
+            let (began, before) = (Instant::now(), resident_bytes());
+            for n in 0..10_000 {
+                let id = showtime.0 * 10_000 + u128::from(n);
+                house.now_ms += 100;
+                house.must(place_hold(id, showtime, PLAN, &[2 * n, 2 * n + 1]));
+                house.must(sell(id, id));
+            }
+            *took += began.elapsed();
+            *bytes += resident_bytes() - before;
+        }
+        if [1, 19].contains(&showtime) {
+            let orders = (showtime as u32 + 1) * 10_000;
+            for ((_, took, bytes), name) in sides.iter().zip(["without", "with"]) {
+                println!(
+                    "{orders} orders {name} the feed: {:?} and {} bytes each",
+                    *took / orders,
+                    bytes / u64::from(orders)
+                );
+            }
+        }
+    }
+}
+
 /// A report of all time takes as long as there are postings, and no longer.
 fn books() {
     for orders in [ORDERS / 10, ORDERS] {
@@ -317,8 +348,9 @@ fn books() {
 }
 
 fn main() {
-    let all: [(&str, fn()); 9] = [
+    let all: [(&str, fn()); 10] = [
         ("memory", memory),
+        ("feed", feed),
         ("commands", commands),
         ("best", best),
         ("catalogue", catalogue),
