@@ -131,5 +131,8 @@ export async function bytes(path: string, headers: Record<string, string>, signa
   return response;
 }
 
+/** The node that answered last. */
+export const answering = (): string => nodes[current] as string;
+
 /** The node that live sockets go to, after so many failures. */
 export const socketNode = (failures: number): string => (nodes[(current + failures) % nodes.length] as string).replace(/^http/, 'ws');

@@ -28,14 +28,19 @@ let [plural, number] = [new Intl.PluralRules('en'), new Intl.NumberFormat('en')]
 /** The language that is shown. */
 export const language = (): Language => state.language;
 
+/** Uses these texts from now on. */
+export function setWords(known: Language, words: Partial<Words>): void {
+  state.words = words;
+  [plural, number] = [new Intl.PluralRules(known), new Intl.NumberFormat(known)];
+  state.language = known;
+}
+
 /** Loads a language's texts: the one that `public/theme.js` found, or a chosen one, which is remembered. */
 export async function loadWords(chosen?: Language): Promise<void> {
   const wanted = chosen ?? document.documentElement.lang;
   const known: Language = wanted in LANGUAGES ? (wanted as Language) : 'en';
   const loaded = await Promise.all([LOADERS, ...more].map((of) => of[known]()));
-  state.words = Object.assign({}, ...loaded.map((of) => of.default)) as Words;
-  [plural, number] = [new Intl.PluralRules(known), new Intl.NumberFormat(known)];
-  state.language = known;
+  setWords(known, Object.assign({}, ...loaded.map((of) => of.default)) as Words);
   document.documentElement.lang = known;
   if (chosen) device.set('usher.language', chosen);
 }

@@ -25,14 +25,13 @@
   import { here } from '../router.svelte';
   import { directions } from '../show/directions';
   import { letters } from '../show/letters';
+  import * as sale from '../show/sale';
   import { reminder } from './calendar';
   import { runningTime } from './event/length';
   import Similar from './event/Similar.svelte';
 
   type Showtime = Schemas['Showtime'];
   let { id }: { id: string } = $props();
-  /** Fewer than one in ten is few. */
-  const FEW = 0.1;
   /** Showtimes whose free places are counted without being asked. */
   const COUNTED = 12;
   /** So long before sales begin the minutes are counted. */
@@ -41,18 +40,16 @@
   let event: Schemas['Event'] | undefined = $state();
   let showtimes: Showtime[] = $state([]);
   let venues: Record<string, Schemas['Venue']> = $state({});
-  let counts: Record<string, { free: number; all: number }> = $state({});
+  let counts: Record<string, sale.Count> = $state({});
   let problem: Problem | undefined = $state();
   let asMonth = $state(false);
   let copied = $state(false);
   /** Staff look how it will be. */
   let preview: typeof import('../show/preview') | undefined = $state.raw();
-  const zone = (s: Showtime) => s.zone ?? 'UTC';
-  const lowest = (s: Showtime) => s.prices.flatMap((p) => (p.from ? [p.from] : [])).sort((a, b) => a.amount - b.amount)[0];
-  /** Milliseconds until sales begin. */
-  const opensIn = (s: Showtime) => (s.on_sale_from ? Date.parse(s.on_sale_from) - now() : 0);
-  const buyable = (s: Showtime) => s.state === 'on_sale' && Date.parse(s.starts_at) > now() && opensIn(s) <= 0 && (!s.on_sale_until || Date.parse(s.on_sale_until) > now());
-  const coming = $derived(showtimes.filter((s) => Date.parse(s.ends_at ?? s.starts_at) > now()).sort((a, b) => a.starts_at.localeCompare(b.starts_at)));
+  const { lowest, opening, zone } = sale;
+  const opensIn = (s: Showtime) => sale.opensIn(s, now());
+  const buyable = (s: Showtime) => sale.buyable(s, now());
+  const coming = $derived(sale.upcoming(showtimes, now()));
 
   async function load(): Promise<void> {
     problem = undefined;
@@ -71,7 +68,7 @@
         given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } })).then((v) => (venues[venue] = v), () => undefined);
       }
       for (const s of coming.filter(buyable).slice(0, COUNTED)) {
-        given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: s.id } } })).then(({ places }) => (counts[s.id] = { free: places.free, all: places.free + places.held + places.sold }), () => undefined);
+        given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: s.id } } })).then((found) => (counts[s.id] = sale.countOf(found)), () => undefined);
       }
     } catch (error) {
       problem = problemOf(error);
@@ -79,7 +76,6 @@
   }
   onMount(() => void load());
 
-  const opening = (s: Showtime, from: string) => say('state.soon', { when: `${day(from, zone(s))}, ${time(from, zone(s))}` });
   /** Has the visitor's calendar say when sales begin. */
   function remind(s: Showtime, from: string): void {
     const text = reminder({ name: `sale-${s.id}`, title: `${event?.title}: ${opening(s, from)}`, at: from, url: `${location.origin}/s/${s.id}` }, new Date().toISOString());
@@ -95,17 +91,8 @@
     if (!copied) prompt(say('share'), url);
   }
 
-  /** What may be done about a showtime, in a word. */
-  function stateOf(s: Showtime): { word: string; kind: string; left?: string } {
-    const count = counts[s.id];
-    if (s.state === 'cancelled') return { word: say('state.cancelled'), kind: 'warn' };
-    if (s.state === 'postponed') return { word: say('state.postponed'), kind: 'warn' };
-    if (s.on_sale_from && opensIn(s) > 0) return { word: opening(s, s.on_sale_from), kind: '', ...(opensIn(s) < COUNTED_DOWN_MS ? { left: minutes(opensIn(s)) } : {}) };
-    if (!buyable(s)) return { word: say('state.over'), kind: '' };
-    if (count?.free === 0) return { word: say('state.soldout'), kind: 'warn' };
-    if (count && count.free < count.all * FEW) return { word: say('state.few', { n: count.free }), kind: 'warn' };
-    return { word: count ? say('state.free') : '', kind: 'ok' };
-  }
+  /** The minutes until sales begin, shortly before. */
+  const countdown = (s: Showtime) => (s.state !== 'cancelled' && s.state !== 'postponed' && opensIn(s) > 0 && opensIn(s) < COUNTED_DOWN_MS ? minutes(opensIn(s)) : '');
   /** What everything costs, by the names of tiers and their kinds of ticket. */
   const pricesOf = (s: Showtime) => listed(s).flatMap((tier) => tier.types.map((type) => [type.id ? `${tier.name}, ${type.name}` : tier.name, type.total] as const));
   const image = $derived(event?.images?.[0]);
@@ -181,7 +168,8 @@
 {/if}
 
 {#snippet showtime(s: Showtime)}
-  {@const state = stateOf(s)}
+  {@const state = sale.stateOf(s, now(), counts[s.id])}
+  {@const left = countdown(s)}
   {@const price = lowest(s)}
   {@const other = yourTime(s.starts_at, zone(s))}
   {@const sells = buyable(s) && counts[s.id]?.free !== 0}
@@ -194,7 +182,7 @@
           <details><summary><span><Filled text={say(price.amount ? 'price.from' : 'price.free')} price={money(price, true)} /></span></summary>
             <ul class="plain">{#each pricesOf(s) as [name, total], n (n)}<li><span>{name}</span><span class="num"><Exact text={money(total)} /></span></li>{/each}</ul></details>
         {/if}
-        {#if state.word}<span class={state.kind} class:tag={state.kind !== 'ok'}>{state.word}{#if state.left}{' '}(<Exact text={state.left} />){/if}</span>{/if}
+        {#if state.word}<span class={state.kind} class:tag={state.kind !== 'ok'}>{state.word}{#if left}{' '}(<Exact text={left} />){/if}</span>{/if}
         {#if houses.length > 1 && place(s)}<span>{place(s)?.name}</span>{/if}
         {#if other}<span>{say('your.time', { time: other })}</span>{/if}
       </div>

@@ -1,7 +1,7 @@
 //! Whose pages these are: an organization's name, mark, colour and texts in place of the product's own. Pages about a thing
 //! look like its organization; all others like the only one there is, if there is but one.
 import { client, given, meta, type Schemas } from '../api/client';
-import { readable } from './colour';
+import { accentTokens } from './colour';
 
 const house = meta('house')[0];
 const asked = new Map<string, Promise<Schemas['Brand']>>();
@@ -16,16 +16,6 @@ export const home = (): string => (worn.id && worn.id !== house ? `/?organizatio
 /** What an address of a text needs behind it, so that it is this organization's. */
 export const ofHouse = (): string => (worn.id && worn.id !== house ? `?of=${worn.id}` : '');
 
-function dress(accent: string | null | undefined): void {
-  const style = document.documentElement.style;
-  for (const on of ['light', 'dark'] as const) {
-    const { accent: colour, ink, text } = accent ? readable(accent, on) : { accent: '', ink: '', text: '' };
-    style.setProperty(`--accent-${on}`, colour);
-    style.setProperty(`--accent-ink-${on}`, text);
-    style.setProperty(`--on-accent-${on}`, ink);
-  }
-}
-
 /** Has the pages look like an organization's, from when it is known how that is; like the house's own without one. */
 export async function wear(organization?: string): Promise<void> {
   const id = organization ?? house;
@@ -38,5 +28,5 @@ export async function wear(organization?: string): Promise<void> {
   }
   if (worn.id !== id) return;
   worn.brand = found;
-  dress(found?.accent);
+  for (const [name, value] of accentTokens(found?.accent)) document.documentElement.style.setProperty(name, value);
 }

@@ -49,6 +49,13 @@ export function readable(chosen: string, on: keyof typeof GROUNDS): { accent: st
   return { accent, ink: inkOn(accent) ?? INKS[0], text: nearest(chosen, on, (colour) => contrast(colour, GROUNDS[on]) >= TINTED) };
 }
 
+/** The custom properties that give an organization's colour to `tokens.css`; empty values for the product's own. */
+export const accentTokens = (chosen: string | null | undefined): [string, string][] =>
+  (['light', 'dark'] as const).flatMap((on) => {
+    const { accent, ink, text } = chosen ? readable(chosen, on) : { accent: '', ink: '', text: '' };
+    return [[`--accent-${on}`, accent], [`--accent-ink-${on}`, text], [`--on-accent-${on}`, ink]];
+  });
+
 /** How strong and how light the paper is by light and by dark: so light, or dark, that the pages' ink can be read on any hue. */
 const PAPERS = { light: { most: 0.65, lightness: 0.85 }, dark: { most: 0.5, lightness: 0.13 } } as const;
 /** What is duller is grey, and stays so. */

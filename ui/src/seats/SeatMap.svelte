@@ -5,16 +5,15 @@
   import { say } from '../i18n/words.svelte';
   import type { Status } from '../live/feed';
   import { Camera } from './camera';
-  import { type Palette, SeatCanvas } from './canvas';
+  import { SeatCanvas } from './canvas';
   import { GridIndex } from './grid-index';
   import { type House, RESTRICTED, WHEELCHAIR } from './house';
+  import { approach, areaAt, areaLabel, frontOf, paletteOf, sectionLabel } from './surface';
   import { seatNamed } from '../show/rows';
   import Exact from '../parts/Exact.svelte';
 
   /** Pixels of the small map's longer side. */
   const SMALL = 96;
-  /** Larger houses begin with all their sections, also on a phone. */
-  const BEGIN_NEAR_MAX = 3_000;
   /** Half of what is told of a seat, in pixels: so far from the edges it is shown. */
   const TIP_HALF = 100;
   /** Above a seat there is room to tell of it from so many pixels on. */
@@ -35,19 +34,7 @@
   let queued = false;
   let moving = false;
 
-  function palette(): Palette {
-    // As a colour that the canvas takes, whatever it is made of; at once, and not in forced colours, which would all be one.
-    const probe = (box as HTMLElement).appendChild(document.createElement('i'));
-    probe.style.cssText = 'transition: none !important; forced-color-adjust: none';
-    const of = (name: string) => {
-      probe.style.color = `var(--${name})`;
-      return getComputedStyle(probe).color;
-    };
-    const five = (name: string) => [0, 1, 2, 3, 4].map((i) => of(`${name}-${i}`));
-    const found = { ground: of('hall'), card: of('card'), ink: of('ink'), ink2: of('ink-2'), line: of('line'), hair: of('hair'), sold: of('sold'), focus: of('focus'), tiers: five('tier'), tierInks: five('tier-ink') };
-    probe.remove();
-    return found;
-  }
+  const palette = () => paletteOf(box as HTMLElement);
 
   function paint(): void {
     if (queued) return;
@@ -76,29 +63,12 @@
   }
   const drawSmall = () => outlines?.draw({ scale: shrunk, x: -left * shrunk, y: -top * shrunk }, false);
 
-  const lowest = (section: number) => (house.sections[section]?.tiers ?? []).flatMap((t) => house.tiers[t]?.from ?? []).sort((a, b) => a.amount - b.amount)[0];
-  function sectionLabel(section: number): string[] {
-    const free = house.freeInSection[section] ?? 0;
-    const from = lowest(section);
-    // What is only not of the prices that are shown is not sold out.
-    if (!house.known || (!free && house.sections[section]?.seats.some((i) => house.isFree(i)))) return [house.sections[section]?.short ?? ''];
-    return [house.sections[section]?.short ?? '', !free ? say('state.soldout') : from ? say('price.from', { price: money(from, true) }) : say('state.free')];
-  }
-  function areaLabel(area: number): string[] {
-    const of = house.areas.find((a) => a.index === area);
-    const free = house.areaFree[area] ?? 0;
-    const from = of && house.tiers[of.tier]?.from;
-    if (!house.known) return [of?.name ?? ''];
-    return [of?.name ?? '', !free ? say('state.soldout') : from ? money(from, true) : say('state.free')];
-  }
-
   function tap(x: number, y: number): void {
     if (!camera || !canvas) return;
-    const area = onarea && house.areas.find(({ shape }) => shape && (shape.rx ? Math.hypot((x - (shape.points[0]?.[0] ?? 0)) / shape.rx, (y - (shape.points[0]?.[1] ?? 0)) / shape.ry) < 1 : inside(shape.points, x, y)));
+    const area = onarea && areaAt(house, x, y);
     if (area) return onarea(area.index);
     if (!camera.means()) {
-      const section = house.sections.find((s) => inside(s.hull, x, y));
-      camera.lookAt(x, y, Math.min(camera.near(), Math.max(camera.view.scale * 3, camera.near() * 0.4)));
+      const section = approach(house, camera, x, y);
       if (section) onsection(section.index);
       return;
     }
@@ -114,29 +84,12 @@
     const room = (box?.clientWidth ?? 0) - TIP_HALF;
     tip = seat < 0 ? undefined : { left: Math.max(TIP_HALF, Math.min(room, (house.x[seat] as number) * scale + x)), top: (house.y[seat] as number) * scale + y, seat };
   }
-  /** The middle of the seats that are nearest to the stage. */
-  function frontOf({ count, x, y, focal, pitch }: House): [number, number] {
-    let [best, least] = [0, Infinity];
-    for (let i = 0; i < count; i++) {
-      const far = Math.hypot((x[i] as number) - focal[0], (y[i] as number) - focal[1]);
-      if (far < least) [best, least] = [i, far];
-    }
-    return [Math.abs((x[best] as number) - focal[0]) < pitch * 4 ? focal[0] : (x[best] as number), y[best] as number];
-  }
-  function inside(points: [number, number][], x: number, y: number): boolean {
-    let odd = false;
-    points.forEach(([ax, ay], k) => {
-      const [bx, by] = points[(k + 1) % points.length] as [number, number];
-      if (ay > y !== by > y && x < ((bx - ax) * (y - ay)) / (by - ay) + ax) odd = !odd;
-    });
-    return odd;
-  }
 
   let index: GridIndex | undefined;
   $effect(() => {
     if (!element || !box) return;
     index = new GridIndex(house.x, house.y, house.bounds, house.pitch * 2);
-    canvas = new SeatCanvas(element, house, index, palette(), { get mine() { return mine; }, get focused() { return focused; }, shows: (t, a) => shows(t, a), sectionLabel, areaLabel, stage: () => say('stage') });
+    canvas = new SeatCanvas(element, house, index, palette(), { get mine() { return mine; }, get focused() { return focused; }, shows: (t, a) => shows(t, a), sectionLabel: (section) => sectionLabel(house, section), areaLabel: (area) => areaLabel(house, area), stage: () => say('stage') });
     camera = new Camera(element, house.bounds, house.seat, {
       onView: (view, runs) => {
         moving = runs;
@@ -147,7 +100,7 @@
       onHover: (at) => {
         tell(at && camera?.means() ? (index?.nearest(at.x, at.y, house.pitch * 0.6) ?? -1) : -1);
       },
-    }, house.count > BEGIN_NEAR_MAX ? undefined : frontOf(house));
+    }, frontOf(house));
     const size = () => {
       const [width, height] = [box?.clientWidth || 300, box?.clientHeight || 300];
       // What lies over the map is its padding for scrolling.

@@ -1,5 +1,4 @@
 //! What the visitor has chosen and not yet held: seats with their kind of ticket, and places in areas. Pure; the page shows it.
-import type { Schemas } from '../api/client';
 import type { House, Money, Tier, TicketType } from './house';
 
 export type Line = { key: string; seat?: number; area?: number; label: string; attributes: number; tier: Tier; type: TicketType; quantity: number };
@@ -20,8 +19,11 @@ export function areaLine(house: House, area: number, quantity: number, type?: Ti
   return { key: `a${area} ${kind.id ?? ''}`, area, label: of.name, attributes: 0, tier, type: kind, quantity };
 }
 
+/** Seats and areas by their ids, as a hold names them. */
+export type Named = { places: { id: string; ticket_type?: string | null }[]; areas?: { area: string; quantity: number; ticket_type?: string | null }[] };
+
 /** What a hold of this house has in it. */
-export function linesOf(house: House, hold: Schemas['Hold']): Line[] {
+export function linesOf(house: House, hold: Named): Line[] {
   const seats = hold.places.flatMap((place) => {
     const line = seatLine(house, house.ids.indexOf(place.id));
     return line ? { ...line, type: line.tier.types.find((type) => type.id === (place.ticket_type ?? undefined)) ?? line.type } : [];
