@@ -25,6 +25,7 @@ use crate::queues::shortcut;
 use crate::routes::Target;
 use crate::unread::{self, Unread};
 use crate::visit::{REQUESTS, Visit};
+use crate::widget::access::Asked;
 use crate::{compression, conditional, tickets};
 
 /// Which log index an answer reflects.
@@ -56,6 +57,17 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
     let tags = reads.then(|| request.headers().get_all(header::IF_NONE_MATCH).iter().cloned());
     let tags: HeaderMap = tags.into_iter().flatten().map(|tag| (header::IF_NONE_MATCH, tag)).collect();
     let origin = request.headers().get(header::ORIGIN).cloned();
+    let is_known = origin.as_ref().is_some_and(|origin| may_read(app, origin));
+    let of_site = origin.as_ref().filter(|_| !is_known).and_then(|origin| {
+        Some((Asked::of(request.method(), request.uri(), request.headers(), target)?, origin.to_str().ok()?))
+    });
+    let reader = || match &of_site {
+        Some((asked, origin)) => asked.is_open(&app.cluster.state(), origin).then_some(Reader::Site),
+        None => is_known.then_some(Reader::Known),
+    };
+    let is_preflight =
+        request.method() == Method::OPTIONS && request.headers().contains_key(header::ACCESS_CONTROL_REQUEST_METHOD);
+    let preflight = is_preflight.then(reader).flatten();
     let takes_gzip = compression::takes(request.headers(), "gzip");
     let logged = tracing::enabled!(target: REQUESTS, tracing::Level::INFO).then(|| request.method().clone());
 
@@ -64,7 +76,7 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
         request.extensions_mut().insert(RequestId(id.as_str().into()));
     }
     let within = if class == Class::Cluster { Duration::MAX } else { app.config.request_timeout };
-    let handled = tokio::time::timeout(within, handle(app, router, request, &visit));
+    let handled = tokio::time::timeout(within, handle(app, router, request, &visit, preflight));
     let handled = AssertUnwindSafe(handled).catch_unwind().await;
     let handled = handled.map(|in_time| in_time.unwrap_or_else(|_| Kind::OutcomeUnknown.problem().into_response()));
     let mut response = handled.unwrap_or_else(|_| {
@@ -87,7 +99,8 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
     if has_it {
         not_modified(&mut response);
     }
-    finish(app, &mut response, &id, origin.as_ref());
+    // Decided now: the node may have caught up with what the request is about.
+    finish(app, &mut response, &id, origin.as_ref().filter(|_| reader().is_some()));
     if let Some(standing) = visit.standing().filter(|_| response.status() != StatusCode::TOO_MANY_REQUESTS) {
         standing.tell(response.headers_mut());
     }
@@ -110,9 +123,15 @@ fn lent(request: Request) -> (Request, Unread) {
     (Request::from_parts(parts, body), unread)
 }
 
-async fn handle(app: &App, router: &mut Router, request: Request, visit: &Arc<Visit>) -> Response {
+async fn handle(
+    app: &App,
+    router: &mut Router,
+    request: Request,
+    visit: &Arc<Visit>,
+    preflight: Option<Reader>,
+) -> Response {
     let (mut parts, body) = request.into_parts();
-    match before(app, &parts, visit).await {
+    match before(app, &parts, visit, preflight).await {
         Ok(None) => {}
         Ok(Some(response)) => return response,
         Err(problem) => return problem.into_response(),
@@ -123,18 +142,20 @@ async fn handle(app: &App, router: &mut Router, request: Request, visit: &Arc<Vi
 }
 
 /// What is settled before a route is looked for.
-async fn before(app: &App, parts: &Parts, visit: &Visit) -> Result<Option<Response>, Problem> {
+async fn before(
+    app: &App,
+    parts: &Parts,
+    visit: &Visit,
+    preflight: Option<Reader>,
+) -> Result<Option<Response>, Problem> {
     visit.arrives(app)?;
     let (headers, path) = (&parts.headers, parts.uri.path());
     // Of most of what comes in the worst minute of an on-sale, nothing more needs to be known.
     if visit.target.class() == Class::PlaceHold && path.ends_with("/holds") {
         app.cluster.has_room()?;
     }
-    if parts.method == Method::OPTIONS
-        && headers.contains_key(header::ACCESS_CONTROL_REQUEST_METHOD)
-        && headers.get(header::ORIGIN).is_some_and(|origin| may_read(app, origin))
-    {
-        return Ok(Some(preflight()));
+    if let Some(reader) = preflight {
+        return Ok(Some(reader.preflight()));
     }
     if !path.starts_with("/api/") {
         return Ok(None);
@@ -183,6 +204,7 @@ fn not_modified(response: &mut Response) {
     response.headers_mut().remove(header::CONTENT_ENCODING);
 }
 
+/// `origin` is that of a page which may read the answer.
 fn finish(app: &App, response: &mut Response, id: &str, origin: Option<&HeaderValue>) {
     let headers = response.headers_mut();
     if !headers.contains_key(LOG_INDEX) {
@@ -202,11 +224,11 @@ fn finish(app: &App, response: &mut Response, id: &str, origin: Option<&HeaderVa
         headers.insert(header::STRICT_TRANSPORT_SECURITY, TLS_ONLY);
     }
     // Whoever keeps an answer must not give it to the page of another origin, nor to one of ours what nobody's page asked for.
-    if !app.config.public_urls.is_empty() || !app.config.allowed_origins.is_empty() {
+    if origin.is_some() || !app.config.public_urls.is_empty() || !app.config.allowed_origins.is_empty() {
         headers.append(header::VARY, HeaderValue::from_static("origin"));
     }
     // Never with credentials: a page of another origin has the tokens that it shows, and no session.
-    if let Some(origin) = origin.filter(|origin| may_read(app, origin)) {
+    if let Some(origin) = origin {
         headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone());
         headers.insert(
             header::ACCESS_CONTROL_EXPOSE_HEADERS,
@@ -227,7 +249,8 @@ pub(crate) fn is_allowed(app: &App, origin: &HeaderValue) -> bool {
     is_among(&app.config.allowed_origins, origin)
 }
 
-fn may_read(app: &App, origin: &HeaderValue) -> bool {
+/// Whether an origin's pages may use the whole API.
+pub(crate) fn may_read(app: &App, origin: &HeaderValue) -> bool {
     is_ours(app, origin) || is_allowed(app, origin)
 }
 
@@ -235,17 +258,32 @@ fn is_among(urls: &[String], origin: &HeaderValue) -> bool {
     urls.iter().any(|url| url.trim_end_matches('/').as_bytes().eq_ignore_ascii_case(origin.as_bytes()))
 }
 
-fn preflight() -> Response {
-    let mut response = StatusCode::NO_CONTENT.into_response();
-    let headers = response.headers_mut();
-    headers.insert(header::ACCESS_CONTROL_ALLOW_METHODS, HeaderValue::from_static("GET, POST, PATCH, PUT, DELETE"));
-    headers.insert(
-        header::ACCESS_CONTROL_ALLOW_HEADERS,
-        HeaderValue::from_static(
-            "authorization, content-type, idempotency-key, if-match, if-none-match, x-altcha, x-hold-token, x-min-log-index, \
-             x-organization, x-queue-ticket, traceparent, tracestate",
-        ),
-    );
-    headers.insert(header::ACCESS_CONTROL_MAX_AGE, HeaderValue::from_static("600"));
-    response
+/// A page of another origin that may read an answer.
+#[derive(Clone, Copy)]
+enum Reader {
+    /// Of another node, or of an origin in the configuration.
+    Known,
+    /// Of a site that embeds the widget.
+    Site,
+}
+
+impl Reader {
+    fn preflight(self) -> Response {
+        let (methods, names) = match self {
+            Self::Known => (
+                "GET, POST, PATCH, PUT, DELETE",
+                "authorization, content-type, idempotency-key, if-match, if-none-match, x-altcha, x-hold-token, \
+                 x-min-log-index, x-organization, x-queue-ticket, traceparent, tracestate",
+            ),
+            Self::Site => {
+                ("GET, POST, DELETE", "content-type, idempotency-key, x-altcha, x-hold-token, x-min-log-index")
+            }
+        };
+        let mut response = StatusCode::NO_CONTENT.into_response();
+        let headers = response.headers_mut();
+        headers.insert(header::ACCESS_CONTROL_ALLOW_METHODS, HeaderValue::from_static(methods));
+        headers.insert(header::ACCESS_CONTROL_ALLOW_HEADERS, HeaderValue::from_static(names));
+        headers.insert(header::ACCESS_CONTROL_MAX_AGE, HeaderValue::from_static("600"));
+        response
+    }
 }

@@ -9,7 +9,6 @@ use booking::ids::{HoldId, OrganizationId, ShowtimeId, TicketId};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use crate::accounts::passkeys;
-use crate::caller::Caller;
 use crate::peer::Peer;
 use crate::tickets::code::{self, Claim};
 use crate::tokens::Tokens;
@@ -104,7 +103,7 @@ pub async fn live(api: &Api, bytes: &[u8], packed: bool) -> Vec<u8> {
         drop(heard.read_to_end(&mut all).await);
         all
     };
-    let serving = crate::live::converse(api.app.clone(), Caller::default(), far, packed, place);
+    let serving = crate::live::converse(api.app.clone(), crate::live::Watcher::default(), far, packed, place);
     tokio::join!(viewing, serving).0
 }
 

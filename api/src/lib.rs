@@ -35,6 +35,7 @@
 //! | `traces/` | sampled requests as spans, for OpenTelemetry |
 //! | `audit` `privacy` | who did what; erasing buyers' personal data |
 //! | `ui/` | the web UI: its files, and what its pages carry |
+//! | `widget/` | the sites that may embed the widget, and what their pages may read |
 //! | `docs` `error` | the OpenAPI document and the pages; why the edge cannot be served |
 //! | `fuzz` | requests, sockets, plans and tokens, for `tests/fuzz` |
 
@@ -124,6 +125,7 @@ mod visit;
 mod vouchers;
 mod waitlist;
 mod webhooks;
+mod widget;
 
 use std::sync::atomic::Ordering;
 

@@ -68,7 +68,7 @@ kinds! {
     SecondFactorRequired 403 "second-factor-required" "Second factor required":
         "Operators need a second factor to sign in, and this account has none." "Set one up: `/api/v1/account/second-factor`.";
     CrossOrigin 403 "cross-origin" "Cross-origin request":
-        "A page on another site sent this request with the session of someone who is signed in here." "Send it from a page on this site, or use an API key.";
+        "A page on another site sent this request with the session of someone who is signed in here, or embeds the widget without being listed." "Send it from a page on this site, or use an API key. For the widget, add the site to the organization's list.";
     NotFound 404 "not-found" "Not found":
         "It does not exist, or you do not have access to it." "Check the id; repeating the request will not help.";
     ChangesGone 410 "changes-gone" "Changes no longer available":

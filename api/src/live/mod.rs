@@ -25,6 +25,7 @@ use crate::caller::Caller;
 use crate::edge::{is_allowed, is_ours};
 use crate::problem::{Kind, Problem};
 use crate::visit::Visit;
+use crate::widget::access;
 
 /// Subprotocol of JSON frames.
 const JSON: &str = "usher.live.v1";
@@ -52,8 +53,16 @@ fn subprotocol(headers: &HeaderMap) -> Option<&'static str> {
     })
 }
 
+/// Who is at the other end of a socket.
+#[derive(Default)]
+pub(crate) struct Watcher {
+    caller: Caller,
+    /// The origin of a page with the widget. It sees only the organizations that have listed it.
+    site: Option<Box<str>>,
+}
+
 /// Speaks with a viewer until either side ends it.
-pub(crate) async fn converse<S>(app: App, caller: Caller, stream: S, packed: bool, place: Entered)
+pub(crate) async fn converse<S>(app: App, watcher: Watcher, stream: S, packed: bool, place: Entered)
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
@@ -64,7 +73,7 @@ where
         .max_message_size(Some(MESSAGE_BYTES_MAX))
         .max_frame_size(Some(MESSAGE_BYTES_MAX));
     let stream = WebSocketStream::from_raw_socket(stream, Role::Server, Some(config)).await;
-    socket::run(app, caller, stream, packed, place).await;
+    socket::run(app, watcher, stream, packed, place).await;
 }
 
 #[utoipa::path(get, path = "/api/v1/live", tag = "Availability", summary = "Open the live seat feed (WebSocket)",
@@ -85,7 +94,7 @@ where
     responses((status = 101, description = "Switching protocols")))]
 pub(crate) async fn upgrade(Shared(app): Shared<App>, request: Request) -> Result<Response, Problem> {
     let (mut parts, body) = request.into_parts();
-    let mut caller = Caller::of(&app, &mut parts).await?;
+    let mut watcher = Watcher { caller: Caller::of(&app, &mut parts).await?, site: None };
     let headers = &parts.headers;
     let wrong = |name: &str, detail: &str| Err(Problem::malformed("header", name, detail));
     if parts.method != Method::GET
@@ -99,11 +108,12 @@ pub(crate) async fn upgrade(Shared(app): Shared<App>, request: Request) -> Resul
     }
     let Some(key) = headers.get(header::SEC_WEBSOCKET_KEY) else { return wrong("Sec-WebSocket-Key", "expected a key") };
     if let Some(origin) = headers.get(header::ORIGIN).filter(|origin| !is_ours(&app, origin)) {
-        if !is_allowed(&app, origin) {
-            return Err(Kind::RoleRequired.detail("the page's origin is not one of this cluster's URLs"));
+        let site = (!is_allowed(&app, origin)).then(|| origin.to_str().unwrap_or_default());
+        if site.is_some_and(|site| !access::is_listed(&app.cluster.state(), site)) {
+            return Err(Kind::RoleRequired.detail("the page's origin is neither this cluster's nor a listed site"));
         }
         // A browser sends the session's cookie along, whoever made the page.
-        caller = Caller::default();
+        watcher = Watcher { caller: Caller::default(), site: site.map(Box::from) };
     }
     if app.is_draining() {
         return Err(Kind::NoLeader.detail("this node is shutting down: use another one"));
@@ -122,7 +132,7 @@ pub(crate) async fn upgrade(Shared(app): Shared<App>, request: Request) -> Resul
     let hub = app.hub.clone();
     hub.run(async move {
         let Ok(upgraded) = upgraded.await else { return };
-        converse(app, caller, TokioIo::new(upgraded), packed, place).await;
+        converse(app, watcher, TokioIo::new(upgraded), packed, place).await;
         drop(share);
     });
     let mut response = Response::new(Body::empty());

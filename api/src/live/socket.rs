@@ -15,12 +15,12 @@ use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 use tokio_tungstenite::tungstenite::protocol::frame::coding::CloseCode;
 use tokio_tungstenite::tungstenite::{Message, Utf8Bytes};
 
-use super::frames;
 use super::hub::{Entered, Viewer};
+use super::{Watcher, frames};
 use crate::app::{App, BEHIND};
-use crate::caller::Caller;
 use crate::serve::is_true;
 use crate::visibility;
+use crate::widget::access;
 
 /// Showtimes that one viewer may watch at a time.
 const SUBSCRIPTIONS_MAX: usize = 64;
@@ -52,7 +52,7 @@ enum Asked {
 
 struct Session {
     app: App,
-    caller: Caller,
+    watcher: Watcher,
     viewer: Arc<Viewer>,
     showtimes: BTreeSet<ShowtimeId>,
 }
@@ -60,7 +60,7 @@ struct Session {
 /// Serves a socket until either side closes it.
 pub(super) async fn run<S: AsyncRead + AsyncWrite + Unpin>(
     app: App,
-    caller: Caller,
+    watcher: Watcher,
     mut stream: WebSocketStream<S>,
     packed: bool,
     _place: Entered,
@@ -68,7 +68,7 @@ pub(super) async fn run<S: AsyncRead + AsyncWrite + Unpin>(
     let hub = app.hub.clone();
     let (viewer, mut queue) = hub.viewer(packed);
     let mut closing = hub.closing();
-    let mut session = Session { app, caller, viewer, showtimes: BTreeSet::new() };
+    let mut session = Session { app, watcher, viewer, showtimes: BTreeSet::new() };
     loop {
         tokio::select! {
             biased;
@@ -156,7 +156,9 @@ impl Session {
     }
 
     fn sees(&self, showtime: ShowtimeId) -> bool {
-        visibility::showtime(&self.app.cluster.state(), &self.caller, showtime).is_some()
+        let (state, Watcher { caller, site }) = (self.app.cluster.state(), &self.watcher);
+        visibility::showtime(&state, caller, showtime)
+            .is_some_and(|found| site.as_ref().is_none_or(|site| access::lists(&state, found.organization, site)))
     }
 
     async fn subscribe(&mut self, asked: &Subscribe) {

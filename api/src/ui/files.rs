@@ -2,6 +2,7 @@
 //! compresses them with brotli. They are missing if the UI was not built; the program works without them.
 
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, HeaderValue, header};
@@ -9,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
-use crate::compression::takes;
+use crate::compression::{self, Packed, takes};
 use crate::hex::hex;
 use crate::reading::languages;
 
@@ -26,6 +27,10 @@ const PIECES: &str = "/pieces.json";
 const HASHED: &str = "/assets/";
 /// For files whose name changes with their content.
 const FOR_EVER: &str = "public, max-age=31536000, immutable";
+/// The script that other websites load.
+const WIDGET: &str = "/widget.js";
+/// A browser that has it starts with its copy, so the widget also comes up while the node that served it is down.
+const WIDGET_CACHE: &str = "public, max-age=300, stale-while-revalidate=86400";
 /// For all others.
 const REVALIDATE: &str = "no-cache";
 
@@ -75,7 +80,11 @@ impl Default for Files {
         let file = |(path, bytes, packed): &Built| {
             let hash: [u8; 32] = Sha256::digest(bytes).into();
             let etag = hex(hash.get(..12).unwrap_or_default());
-            let cache = if path.starts_with(HASHED) { FOR_EVER } else { REVALIDATE };
+            let cache = match *path {
+                WIDGET => WIDGET_CACHE,
+                _ if path.starts_with(HASHED) => FOR_EVER,
+                _ => REVALIDATE,
+            };
             (*path, File { bytes, packed: *packed, etag, media_type: media_type(path), cache })
         };
         let sent = BUILT.iter().filter(|(path, ..)| ![SHELL, PIECES].contains(path));
@@ -130,6 +139,14 @@ impl Files {
         }
         if path == WORKER {
             answer.insert(header::CONTENT_SECURITY_POLICY, POLICY_OF_WORKER);
+        }
+        if path == WIDGET {
+            // Its size is a promise, also to browsers that do not take brotli.
+            static GZIPPED: OnceLock<Bytes> = OnceLock::new();
+            // For sites that load scripts with `crossorigin`, or only those that agree to be embedded.
+            answer.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
+            answer.insert("cross-origin-resource-policy", HeaderValue::from_static("cross-origin"));
+            response.extensions_mut().insert(Packed(GZIPPED.get_or_init(|| compression::once(file.bytes)).clone()));
         }
         Some(response)
     }

@@ -43,7 +43,7 @@ pub(crate) async fn connect(address: &str, headers: &[(&'static str, &str)]) -> 
     connect_async(request).await.map(|(socket, _)| socket)
 }
 
-async fn say(socket: &mut Socket, message: Value) {
+pub(crate) async fn say(socket: &mut Socket, message: Value) {
     socket.send(Message::Text(message.to_string().into())).await.unwrap();
 }
 
@@ -63,7 +63,7 @@ async fn hear(socket: &mut Socket) -> Message {
     }
 }
 
-async fn hear_json(socket: &mut Socket) -> Value {
+pub(crate) async fn hear_json(socket: &mut Socket) -> Value {
     serde_json::from_str(hear(socket).await.to_text().unwrap()).unwrap()
 }
 

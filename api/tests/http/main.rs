@@ -57,3 +57,4 @@ mod transfers;
 mod vouchers;
 mod waitlist;
 mod webhooks;
+mod widget;
