@@ -8,7 +8,7 @@ const shown = (page) => page.evaluate(() => [...window.usherHouse.states].join('
 const true_ = async (demo, id, node) => (await api(demo, 'GET', `/api/v1/showtimes/${id}/seats?consistency=linearizable`, undefined, { node, more: { accept: 'application/json' } })).states;
 
 /** Which of the demo's nodes leads, and its id. */
-async function leaderOf(demo) {
+export async function leaderOf(demo) {
   const { leader, nodes } = await until('somebody leads', async () => { const now = await api(demo, 'GET', '/api/v1/cluster'); return now.leader && now; });
   return [demo.urls.indexOf(nodes.find((node) => node.id === leader).public_url), leader];
 }

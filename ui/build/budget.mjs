@@ -1,6 +1,7 @@
 //! Holds the budgets of README.md: bytes packed with brotli, by what a page loads. Fails above one.
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 
 const dist = new URL('../dist', import.meta.url).pathname;
 const manifest = new Map();
@@ -35,6 +36,9 @@ const rows = [
   ['staff, first route', scripts([...first, ...staff]), 60 * KIB],
   ['staff, first styles', total(new Set([...first, ...staff].filter((name) => name.endsWith('.css')).map((name) => name.slice('/assets/'.length)))), 14 * KIB],
   ['staff, words', Math.max(...['de', 'en', 'tr'].map((l) => manifest.get(chunk(`staff-${l}`)))), 8 * KIB],
+  ['widget', size(join(dist, 'widget.js')), 40_000],
+  // As a node packs it for browsers that do not take brotli, which is all of them without TLS.
+  ['widget, with gzip', gzipSync(readFileSync(join(dist, 'widget.js'))).length, 40_000],
   ['typeface', file(/^bricolage-(?!ext).*woff2$/), 45 * KIB],
   ['the door’s reader', file(/^zxing.*wasm$/), 330 * KIB],
   ['page', statSync(join(dist, 'index.html')).size, 4 * KIB],

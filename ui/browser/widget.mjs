@@ -1,0 +1,297 @@
+//! The widget on a theatre's own website, in a browser that blocks third-party cookies; and the staff page that sets it up.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { get } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import { leaderOf } from './contention.mjs';
+import { api, houseOf, showtimeLike, signIn, until } from './demo.mjs';
+import { alone, barriers, DESK, fillIn, live, openList, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
+import { soldOut } from './waitlist.mjs';
+import { originOf, pageWith } from './website.mjs';
+
+const code = (node, event, more = '') => `<script src="${node}/widget.js" async></script><usher-tickets event="${event}" ${more}></usher-tickets>`;
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const seat = (page, number) => page.getByRole('checkbox', { name: new RegExp(`^Row 1, seat ${number},`) });
+const lines = (page) => page.locator('.lines li strong').allTextContents();
+const hold = (demo, showtime, places) => api(demo, 'POST', `/api/v1/showtimes/${showtime}/holds`, { places });
+const held = async (demo, showtime) => (await api(demo, 'GET', `/api/v1/showtimes/${showtime}/availability?consistency=linearizable`)).places.held;
+const row = async (demo, change = {}) => api(demo, 'PATCH', `/api/v1/showtimes/${await houseOf(demo, 200)}`, { hold_ttl_seconds: 600, ...change });
+
+/** A new event with these dates, each like a date at one of the demo's venues. */
+async function eventAt(demo, venue, days) {
+  const { plan, price_tiers, fees, taxes, zone } = await showtimeLike(demo, venue);
+  const event = await api(demo, 'POST', '/api/v1/events', { title: 'The <b>Salt</b> Wedding', state: 'published' });
+  const date = (day) => api(demo, 'POST', `/api/v1/events/${event.id}/showtimes`, { plan, price_tiers, fees, taxes, zone, starts_at: `2099-03-${day}T18:30:00Z`, state: 'on_sale' });
+  return Promise.all(days.map(date));
+}
+
+/** Nothing stands in anybody's way, sticks out, or was complained of. */
+async function look(page, name) {
+  if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/widget-${name}.png`, fullPage: true });
+  assert.deepEqual([await barriers(page), await tooWide(page), page.complaints], [[], '', []]);
+}
+
+/** A scenario with a visitor whose browser is shown to block third-party cookies. */
+const privately = (demo, run) => async () => {
+  const page = await visitor(DESK);
+  const tools = await page.context().newCDPSession(page);
+  await tools.send('Network.enable');
+  // Only older versions of Chromium know the last two.
+  await tools.send('Network.setCookieControls', { enableThirdPartyCookieRestriction: true, disableThirdPartyCookieMetadata: true, disableThirdPartyCookieHeuristics: true });
+  await page.goto(await pageWith(demo, ''));
+  const twice = (url) => page.evaluate(async (at) => {
+    await fetch(at, { credentials: 'include' });
+    return (await fetch(at, { credentials: 'include' })).text();
+  }, url);
+  assert.deepEqual([await twice('/cookie'), await twice(`${originOf('tracker')}/cookie`)], ['seen=yes', 'none']);
+  await run(page);
+};
+
+export const widget = (demo) => ({
+  'widget: a visitor chooses a date and seats on the theatre’s site, reloads, and pays at Usher': privately(demo, async (page) => {
+    const [{ id, event }] = await eventAt(demo, 'Theater am Ufer', [10, 11, 12]);
+    const address = await pageWith(demo, code(demo.url, event));
+    await page.goto(address);
+    await page.getByRole('heading', { name: 'The <b>Salt</b> Wedding' }).waitFor();
+    await look(page, 'dates-desk');
+    const style = (locator) => locator.evaluate((element) => {
+      const { fontSize, fontStyle, textTransform, letterSpacing, color } = getComputedStyle(element);
+      return [fontSize, fontStyle, textTransform, letterSpacing, color];
+    });
+    assert.deepEqual(await style(page.getByText('Prices include')), ['15px', 'normal', 'none', 'normal', 'rgb(105, 86, 94)']);
+    assert.deepEqual(await style(page.getByText('See you there')), ['20px', 'italic', 'uppercase', '2px', 'rgb(170, 0, 68)']);
+
+    await page.getByRole('button', { name: /^Book tickets, Tuesday,? 10 March/ }).click();
+    await live(page);
+    await page.locator('canvas').hover();
+    await page.mouse.wheel(0, 60);
+    await until('the wheel scrolls the page', () => page.evaluate(() => scrollY > 0));
+    await button(page, 'Find best 2 seats').click();
+    await page.getByLabel(/^Ticket type/).first().selectOption({ index: 1 });
+    const chosen = [await lines(page), await page.locator('[data-total]').textContent()];
+    await page.reload();
+    await button(page, 'Add to basket').click();
+    await page.getByRole('timer').waitFor();
+    await page.reload();
+    await page.getByRole('timer').waitFor();
+    await live(page);
+    assert.deepEqual([[await lines(page), await page.locator('[data-total]').textContent()], await held(demo, id)], [chosen, 2]);
+    await look(page, 'held-desk');
+    assert.deepEqual(await page.context().cookies(demo.urls), []);
+
+    await button(page, 'All dates').click();
+    await page.getByRole('button', { name: /^Show basket/ }).click();
+    await button(page, 'Checkout').click();
+    await fillIn(page);
+    await button(page, `Pay ${chosen[1]}`).click();
+    await pay(page);
+    await state(page, 'paid');
+    await page.goto(address);
+    await page.getByText('You’ve ordered the tickets').waitFor();
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /uht_/);
+    await button(page, 'Your order').click();
+    await state(page, 'paid');
+  }),
+
+  'widget: the list follows other buyers, and a basket is changed, extended and released': async () => {
+    const { id, event } = await row(demo, { hold_ttl_seconds: 100, orphan_rule: 'strict', max_places_per_order: 3 });
+    await api(demo, 'PUT', `/api/v1/showtimes/${id}/queue/settings`, { enabled: false, proof: 'normal' });
+    const page = await visitor(DESK);
+    await page.goto(await pageWith(demo, code(demo.url, event)));
+    await live(page);
+    await openList(page);
+    await seat(page, 50).press('Space');
+    await hold(demo, id, ['r0s49']);
+    await page.getByText('Sorry, one of your seats has just been taken: House, Row 1, seat 50').waitFor();
+    assert.deepEqual(await page.locator('input:focus').evaluate((box) => [box.checked, box.parentNode.textContent]), [false, 'Row 1, seat 50, in someone’s basket']);
+
+    const statuses = [];
+    page.on('response', (answer) => answer.url().endsWith('/holds') && answer.request().method() === 'POST' && statuses.push(answer.status()));
+    await seat(page, 2).check();
+    await button(page, 'Add to basket').click();
+    await button(page, 'Take these instead').click();
+    await page.getByRole('timer').waitFor();
+    assert.deepEqual([statuses[0], statuses.at(-1)], [403, 201], 'a proof of work was asked for, and done');
+    await page.locator('.lines button').click();
+    for (const number of [10, 11, 12, 13]) await seat(page, number).click();
+    await page.getByText('You can book up to 3 tickets.').waitFor();
+    await button(page, 'Update basket').click();
+    await button(page, 'Checkout').waitFor();
+    assert.deepEqual([await lines(page), await held(demo, id)], [[10, 11, 12].map((number) => `Row 1, seat ${number}`), 4]);
+    await look(page, 'list');
+
+    const [extended] = await Promise.all([page.waitForResponse((answer) => answer.url().endsWith('/extend') && answer.request().method() === 'POST'), button(page, 'Get more time').click()]);
+    assert.equal(extended.status(), 200);
+    await page.locator('#basket:focus').waitFor();
+    await button(page, 'Release seats').click();
+    await page.getByRole('timer').waitFor({ state: 'detached' });
+    assert.deepEqual([await lines(page), await held(demo, id)], [[], 1]);
+  },
+
+  'widget: on a phone, seats are tapped, a lost answer holds them once, and a hold that ends is noticed': async () => {
+    const [{ id, event }] = await eventAt(demo, 'Theater am Ufer', [10]);
+    const page = await visitor(PHONE);
+    await page.goto(await pageWith(demo, code(demo.url, event, 'lang="de" theme="auto"')));
+    await live(page);
+    const { width, height } = await page.locator('canvas').boundingBox();
+    let tries = 0;
+    await until('a tap has hit a seat', async () => {
+      await page.locator('canvas').tap({ position: { x: width / 2 + tries * 7, y: height / 2 + tries++ * 7 } });
+      return (await lines(page)).length;
+    });
+    assert.match((await lines(page))[0], /^Reihe \w+, Platz \d+$/);
+    await page.locator('.lines button').click();
+    await page.getByRole('button', { name: /^Beste/ }).click();
+
+    let made;
+    await page.route('**/holds', async (route) => {
+      made = await (await route.fetch()).json();
+      await route.abort();
+    });
+    await button(page, 'In den Warenkorb').click();
+    await until('the seats are held', () => made);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await page.reload();
+    await live(page);
+    await button(page, 'In den Warenkorb').click();
+    await button(page, 'Zur Kasse').waitFor();
+    assert.equal(await held(demo, id), 2);
+    await look(page, 'held-phone');
+
+    await api(demo, 'DELETE', `/api/v1/holds/${made.id}`);
+    await page.getByText('Ihre Plätze sind wieder frei').waitFor();
+    assert.deepEqual(await lines(page), []);
+  },
+
+  'widget: standing tickets are counted, in the page’s language': async () => {
+    const venue = await api(demo, 'POST', '/api/v1/venues', { name: 'Cellar', zone: 'Europe/Vienna' });
+    const areas = [{ area_id: 'floor', name: 'Ayakta', capacity: 3, category: 'All', shape: 'rectangle', position: { x: 0, y: 0 }, rectangle: { width: 200, height: 100 } }];
+    const plan = await api(demo, 'POST', `/api/v1/venues/${venue.id}/plans`, { name: 'Cellar', size: { width: 200, height: 100 }, categories: [{ name: 'All', color: '#1878CC' }], zones: [{ name: 'Floor', zone_id: 'F', position: { x: 0, y: 0 }, rows: [], areas }] });
+    const event = await api(demo, 'POST', '/api/v1/events', { title: 'Caz gecesi', state: 'published' });
+    const price_tiers = [{ id: 'all', name: 'Tam', price: { amount: 1_500, currency: 'EUR' }, categories: ['All'] }];
+    const { id } = await api(demo, 'POST', `/api/v1/events/${event.id}/showtimes`, { plan: plan.id, price_tiers, zone: 'Europe/Vienna', starts_at: '2099-03-10T20:00:00Z', state: 'on_sale' });
+    const page = await visitor({ ...PHONE, viewport: { width: 320, height: 640 } });
+    await page.goto(await pageWith(demo, code(demo.url, event.id), { lang: 'tr-TR' }));
+    const more = page.getByRole('group', { name: 'Ayakta, Tam' }).getByRole('button').last();
+    for (let i = 0; i < 3; i++) await more.click();
+    assert.ok(await more.isDisabled());
+    await button(page, 'Sepete ekle').click();
+    await button(page, 'Ödemeye geç').waitFor();
+    // The date is sold out now, but not for whoever holds its tickets.
+    await page.reload();
+    await button(page, 'Ödemeye geç').waitFor();
+    assert.deepEqual([await lines(page), await held(demo, id)], [['3 × Ayakta'], 3]);
+    await look(page, 'area');
+  },
+
+  'widget: sold-out dates lead to the waitlist, and dates with a queue to the queue': async () => {
+    const { event, showtimes: [queued, full], last } = await soldOut(demo);
+    await api(demo, 'PUT', `/api/v1/showtimes/${queued.id}/queue/settings`, { enabled: true, paused: true });
+    await api(demo, 'DELETE', `/api/v1/holds/${last.id}`);
+    const page = await visitor(PHONE);
+    const address = await pageWith(demo, code(demo.url, event));
+    await page.goto(address);
+    await page.getByText('Only 4 left').waitFor();
+    await page.getByText('Sold out').waitFor();
+    await look(page, 'dates-phone');
+    await page.getByRole('link', { name: /^Join waitlist/ }).click();
+    await page.waitForURL(`${demo.url}/w/${full.id}`);
+    await page.goto(address);
+    await page.getByRole('link', { name: /^Join the queue/ }).click();
+    await page.waitForURL(`${demo.url}/q/${queued.id}`);
+  },
+
+  'widget: a page has several, from more than one script, and changes them by script': async () => {
+    const [one, other] = await Promise.all([row(demo), row(demo, { on_sale_from: '2098-01-01T09:00:00Z' })]);
+    const page = await visitor(DESK);
+    await page.goto(await pageWith(demo, code(demo.urls[0], one.event) + code(demo.urls[1], other.event)));
+    const [first, second] = [0, 1].map((at) => page.locator('usher-tickets').nth(at));
+    await live(first);
+    await second.getByText(/^On sale from/).waitFor();
+    assert.equal(new URL(await second.getByRole('link', { name: /^Details/ }).getAttribute('href')).pathname, `/e/${other.event}`);
+    await first.evaluate((element) => element.setAttribute('lang', 'de'));
+    await first.getByRole('heading', { name: 'Ihre Karten' }).waitFor();
+    await first.evaluate((element) => Object.entries({ lang: 'en', event: 'nothing' }).forEach(([name, value]) => element.setAttribute(name, value)));
+    await first.getByText('We can’t find that').waitFor();
+    await second.evaluate((element, event) => {
+      element.setAttribute('event', event);
+      element.parentNode.append(element);
+    }, one.event);
+    await live(second);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'widget: it sells only on sites that staff have listed, and only their own events': async () => {
+    const { event } = await row(demo);
+    const page = await visitor(DESK);
+    const refused = () => page.getByText('Tickets can’t be sold on this website yet').waitFor();
+    const { items: [{ id: ours }] } = await api(demo, 'GET', '/api/v1/organizations');
+    const theirs = (await api(demo, 'GET', '/api/v1/search?limit=100')).items.find(({ organization }) => organization !== ours);
+    await page.goto(await pageWith(demo, code(demo.url, theirs.id)));
+    await refused();
+
+    const staff = await visitor(DESK);
+    await signIn(demo, staff);
+    await staff.goto(`${demo.url}/admin/widget`);
+    await staff.getByLabel('Event').selectOption(event);
+    await page.goto(await pageWith(demo, await staff.getByLabel('Paste this').inputValue(), { site: 'club' }));
+    await refused();
+    await look(page, 'unlisted');
+    assert.equal(await page.getByRole('link', { name: 'Go to the ticket shop' }).getAttribute('href'), `${demo.url}/e/${event}`);
+
+    await staff.getByLabel('Website address').fill('our website');
+    await button(staff, 'Add website').click();
+    await staff.getByText('Enter an address like').waitFor();
+    await staff.getByLabel('Website address').fill(page.url());
+    await button(staff, 'Add website').click();
+    await staff.getByText(`The widget now works on ${originOf('club')}.`).waitFor();
+    await look(staff, 'staff');
+    await page.reload();
+    await live(page);
+
+    await button(staff, `Remove: ${originOf('club')}`).click();
+    await button(staff.getByRole('dialog'), 'Remove').click();
+    await staff.getByText('has been removed').waitFor();
+    await page.reload();
+    await refused();
+  },
+
+  'widget: every node sends the script in at most 40 KB, with brotli or gzip': async () => {
+    for (const [url, encoding] of demo.urls.flatMap((url) => [[url, 'br'], [url, 'gzip']])) {
+      const [answer] = await once(get(`${url}/widget.js`, { headers: { 'accept-encoding': encoding } }), 'response');
+      const { length } = await buffer(answer);
+      assert.deepEqual([answer.statusCode, answer.headers['content-encoding']], [200, encoding]);
+      assert.ok(length <= 40_000, `${length} bytes with ${encoding}`);
+    }
+  },
+
+  'widget: its node dies, and it goes on at another with the seats still held': alone(privately(demo, async (page) => {
+    const { id, event } = await row(demo);
+    const [at] = await leaderOf(demo);
+    await page.goto(await pageWith(demo, code(demo.urls[at], event)));
+    await live(page);
+    await openList(page);
+    for (const number of [1, 2]) await seat(page, number).check();
+    await button(page, 'Add to basket').click();
+    await button(page, 'Checkout').waitFor();
+    demo.kill(at);
+    try {
+      await until('somebody else holds a seat', () => hold(demo, id, ['r0s9']), 30_000);
+      await page.getByText('Row 1, seat 10, in someone’s basket').waitFor();
+      await page.locator('[data-status=live]').waitFor({ state: 'attached' });
+      // The script now comes from the browser's cache.
+      await page.reload();
+      await live(page);
+      assert.deepEqual([await lines(page), await held(demo, id)], [['Row 1, seat 1', 'Row 1, seat 2'], 3]);
+      await button(page, 'Checkout').click();
+      await fillIn(page);
+      assert.notEqual(new URL(page.url()).origin, demo.urls[at]);
+      await page.getByRole('button', { name: /^Pay/ }).click();
+      await pay(page);
+      await state(page, 'paid');
+      assert.deepEqual([await page.locator('.pass').count(), page.complaints], [2, []]);
+    } finally {
+      await demo.restart(at);
+    }
+  })),
+});

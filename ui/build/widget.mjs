@@ -1,0 +1,55 @@
+//! Builds `dist/widget.js`: one classic script with its styles and all three languages, without Svelte. It takes the pages' own
+//! texts and style sheets, and leaves out what it does not use.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'vite';
+
+const root = new URL('..', import.meta.url).pathname;
+const folder = join(root, 'src/widget');
+const json = (file) => JSON.parse(readFileSync(join(root, 'src', file), 'utf8'));
+
+/** Keeps the pages' texts whose key is in the finished script, whole or as a prefix such as `live.${status}`. */
+const texts = {
+  name: 'texts',
+  renderChunk(code) {
+    const isUsed = (key) => code.includes(`"${key.replace('#one', '')}"`) || code.includes(`\`${key.split('.')[0]}.\${`);
+    const of = (language) => ({ ...Object.fromEntries(Object.entries(json(`i18n/${language}.json`)).filter(([key]) => isUsed(key))), ...json(`widget/${language}.json`) });
+    return code.replace('WIDGET_WORDS', () => JSON.stringify({ en: of('en'), de: of('de'), tr: of('tr') }));
+  },
+};
+
+const sources = readdirSync(folder).filter((name) => /(?<!\.test)\.ts$/.test(name)).map((name) => readFileSync(join(folder, name), 'utf8'));
+/** The words in the strings of the widget's sources: its classes are among them. */
+const named = new Set(sources.flatMap((text) => text.match(/['`][\w .-]+['`$]/g) ?? []).flatMap((text) => text.match(/[\w-]+/g) ?? []));
+
+/** Moves the tokens from the document to the widget, and drops rules for classes that it does not have. */
+const styles = {
+  postcssPlugin: 'styles',
+  OnceExit(sheet) {
+    sheet.walkAtRules(/^(font-face|keyframes)$/, (rule) => void rule.remove());
+    sheet.walkRules((rule) => {
+      const isUsed = (selector) => !/^(html|body|#)/.test(selector) && [...selector.replace(/:not\([^)]*\)/g, '').matchAll(/\.([a-z][\w-]*)/g)].every(([, name]) => named.has(name));
+      const kept = rule.selectors.filter(isUsed).map((selector) => selector.replace(':root', '.widget'));
+      if (kept.length) rule.selectors = kept;
+      else rule.remove();
+    });
+    sheet.walkComments((comment) => void comment.remove());
+  },
+};
+
+await build({
+  configFile: false,
+  root,
+  publicDir: false,
+  logLevel: 'warn',
+  plugins: [texts],
+  // The texts' state need not be reactive here, and `Object(x)` is `x`.
+  define: { $state: 'Object' },
+  css: { postcss: { plugins: [styles] } },
+  build: {
+    target: 'es2022',
+    emptyOutDir: false,
+    modulePreload: false,
+    rollupOptions: { input: join(folder, 'main.ts'), output: { format: 'iife', entryFileNames: 'widget.js' } },
+  },
+});

@@ -1,0 +1,101 @@
+//! The list of an event's dates. Each opens its seats, or leads to the page of Usher that can help: the queue, the waitlist, the event.
+import { client, given, type Schemas } from '../api/client';
+import { cluster } from '../api/clock';
+import { date, day, money, time, yourTime } from '../i18n/format';
+import { say } from '../i18n/words.svelte';
+import { buyable, type Count, countOf, lowest, opensIn, stateOf, upcoming, zone } from '../show/sale';
+import { type Child, exact, h } from './dom';
+import { isHolding } from './kept';
+import { link, whenSoldOut } from './parts';
+import { word } from './words';
+
+type Showtime = Schemas['Showtime'];
+/** Dates that are shown at first, and added by "Show more". */
+const PAGE = 8;
+
+export class Dates {
+  private shown = PAGE;
+  private readonly counts = new Map<string, Count | undefined>();
+  private readonly venues = new Map<string, string>();
+
+  constructor(private readonly all: Showtime[], private readonly open: (showtime: string) => void, private readonly changed: () => void) {}
+
+  get coming(): Showtime[] {
+    return upcoming(this.all, cluster.now());
+  }
+
+  /** Whether a date's tickets can be chosen in the widget. */
+  opens(s: Showtime): boolean {
+    return isHolding(s.id) || (this.sells(s) && !s.queue);
+  }
+
+  private count(s: Showtime): Count | undefined {
+    return this.counts.get(s.id) ?? (s.waitlist.sold_out ? { free: 0, all: 0 } : undefined);
+  }
+
+  private sells(s: Showtime): boolean {
+    return buyable(s, cluster.now()) && this.count(s)?.free !== 0;
+  }
+
+  /** The name of a date's venue; empty until it has been read. */
+  venueOf({ venue }: Showtime): string {
+    if (venue && !this.venues.has(venue)) {
+      this.venues.set(venue, '');
+      given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } })).then(({ name }) => this.venues.set(venue, name)).then(this.changed, () => undefined);
+    }
+    return this.venues.get(venue ?? '') ?? '';
+  }
+
+  private askCount(s: Showtime): void {
+    if (this.counts.has(s.id) || !buyable(s, cluster.now())) return;
+    this.counts.set(s.id, undefined);
+    given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: s.id } } })).then((found) => this.counts.set(s.id, countOf(found))).then(this.changed, () => undefined);
+  }
+
+  private action(s: Showtime): Child {
+    const now = cluster.now();
+    const label = (text: string) => `${text}, ${day(s.starts_at, zone(s))}, ${time(s.starts_at, zone(s))}`;
+    const to = (path: string, text: string) => link(s.event, path, text, label(text));
+    const isComing = s.state === 'on_sale' && opensIn(s, now) > 0;
+    if (this.opens(s)) {
+      const text = isHolding(s.id) ? word('basket.show') : say('tickets.book');
+      return h('button.button.small.go', { 'aria-label': label(text), onclick: () => this.open(s.id) }, text);
+    }
+    if (s.queue && (this.sells(s) || isComing)) return to(`/q/${s.id}`, say('queue.join'));
+    if (buyable(s, now)) return to(...whenSoldOut(s));
+    return isComing && to(`/e/${s.event}`, word('date.details'));
+  }
+
+  private row(s: Showtime): Child {
+    this.askCount(s);
+    const now = cluster.now();
+    const part = (shown: Intl.DateTimeFormatOptions) => date(s.starts_at, zone(s), shown);
+    const year = part({ year: 'numeric' });
+    const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : stateOf(s, now, this.count(s));
+    const price = this.sells(s) && lowest(s);
+    const other = yourTime(s.starts_at, zone(s));
+    const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.venueOf(s), other && say('your.time', { time: other }), s.moved_from && say('moved', { from: day(s.moved_from, zone(s)) }), s.reason];
+    return h('li.date', { key: s.id, 'data-showtime': s.id },
+      h('span.day', {}, h('strong', {}, part({ day: 'numeric' }).replace(/\D/g, '')), part({ month: 'short' }), year !== String(new Date(now).getFullYear()) && ` ${year}`),
+      h('span.words', {},
+        h('strong', {}, `${part({ weekday: 'long' })}, `, exact(time(s.starts_at, zone(s)))),
+        h('span.small.dim', {}, facts.filter(Boolean).join(' · ')),
+        (state.kind !== 'ok' || isHolding(s.id)) && h(`span.tag.${state.kind}`, {}, state.word)),
+      this.action(s));
+  }
+
+  view(): Child {
+    const { coming } = this;
+    const more = ({ currentTarget }: Event) => {
+      const list = (currentTarget as Element).previousElementSibling;
+      this.shown += PAGE;
+      this.changed();
+      list?.querySelector<HTMLElement>(`li:nth-child(n+${this.shown - PAGE + 1}) .button`)?.focus();
+    };
+    if (!coming.length) return h('p', {}, say('showtimes.none'));
+    return h('div', {},
+      h('ol.plain', { 'aria-label': say('showtimes') }, ...coming.slice(0, this.shown).map((s) => this.row(s))),
+      coming.length > this.shown && h('button.button.quiet.small', { onclick: more }, say('more')),
+      h('p.small.dim', {}, say('prices.whole')));
+  }
+}

@@ -1,0 +1,63 @@
+//! `<usher-tickets event="evt_…">`, for other websites: defines the element, and keeps its styles and the site's apart.
+import { patch } from './dom';
+import { forgetOldBaskets } from './kept';
+import { startAt } from './nodes';
+import { Widget } from './widget';
+import css from './widget.css?inline';
+import { speakLike } from './words';
+
+const NAME = 'usher-tickets';
+let sheet: CSSStyleSheet | undefined;
+
+/** Sites change what `rem` means, so sizes are made relative to the browser's own font size, which `plain` has. */
+function styles(plain: Element): CSSStyleSheet {
+  const rem = parseFloat(getComputedStyle(plain).fontSize) || 16;
+  const made = new CSSStyleSheet();
+  made.replaceSync(css.replace(/([\d.]+)rem\b/g, (_, size: string) => `${Number(size) * rem}px`));
+  return made;
+}
+
+class Tickets extends HTMLElement {
+  static observedAttributes = ['event', 'lang', 'theme'];
+  private readonly root = this.attachShadow({ mode: 'open' });
+  private readonly frame = document.createElement('div');
+  private widget: Widget | undefined;
+
+  connectedCallback(): void {
+    if (!this.root.firstChild) {
+      // Nothing is inherited from the site through this element.
+      const plain = document.createElement('div');
+      plain.style.cssText = 'all: initial; display: block; direction: ltr';
+      this.frame.className = 'widget';
+      this.root.appendChild(plain).append(this.frame);
+      this.root.adoptedStyleSheets = [(sheet ??= styles(plain))];
+    }
+    this.dress();
+    this.widget ??= new Widget(this.getAttribute('event')?.trim() || '-', this.frame);
+  }
+
+  disconnectedCallback(): void {
+    this.widget?.stop();
+    this.widget = undefined;
+    patch(this.frame, []);
+  }
+
+  attributeChangedCallback(name: string, before: string | null, now: string | null): void {
+    if (!this.widget || before === now) return;
+    if (name === 'event') this.disconnectedCallback();
+    this.connectedCallback();
+    this.widget?.redraw();
+  }
+
+  private dress(): void {
+    speakLike(this);
+    this.frame.dataset.theme = this.getAttribute('theme') ?? 'light';
+  }
+}
+
+// A page may have the script more than once: with each snippet, or from several nodes. The first that arrives is used.
+if (!customElements.get(NAME)) {
+  startAt((document.currentScript as HTMLScriptElement).src);
+  forgetOldBaskets();
+  customElements.define(NAME, Tickets);
+}

@@ -1,0 +1,29 @@
+//! Which nodes the widget asks: the one that served the script, then the cluster's other addresses. They are remembered, so that
+//! a cached script still starts when its own node is down.
+import { answering, client, given, nodes, type Schemas } from '../api/client';
+import { store, stored } from '../api/storage';
+
+let key = '';
+
+function add(urls: string[]): void {
+  for (const url of urls) if (!nodes.includes(url)) nodes.push(url);
+}
+
+/** Replaces the page's own address, which is no node here. */
+export function startAt(script: string): void {
+  const { origin } = new URL(script);
+  key = `usher.widget.nodes.${origin}`;
+  nodes.length = 0;
+  add([origin, ...stored<string[]>(key, [])]);
+}
+
+/** What the widget shows of an event. Refused with `cross-origin` on a site that its organization has not listed. */
+export async function readEvent(event: string): Promise<Schemas['Widget']> {
+  const found = await given(client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }));
+  store(key, found.nodes);
+  add(found.nodes);
+  return found;
+}
+
+/** Opens one of Usher's pages at the node that answered last. They cannot be shown in a frame. */
+export const leaveFor = (path: string): void => void open(answering() + path, '_top');

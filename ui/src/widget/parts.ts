@@ -1,0 +1,31 @@
+//! Small pieces that the widget's views share.
+import { answering, client, type Schemas } from '../api/client';
+import { type Problem, told } from '../api/problem';
+import { say, sayIf } from '../i18n/words.svelte';
+import { type Child, h } from './dom';
+import { leaveFor } from './nodes';
+
+/** A link to one of Usher's pages. A click first finds a node that is up. */
+export function link(event: string, path: string, text: string, label?: string): Child {
+  const onclick = (click: MouseEvent) => {
+    if (click.metaKey || click.ctrlKey || click.shiftKey || click.altKey) return;
+    click.preventDefault();
+    const leave = () => leaveFor(path);
+    client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }).then(leave, leave);
+  };
+  return h('a.button.small', { href: answering() + path, 'aria-label': label, onclick }, text);
+}
+
+/** Where a date without tickets leads, as a path and a text: to its waitlist, or else to its plan. */
+export const whenSoldOut = ({ id, waitlist }: Schemas['Showtime']): [string, string] => (waitlist.open ? [`/w/${id}`, say('waitlist')] : [`/s/${id}`, say('look')]);
+
+export function note(kind: 'good' | 'warn' | 'bad', title: string, more?: string, ...actions: Child[]): Child {
+  return h(`div.note.${kind}`, { role: 'alert' }, h('strong', {}, title), !!more && h('p', {}, more), h('div.row', {}, ...actions));
+}
+
+export const problemNote = (problem: Problem, ...actions: Child[]): Child => note('bad', told(problem), sayIf(`problem.${problem.code}.more`), ...actions);
+
+export function stepper(label: string, value: number, least: number, most: number, set: (to: number) => void): Child {
+  const step = (name: string, sign: string, to: number, can: boolean) => h('button', { 'aria-label': name, 'aria-disabled': !can, onclick: () => can && set(to) }, sign);
+  return h('span.stepper', { role: 'group', 'aria-label': label }, step(say('fewer'), '−', value - 1, value > least), h('output', {}, String(value)), step(say('more.one'), '+', value + 1, value < most));
+}

@@ -1,0 +1,92 @@
+//! The view of one date: prices, the best seats, the plan or the list, areas without numbered seats, and the basket.
+import { money } from '../i18n/format';
+import { say } from '../i18n/words.svelte';
+import { places } from '../seats/cart';
+import { type Area, WHEELCHAIR } from '../seats/house';
+import { basketView } from './basket';
+import type { Choice } from './choice';
+import { type Child, exact, h } from './dom';
+import { List } from './list';
+import { stepper } from './parts';
+import { Plan } from './plan';
+
+export class Seats {
+  readonly plan: Plan;
+  private readonly list: List;
+  private readonly hasWheelchairs: boolean;
+  private asList = false;
+
+  constructor(readonly choice: Choice, private readonly frame: HTMLElement, private readonly changed: () => void) {
+    this.plan = new Plan(choice, frame, (area) => this.focus(`#area-${area}`));
+    this.list = new List(choice, changed);
+    this.hasWheelchairs = choice.house.attributes.some((attributes) => attributes & WHEELCHAIR);
+    choice.start();
+  }
+
+  stop(): void {
+    this.choice.stop();
+    this.plan.stop();
+  }
+
+  private focus(selector: string): void {
+    this.frame.querySelector<HTMLElement>(selector)?.focus();
+  }
+
+  private filters(): Child {
+    const { choice } = this;
+    const chip = (pressed: boolean, flip: () => unknown, ...content: Child[]) => {
+      const onclick = () => {
+        flip();
+        this.list.seek();
+        this.plan.redraw();
+        choice.recount();
+      };
+      return h('button.chip', { 'aria-pressed': pressed, onclick }, ...content);
+    };
+    return h('div.chips', { role: 'group', 'aria-label': say('legend') },
+      ...choice.house.tiers.map(({ name, types: [type] }, tier) => type && chip(choice.tiers.has(tier), () => choice.tiers.delete(tier) || choice.tiers.add(tier),
+        h('span.swatch', { 'data-tier': Math.min(tier, 4) }), exact(money(type.total, true)), h('span.vh', {}, `, ${name}`))),
+      this.hasWheelchairs && chip(choice.wheelchair, () => (choice.wheelchair = !choice.wheelchair), say('only.wheelchair')));
+  }
+
+  private tools(): Child {
+    const { choice } = this;
+    const then = (change: () => unknown) => {
+      change();
+      this.changed();
+    };
+    const best = () => {
+      const seats = choice.chooseBest();
+      if (seats.length) this.plan.reveal(seats[seats.length >> 1] as number);
+    };
+    const way = (asList: boolean, name: string) => h('button.chip', { 'aria-pressed': this.asList === asList, onclick: () => then(() => (this.asList = asList)) }, name);
+    return h('div.row', {},
+      stepper(say('how.many'), choice.quantity, 1, choice.most, (to) => then(() => (choice.quantity = to))),
+      h('button.button.small', { disabled: !choice.house.known, onclick: best }, say('best', { n: choice.quantity })),
+      h('div.ways', { role: 'group', 'aria-label': say('view') }, way(false, say('view.plan')), way(true, say('view.list'))));
+  }
+
+  private area(area: Area): Child {
+    const { choice } = this;
+    const types = choice.house.tiers[area.tier]?.types ?? [];
+    const here = choice.lines.filter((line) => line.area === area.index);
+    const room = Math.min(choice.most - places(choice.lines), choice.freeIn(area) - places(here));
+    return types.length > 0 && h('div.area', {},
+      h('h3', { id: `area-${area.index}`, tabindex: -1 }, area.name),
+      choice.house.known && !choice.freeIn(area) && h('span.tag.warn', {}, say('state.soldout')),
+      ...types.map((type) => {
+        const quantity = here.find((line) => line.type.id === type.id)?.quantity ?? 0;
+        return h('div.kind', {},
+          h('span.words', {}, h('span', {}, type.name), h('strong.num', {}, exact(money(type.total))), h('span.small.dim', {}, type.description)),
+          stepper(`${area.name}, ${type.name}`, quantity, 0, quantity + room, (to) => choice.setArea(area.index, type, to)));
+      }));
+  }
+
+  view(): Child {
+    const { house } = this.choice;
+    const seated = house.count > 0 ? [this.tools(), this.filters(), this.plan.view(this.asList), this.asList && this.list.view()] : [];
+    return h('div.choice', { key: this },
+      h('div.hall', {}, ...seated, ...house.areas.map((area) => this.area(area))),
+      basketView(this.choice, () => this.focus('#basket')));
+  }
+}

@@ -1,0 +1,134 @@
+//! The widget for one event: loads it, and shows its dates or the seats of one of them.
+import type { Schemas } from '../api/client';
+import { showtimesOf } from '../api/every';
+import { type Problem, problemOf } from '../api/problem';
+import { day, time } from '../i18n/format';
+import { language, say } from '../i18n/words.svelte';
+import { accentTokens } from '../parts/colour';
+import { zone } from '../show/sale';
+import { Choice } from './choice';
+import { Dates } from './dates';
+import { type Child, exact, h, icon, patch } from './dom';
+import { isHolding, keepOpenDate, openDate } from './kept';
+import { readEvent } from './nodes';
+import { link, note, problemNote } from './parts';
+import { Seats } from './seats';
+import { word } from './words';
+
+export class Widget {
+  private event: Schemas['Widget'] | undefined;
+  private dates: Dates | undefined;
+  private seats: Seats | undefined;
+  private problem: Problem | undefined;
+  /** Counts what was asked to be shown: only the latest is. */
+  private step = 0;
+  private readonly stopped = new AbortController();
+  private readonly ticking = setInterval(() => this.tick(), 1_000);
+
+  constructor(private readonly id: string, private readonly frame: HTMLElement) {
+    const { signal } = this.stopped;
+    // Back from checkout, or from another tab.
+    document.addEventListener('visibilitychange', () => document.hidden || this.seats?.choice.look(), { signal });
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.redraw(), { signal });
+    this.render();
+    void this.load();
+  }
+
+  stop(): void {
+    this.stopped.abort();
+    this.step += 1;
+    clearInterval(this.ticking);
+    this.seats?.stop();
+  }
+
+  /** The theme or the language has changed. */
+  redraw(): void {
+    this.seats?.plan.redraw();
+    this.render();
+  }
+
+  private tick(): void {
+    if (document.hidden) return;
+    const choice = this.seats?.choice;
+    // The cluster's clock decides whether the hold is over.
+    if (choice?.held && !choice.left) void choice.look();
+    this.render();
+  }
+
+  /** Reads the event, and opens the date that was open, the one with a hold, or the only one. */
+  private async load(focus = false): Promise<void> {
+    const step = ++this.step;
+    try {
+      const event = await readEvent(this.id);
+      const dates = new Dates(await showtimesOf(this.id), (showtime) => void this.show(showtime, true), this.render);
+      if (step !== this.step) return;
+      [this.event, this.dates] = [event, dates];
+      for (const [name, value] of accentTokens(event.accent)) this.frame.style.setProperty(name, value || 'initial');
+      const { coming } = dates;
+      const was = openDate(this.id);
+      const first = coming.find((s) => dates.opens(s) && (coming.length === 1 || (was === undefined ? isHolding(s.id) : s.id === was)));
+      await this.show(first?.id ?? '', focus);
+    } catch (error) {
+      // The event was withdrawn, or the site taken off the list: nothing that is shown works any more.
+      if (step === this.step && [403, 404].includes(problemOf(error).status)) {
+        this.seats?.stop();
+        this.seats = this.dates = undefined;
+      }
+      this.fail(step, error);
+    }
+  }
+
+  /** Shows a date, or the list of dates for none. */
+  private async show(showtime: string, focus: boolean): Promise<void> {
+    const step = ++this.step;
+    const changed = () => {
+      this.seats?.plan.refresh();
+      this.render();
+    };
+    this.frame.ariaBusy = 'true';
+    if (focus || showtime) keepOpenDate(this.id, showtime);
+    try {
+      const choice = showtime ? await Choice.read(showtime, { changed, touched: (seat) => this.seats?.plan.touch(seat), gone: () => void this.load() }) : undefined;
+      if (step !== this.step) return;
+      this.seats?.stop();
+      [this.seats, this.problem] = [choice && new Seats(choice, this.frame, this.render), undefined];
+      this.frame.ariaBusy = null;
+      this.render();
+      if (focus) this.frame.querySelector('h2')?.focus();
+    } catch (error) {
+      this.fail(step, error);
+    }
+  }
+
+  private fail(step: number, error: unknown): void {
+    if (step !== this.step) return;
+    [this.problem, this.frame.ariaBusy] = [problemOf(error), null];
+    this.render();
+  }
+
+  private trouble(problem: Problem): Child {
+    const shop = link(this.id, `/e/${encodeURIComponent(this.id)}`, word('shop'));
+    if (problem.code === 'cross-origin') return note('warn', word('site.unlisted'), word('site.unlisted.more', { origin: location.origin }), shop);
+    return problemNote(problem, h('button.button.small', { onclick: () => this.load(true) }, say('retry')));
+  }
+
+  private readonly render = (): void => {
+    if (this.stopped.signal.aborted) return;
+    const { event, dates, seats, problem } = this;
+    const open = seats?.choice.showtime;
+    const back = () => {
+      keepOpenDate(this.id, '');
+      void this.load(true);
+    };
+    this.frame.lang = language();
+    patch(this.frame, [
+      event && dates && h('div.head', {},
+        open && dates.coming.length > 1 && h('button.round', { 'aria-label': say('back.event'), onclick: back }, icon('M19 12H5m6-7-7 7 7 7')),
+        h('div', {},
+          h('h2', { tabindex: -1 }, event.title),
+          open && h('p.small.dim', {}, exact([`${day(open.starts_at, zone(open))}, ${time(open.starts_at, zone(open))}`, dates.venueOf(open)].filter(Boolean).join(' · '))))),
+      problem ? this.trouble(problem) : !dates && h('p.dim', { role: 'status' }, word('loading')),
+      seats ? seats.view() : dates?.view(),
+    ]);
+  };
+}
