@@ -25,7 +25,7 @@ use crate::issuer::access::Known;
 use crate::issuer::ring::Ring;
 use crate::keys::Used;
 use crate::live::Hub;
-use crate::metrics::Metrics;
+use crate::metrics::{Metrics, Process};
 use crate::payments::{Gateway, Payments};
 use crate::peer::{Network, Peer, Shares};
 use crate::plans::geometry::Geometries;
@@ -98,6 +98,8 @@ pub struct Config {
     pub sends_letters: bool,
     /// Whether a gateway takes text messages.
     pub sends_texts: bool,
+    /// What the metrics say about the process.
+    pub process: Process,
     /// How notifications are sent.
     pub push: Push,
     /// Networks that webhooks may be sent to although they are private, or without TLS.
@@ -149,6 +151,7 @@ impl Config {
             ticket_fonts: None,
             sends_letters: false,
             sends_texts: false,
+            process: Process::default(),
             push: Push::default(),
             webhook_networks: Vec::new(),
             trace_one_in: None,
@@ -264,7 +267,7 @@ impl App {
         let start = draw() as u64;
         let app = Self(Arc::new(Inner {
             tokens,
-            metrics: Metrics::default(),
+            metrics: Metrics::new(),
             hub,
             search,
             geometries: Geometries::default(),

@@ -18,6 +18,7 @@ use utoipa::ToSchema;
 use crate::action::Action;
 use crate::app::App;
 use crate::idempotency::Marked;
+use crate::metrics::{Figures, Traffic};
 use crate::problem::{Kind, Problem};
 use crate::reading::{Id, Reading};
 use crate::reply::Reply;
@@ -77,6 +78,9 @@ pub(crate) struct ThisNodeJson {
     sockets: u64,
     /// Requests answered since the node started.
     requests: u64,
+    /// Missing if the node runs an older version.
+    #[schema(required = false)]
+    traffic: Traffic,
 }
 
 /// What one node asks another for an operator.
@@ -110,6 +114,7 @@ pub(crate) struct ClusterJson {
     epoch: u64,
     nodes: Vec<NodeJson>,
     this_node: ThisNodeJson,
+    figures: Figures,
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -209,6 +214,7 @@ fn of_this_node(app: &App) -> ThisNodeJson {
         draining: app.is_draining(),
         sockets: app.hub.sockets() as u64,
         requests: app.metrics.answered(),
+        traffic: app.metrics.traffic(),
     }
 }
 
@@ -230,6 +236,17 @@ pub(crate) async fn ask(app: &App, node: u64, question: Question) -> Option<Valu
     serde_json::from_slice(&answer).ok()
 }
 
+/// The other members as this node knows them, and whether each answers it.
+pub(crate) async fn peers(app: &App) -> Vec<(Member, bool)> {
+    let status = app.cluster.status();
+    let others = status.members.into_iter().filter(|member| member.id != status.id);
+    join_all(others.map(|member| async move {
+        let answers = ask(app, member.id, Question::Look).await.is_some();
+        (member, answers)
+    }))
+    .await
+}
+
 #[utoipa::path(get, path = "/api/v1/cluster", tag = "Cluster", summary = "Get the cluster's status",
     description = "Includes what each node reports about itself.",
     responses((status = 200, description = "The cluster", body = ClusterJson)))]
@@ -237,6 +254,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<R
     reading.caller.must_have(&[Scope::Cluster])?;
     let members = app.cluster.members().await;
     let said = join_all(members.iter().map(|member| ask(&app, member.id, Question::Look))).await;
+    let figures = app.metrics.figures(&app).await;
     let status = app.cluster.status();
     // Let go of before the next look: a value made within the literal would be kept until its end.
     let epoch = app.cluster.state().meta().epoch;
@@ -249,6 +267,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<R
         epoch,
         nodes: members.into_iter().zip(said).map(|(member, says)| node(member, status.leader, says)).collect(),
         this_node: of_this_node(&app),
+        figures,
     };
     Ok(Reply::ok(&body)?.at(body.applied))
 }

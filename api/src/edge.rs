@@ -86,6 +86,7 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
     });
     let mut has_it = false;
     if let Some(problem) = problem_of(&mut response) {
+        app.metrics.refusal(problem.kind());
         let allow = response.headers_mut().remove(header::ALLOW);
         response = problem.write(&id);
         if let Some(allow) = allow {

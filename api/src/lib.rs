@@ -135,9 +135,10 @@ use axum::http::{Request, Response};
 use tokio::net::TcpListener;
 
 pub use app::{Config, WallClock};
-pub use certificate::TlsFiles;
+pub use certificate::{TlsFiles, certificate_objection, certificates_expire_at_s};
 pub use error::Error;
 pub use letters::{LOGO_ID, QR_ID, Written, held_until};
+pub use metrics::Process;
 pub use peer::Network;
 pub use push::{Endpoint, Notification, Push};
 pub use queues::draw::{places as drawn_places, seed_hash};
@@ -185,6 +186,11 @@ impl Api {
     /// Has `readyz` answer 503 from now on, so that load balancers turn away before the node stops.
     pub fn drain(&self) {
         self.app.stopping.store(true, Ordering::Relaxed);
+    }
+
+    /// Whether `readyz` answers 200.
+    pub fn is_ready(&self) -> bool {
+        operation::why_not_ready(&self.app, &self.app.cluster.status()).is_empty()
     }
 
     /// Whether new showtimes and seating plans are refused because memory runs out.

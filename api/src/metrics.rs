@@ -1,10 +1,38 @@
-//! Metrics and the page for Prometheus. Every name is in this file, with a sentence about it.
+//! Metrics and the page for Prometheus. Every name is in this file, with a sentence about it. The dashboard and the
+//! alerts that use them are in `deploy/monitoring/`.
+
+mod figures;
+mod recent;
+mod traffic;
 
 use std::fmt::Write;
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use raft::Member;
+use tokio::time::Instant;
+
 use crate::app::App;
+use crate::certificate::Certificate;
+use crate::problem::Kind;
+use crate::{cluster, operation};
+pub(crate) use figures::Figures;
+use recent::Recent;
+pub(crate) use traffic::Traffic;
+
+/// What only the process around the API knows. A metric whose value is missing here is left out.
+#[derive(Debug, Clone, Default)]
+pub struct Process {
+    /// The program's version, as `usher --version` prints it.
+    pub version: Option<String>,
+    /// The data folder, whose disk is measured.
+    pub data_folder: Option<PathBuf>,
+    /// The memory that the node may use.
+    pub memory_limit_bytes: Option<u64>,
+    /// Certificates that were read at the start: what each is for, and when it expires, in seconds since 1970.
+    pub certificates: Vec<(&'static str, u64)>,
+}
 
 /// Upper bounds of the request-time histogram, in µs.
 const BOUNDS_US: [u64; 12] =
@@ -42,10 +70,21 @@ struct Requests {
     time_us: AtomicU64,
 }
 
+impl Requests {
+    fn with_status(&self, status: u16) -> u64 {
+        STATUSES.iter().zip(&self.by_status).find(|(known, _)| **known == status).map_or(0, |(_, count)| get(count))
+    }
+}
+
 /// Counters of the edge. Those of the cluster are asked of it.
-#[derive(Default)]
 pub(crate) struct Metrics {
+    started: Instant,
     requests: [Requests; CLASSES],
+    /// In the order of [`Kind::ALL`].
+    refusals: [AtomicU64; Kind::ALL.len()],
+    figures: Recent<Figures>,
+    /// The other members, and whether each answers.
+    peers: Recent<Vec<(Member, bool)>>,
     /// Connections open now.
     pub(crate) connections: AtomicU64,
     /// Connections closed because their address had as many as it may.
@@ -57,6 +96,36 @@ pub(crate) struct Metrics {
 }
 
 impl Metrics {
+    pub(crate) fn new() -> Self {
+        Self {
+            started: Instant::now(),
+            requests: Default::default(),
+            refusals: std::array::from_fn(|_| AtomicU64::new(0)),
+            figures: Recent::default(),
+            peers: Recent::default(),
+            connections: AtomicU64::new(0),
+            connections_refused: AtomicU64::new(0),
+            panics: AtomicU64::new(0),
+        }
+    }
+
+    /// Counts a request that ended in a problem.
+    pub(crate) fn refusal(&self, kind: Kind) {
+        if let Some(count) = self.refusals.get(kind as usize) {
+            count.fetch_add(1, Ordering::Relaxed);
+        }
+    }
+
+    /// Every problem's code, and how often it was answered.
+    fn refusals(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        Kind::ALL.iter().map(|kind| kind.row().code).zip(self.refusals.iter().map(get))
+    }
+
+    /// The box office in numbers.
+    pub(crate) async fn figures(&self, app: &App) -> Figures {
+        self.figures.get(Figures::count(app)).await
+    }
+
     /// Counts a request.
     pub(crate) fn request(&self, class: Class, status: u16, took: Duration) {
         let Some(requests) = self.requests.get(class as usize) else { return };
@@ -74,9 +143,11 @@ impl Metrics {
         self.requests.iter().flat_map(|requests| &requests.by_status).map(get).sum()
     }
 
-    /// Writes the page.
-    pub(crate) fn write(&self, app: &App) -> String {
-        let mut page = Page(String::with_capacity(16 * 1024));
+    /// Writes the page. Takes up to a second while a peer does not answer.
+    pub(crate) async fn write(&self, app: &App) -> String {
+        let peers = self.peers.get(cluster::peers(app)).await;
+        let figures = self.figures(app).await;
+        let mut page = Page(String::with_capacity(32 * 1024));
         self.write_requests(&mut page);
         page.one("usher_http_connections", "gauge", "Connections currently open.", get(&self.connections));
         let refused = "Connections closed at once because their address had reached its limit.";
@@ -84,15 +155,17 @@ impl Metrics {
         page.one("usher_http_panics_total", "counter", "Requests whose handler panicked.", get(&self.panics));
         let shortcuts = "Requests for a position in a queue that were answered by the fast path.";
         page.one("usher_queue_shortcuts_total", "counter", shortcuts, get(&self.queue_shortcuts));
-        let name = "usher_rate_limited_total";
-        page.head(name, "counter", "Requests refused by the limits in [rates].");
-        for (limit, refused) in app.rates.refused() {
-            page.line(name, &format!("{{limit=\"{limit}\"}}"), refused);
-        }
+        let limited = "Requests refused by the limits in [rates].";
+        page.by("usher_rate_limited_total", "counter", limited, "limit", app.rates.refused());
+        let refusals = "Requests that ended in a problem, by the problem's code.";
+        page.by("usher_refusals_total", "counter", refusals, "reason", self.refusals());
         write_live(&mut page, app);
         write_search(&mut page, app);
         write_raft(&mut page, app);
         write_state(&mut page, app);
+        write_figures(&mut page, &figures);
+        write_peers(&mut page, &peers);
+        write_machine(&mut page, app);
         page.0
     }
 
@@ -146,6 +219,25 @@ impl Page {
         self.head(name, kind, help);
         self.line(name, "", value);
     }
+    /// A metric with one label, whose values are fixed in the program.
+    fn by(
+        &mut self,
+        name: &str,
+        kind: &str,
+        help: &str,
+        label: &str,
+        values: impl IntoIterator<Item = (&'static str, u64)>,
+    ) {
+        self.head(name, kind, help);
+        for (of, value) in values {
+            self.line(name, &format!("{{{label}=\"{of}\"}}"), value);
+        }
+    }
+}
+
+/// Any text as the value of a label.
+fn escaped(text: &str) -> String {
+    text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n")
 }
 
 fn write_live(page: &mut Page, app: &App) {
@@ -258,6 +350,63 @@ fn write_state(page: &mut Page, app: &App) {
         "1 while the node is shutting down or out of service.",
         u64::from(app.is_draining()),
     );
+    let ready = operation::why_not_ready(app, &status).is_empty();
+    page.one("usher_ready", "gauge", "1 if the node is ready for traffic, as /readyz says.", u64::from(ready));
+    // A node learns the cluster's time from the leader.
+    if status.leader.is_some() {
+        let (wall_ms, cluster_ms) = (app.wall_ms(), app.now_ms());
+        let sign = if wall_ms < cluster_ms { "-" } else { "" };
+        let name = "usher_clock_offset_seconds";
+        page.head(name, "gauge", "How far this machine's clock is ahead of cluster time.");
+        page.text(name, "", &format!("{sign}{}", seconds(wall_ms.abs_diff(cluster_ms).saturating_mul(1_000))));
+    }
+}
+
+fn write_figures(page: &mut Page, figures: &Figures) {
+    let Figures { holds, seats, queues, payments, letters, .. } = figures;
+    page.one("usher_holds_active", "gauge", "Active holds, including reservations.", *holds);
+    let states = [("free", seats.free), ("held", seats.held), ("sold", seats.sold), ("blocked", seats.blocked)];
+    page.by("usher_seats", "gauge", "Seats and places in areas, summed over all showtimes.", "state", states);
+    page.one("usher_queues_open", "gauge", "Queues that people can join.", queues.open);
+    let states = [("waiting", queues.waiting), ("inside", queues.inside)];
+    page.by("usher_queue_people", "gauge", "People who wait in open queues, or whose turn it is.", "state", states);
+    let help = "Open tasks for the payment provider: pending, failing and retried, or stuck until staff decide.";
+    let states = [("pending", payments.pending), ("failing", payments.failing), ("stuck", payments.stuck)];
+    page.by("usher_payment_tasks", "gauge", help, "state", states);
+    let help = "E-mails, text messages and notifications that wait to be sent, or have failed for good.";
+    page.by("usher_letters", "gauge", help, "state", [("waiting", letters.waiting), ("failed", letters.failed)]);
+    let help = "Longest wait among the unsent messages that somebody expects now, such as tickets.";
+    page.one("usher_letters_delay_seconds", "gauge", help, letters.delay_seconds);
+}
+
+fn write_peers(page: &mut Page, peers: &[(Member, bool)]) {
+    let name = "usher_peer_up";
+    page.head(name, "gauge", "1 if another member of the cluster answers this node within a second.");
+    for (peer, is_up) in peers {
+        let labels = format!("{{peer=\"{}\",peer_id=\"{}\"}}", escaped(&peer.address), peer.id);
+        page.line(name, &labels, u64::from(*is_up));
+    }
+}
+
+fn write_machine(page: &mut Page, app: &App) {
+    let process = &app.config.process;
+    if let Some(version) = &process.version {
+        page.head("usher_build_info", "gauge", "Always 1; the label says which program runs.");
+        page.line("usher_build_info", &format!("{{version=\"{}\"}}", escaped(version)), 1);
+    }
+    if let Some(bytes) = process.memory_limit_bytes {
+        page.one("usher_memory_limit_bytes", "gauge", "Memory that the node may use in bytes.", bytes);
+    }
+    if let Some(disk) = process.data_folder.as_ref().and_then(|folder| rustix::fs::statvfs(folder).ok()) {
+        let bytes = |blocks: u64| blocks.saturating_mul(disk.f_frsize);
+        let help = "Space left to the node on the disk of its data folder in bytes.";
+        page.one("usher_disk_free_bytes", "gauge", help, bytes(disk.f_bavail));
+        page.one("usher_disk_size_bytes", "gauge", "Size of that disk in bytes.", bytes(disk.f_blocks));
+    }
+    let for_clients = app.certificate.as_ref().and_then(Certificate::expires_at_s).map(|at_s| ("http", at_s));
+    let all = for_clients.into_iter().chain(process.certificates.iter().copied());
+    let help = "When a certificate in use expires, in seconds since 1970; of a chain, the first to expire.";
+    page.by("usher_certificate_expiry_timestamp_seconds", "gauge", help, "certificate", all);
 }
 
 /// Resident memory, by what Linux says; 0 elsewhere.

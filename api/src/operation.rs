@@ -2,7 +2,7 @@
 
 use axum::extract::State as Shared;
 use axum::http::StatusCode;
-use raft::Role;
+use raft::{Role, Status};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -39,6 +39,14 @@ pub(crate) async fn healthz() -> Result<Reply, Problem> {
         (status = 503, description = "Not ready", body = Readiness)))]
 pub(crate) async fn readyz(Shared(app): Shared<App>) -> Result<Reply, Problem> {
     let status = app.cluster.status();
+    let reasons = why_not_ready(&app, &status);
+    let ready = reasons.is_empty();
+    let code = if ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
+    Ok(Reply::json(code, &Readiness { ready, reasons, secrets: app.tokens.names() })?.at(status.applied))
+}
+
+/// Empty if the node is ready for traffic.
+pub(crate) fn why_not_ready(app: &App, status: &Status) -> Vec<&'static str> {
     let mut reasons = Vec::new();
     if app.is_draining() {
         reasons.push("draining");
@@ -56,14 +64,12 @@ pub(crate) async fn readyz(Shared(app): Shared<App>) -> Result<Reply, Problem> {
             }
         }
     }
-    let ready = reasons.is_empty();
-    let code = if ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
-    Ok(Reply::json(code, &Readiness { ready, reasons, secrets: app.tokens.names() })?.at(status.applied))
+    reasons
 }
 
 #[utoipa::path(get, path = "/metrics", tag = "Operation", summary = "Get metrics for Prometheus",
     responses((status = 200, description = "Metrics in the Prometheus text format", body = String,
             content_type = "text/plain")))]
 pub(crate) async fn metrics(Shared(app): Shared<App>) -> Reply {
-    Reply::bytes("text/plain; version=0.0.4; charset=utf-8", app.metrics.write(&app).into())
+    Reply::bytes("text/plain; version=0.0.4; charset=utf-8", app.metrics.write(&app).await.into())
 }

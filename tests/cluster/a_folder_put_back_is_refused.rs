@@ -39,6 +39,8 @@ async fn until_it_is_emptied() {
         cluster.node(number).ended(PATIENCE).await;
         std::fs::remove_dir_all(&data).unwrap();
         std::fs::rename(&old, &data).unwrap();
+        let before = cluster.node(number).log_text().len();
+        let says_ready = |node: &Node| node.log_text()[before..].contains("the node is ready");
         for _ in 0..2 {
             cluster.node(number).start();
             cluster.node(number).answers("/healthz", PATIENCE).await;
@@ -46,6 +48,7 @@ async fn until_it_is_emptied() {
             assert!(cluster.node(number).log_text().contains("restored to an earlier state"));
             buyers.acknowledge(20, PATIENCE).await;
             cluster.node(number).kill();
+            assert!(!says_ready(cluster.node(number)), "a damaged node logs that it is ready");
         }
 
         // As the manual says.
@@ -56,6 +59,8 @@ async fn until_it_is_emptied() {
         cluster.node(number).answers("/healthz", PATIENCE).await;
         cluster.join(other, number).await;
         cluster.node(number).answers("/readyz", PATIENCE).await;
+        until("it logs that it is ready", PATIENCE, async || says_ready(&cluster.nodes[number - 1]).then_some(()))
+            .await;
     }
     buyers.stop().await.check(&mut cluster).await;
 }

@@ -274,8 +274,9 @@ impl Cluster {
         let out = self.cli(at, arguments).await;
         let (printed, told) = (String::from_utf8_lossy(&out.stdout), String::from_utf8_lossy(&out.stderr));
         assert!(out.status.success(), "usher {arguments:?}: {}\n{printed}\n{told}", out.status);
-        let last = printed.lines().rev().find_map(|l| serde_json::from_str(l).ok());
-        last.or_else(|| serde_json::from_str(&printed).ok()).unwrap_or(Value::Null)
+        // The whole first: a line of it may be a number, which is JSON too.
+        let whole = serde_json::from_str(&printed).ok();
+        whole.or_else(|| printed.lines().rev().find_map(|l| serde_json::from_str(l).ok())).unwrap_or(Value::Null)
     }
 
     /// Lets a node that runs and is new join through another, and vote.

@@ -29,6 +29,7 @@ mod lists;
 mod live;
 mod merchants;
 mod messages;
+mod metrics;
 mod moving;
 mod openid;
 mod outbox;

@@ -35,13 +35,13 @@ fn listen(call: &Call<'_>) -> Result<Heard, Unheard> {
     Ok(Heard::Command(organization, Box::new(Command::ReportPayment(Box::new(report)))))
 }
 
-struct Shop {
-    node: Node,
-    house: House,
+pub(crate) struct Shop {
+    pub(crate) node: Node,
+    pub(crate) house: House,
 }
 
 impl Shop {
-    async fn open(clock: Arc<dyn raft::Clock>) -> Self {
+    pub(crate) async fn open(clock: Arc<dyn raft::Clock>) -> Self {
         let least_amount = vec![Money { amount: 50, currency: "EUR".parse().unwrap() }];
         let payments = Payments { method: "mock".into(), listen: Arc::new(listen), least_amount, is_test: false };
         let node = Node::start_with(clock, Some(payments)).await;
@@ -72,7 +72,7 @@ impl Shop {
 
 const HOOK: &str = "/api/v1/payments/webhook";
 
-fn by_provider(hold: &Value) -> Value {
+pub(crate) fn by_provider(hold: &Value) -> Value {
     json!({"holds": [id(hold)], "buyer": {"name": "Ada", "email": "ada@example.com"},
         "payment": {"method": "mock", "return_url": "http://localhost/done"}})
 }

@@ -209,6 +209,11 @@ fn dispatch(cli: Cli) -> anyhow::Result<()> {
     }
 }
 
+/// The version that `usher --version` prints.
+pub(crate) fn version() -> Option<String> {
+    Cli::command().get_version().map(str::to_owned)
+}
+
 /// Reads a node's configuration, with overrides from the environment.
 pub(crate) fn read_config(file: &std::path::Path) -> anyhow::Result<Config> {
     Ok(config::load(file, std::env::vars())?)

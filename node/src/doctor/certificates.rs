@@ -1,18 +1,13 @@
-//! Certificates: whether the node can use them, and for how long they are good yet. When they end is not parsed here: rustls is
-//! asked whether it would take each at some moment, and says what it objects to.
+//! Certificates: whether the node can use them, and for how much longer.
 
 use std::path::Path;
-use std::sync::Arc;
 use std::time::Duration;
 
 use client::timestamp;
 use raft::{Clock as _, SystemClock};
-use tokio_rustls::rustls::client::WebPkiServerVerifier;
-use tokio_rustls::rustls::client::danger::ServerCertVerifier as _;
-use tokio_rustls::rustls::crypto::aws_lc_rs;
+use tokio_rustls::rustls::CertificateError;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
-use tokio_rustls::rustls::{CertificateError, Error, RootCertStore};
+use tokio_rustls::rustls::pki_types::{CertificateDer, UnixTime};
 
 use super::Finding;
 use crate::config::Config;
@@ -71,19 +66,12 @@ fn lasts(file: &Path, now: Duration, remedy: &str) -> Finding {
 
 /// Why a certificate is not good at a moment, as far as that is a matter of time.
 fn objection(certificate: &CertificateDer<'_>, at: Duration) -> Option<String> {
-    let mut roots = RootCertStore::empty();
-    // It only has to hold one: a certificate's time is looked at before its issuer.
-    roots.add(certificate.clone()).ok()?;
-    let provider = Arc::new(aws_lc_rs::default_provider());
-    let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider).build().ok()?;
-    let anybody = ServerName::try_from("any.example").ok()?;
-    let at = UnixTime::since_unix_epoch(at);
     let moment = |time: UnixTime| timestamp(time.as_secs().saturating_mul(1_000));
-    match verifier.verify_server_cert(certificate, &[], &anybody, &[], at) {
-        Err(Error::InvalidCertificate(CertificateError::ExpiredContext { not_after, .. })) => {
+    match api::certificate_objection(certificate, at) {
+        Some(CertificateError::ExpiredContext { not_after, .. }) => {
             Some(format!("is valid only until {}", moment(not_after)))
         }
-        Err(Error::InvalidCertificate(CertificateError::NotValidYetContext { not_before, .. })) => {
+        Some(CertificateError::NotValidYetContext { not_before, .. }) => {
             Some(format!("is not valid before {}", moment(not_before)))
         }
         _ => None,

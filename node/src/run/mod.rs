@@ -38,6 +38,8 @@ pub(crate) use neighbours::neighbours;
 const CANNOT_GO_ON: i32 = 6;
 /// Threads that block in the kernel are left behind after this.
 const THREADS_END_WITHIN: Duration = Duration::from_millis(500);
+/// How often a node that has not been ready yet checks whether it is.
+const READY_CHECK_EVERY: Duration = Duration::from_millis(100);
 
 /// Runs a node until it is asked to stop.
 pub(crate) fn run(config: &Config, how: NodeArgs) -> anyhow::Result<()> {
@@ -87,8 +89,9 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
     let api = Api::new(api::Config { payments, stripe, ..api_config(config, secrets) }, cluster.clone())?;
     let listen = config.http.listen;
     let listener = TcpListener::bind(listen).await.with_context(|| format!("http.listen = {listen}"))?;
-    tracing::info!(http = %listen, peers = %config.peers.listen, "the node is ready");
+    tracing::info!(http = %listen, peers = %config.peers.listen, "the node is listening");
     let duties = Tasks::default();
+    duties.spawn(say_when_ready(api.clone()));
     if let Some(provider) = provider {
         duties.spawn(provider.work(cluster.clone()));
     }
@@ -128,6 +131,14 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
             Ok(())
         }
     }
+}
+
+/// Logs the first moment at which `readyz` answers 200. For a damaged node it never comes.
+async fn say_when_ready(api: Api) {
+    while !api.is_ready() {
+        tokio::time::sleep(READY_CHECK_EVERY).await;
+    }
+    tracing::info!("the node is ready");
 }
 
 /// Backups that a crash kept from being sent; they may be as large as all data.
@@ -201,6 +212,18 @@ fn options(config: &Config, secrets: &Secrets) -> anyhow::Result<Options> {
     Ok(options)
 }
 
+/// What the metrics say about this process.
+fn process(config: &Config) -> api::Process {
+    let files = [("peers", &config.peers.tls_cert), ("peers_ca", &config.peers.tls_ca)];
+    let certificates = files.into_iter().filter_map(|(name, file)| Some((name, api::certificates_expire_at_s(file)?)));
+    api::Process {
+        version: crate::cli::version(),
+        data_folder: Some(config.node.data_dir.clone()),
+        memory_limit_bytes: Some(Limit::of(&config.memory).bytes).filter(|bytes| *bytes < u64::MAX),
+        certificates: certificates.collect(),
+    }
+}
+
 fn api_config(config: &Config, secrets: &Secrets) -> api::Config {
     let mut api = api::Config::new(config.public_urls(), secrets.newest.as_bytes());
     api.former_secrets.clone_from(&secrets.former);
@@ -225,6 +248,7 @@ fn api_config(config: &Config, secrets: &Secrets) -> api::Config {
     api.ticket_fonts = (!fonts.as_os_str().is_empty()).then(|| fonts.clone());
     api.sends_letters = !config.mail.server.is_empty();
     api.sends_texts = !config.sms.url.is_empty();
+    api.process = process(config);
     let config::Push { contact, services } = config.push.clone();
     api.push = api::Push { services, contact };
     api.webhook_networks = config.webhooks.networks();
