@@ -4778,6 +4778,7 @@ export interface components {
             committed: number;
             /** Format: int64 */
             epoch: number;
+            figures: components["schemas"]["ClusterFigures"];
             id: string;
             /** @description ID of the leader, as far as this node knows. */
             leader?: string | null;
@@ -4785,6 +4786,21 @@ export interface components {
             /** Format: int64 */
             term: number;
             this_node: components["schemas"]["ThisNode"];
+        };
+        /** @description Totals over all organizations, up to half a second old. */
+        ClusterFigures: {
+            at: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description Holds that are active, including reservations.
+             */
+            holds: number;
+            letters: components["schemas"]["LetterFigures"];
+            /** Format: int64 */
+            orders: number;
+            payments: components["schemas"]["PaymentFigures"];
+            queues: components["schemas"]["QueueFigures"];
+            seats: components["schemas"]["SeatFigures"];
         };
         /** @description A member of the cluster. Node IDs are strings because they exceed what some languages can store in a number. */
         ClusterNode: {
@@ -5753,6 +5769,21 @@ export interface components {
         LeaderJson: {
             leader: string;
         };
+        /** @description E-mails, text messages and notifications that have not been sent. */
+        LetterFigures: {
+            /**
+             * Format: int64
+             * @description The longest wait among those that somebody expects now, such as tickets. 0 if nothing is set up to send them.
+             */
+            delay_seconds: number;
+            /**
+             * Format: int64
+             * @description No longer retried. They are kept for 30 days.
+             */
+            failed: number;
+            /** Format: int64 */
+            waiting: number;
+        };
         LetterJson: {
             at: components["schemas"]["Time"];
         };
@@ -5938,6 +5969,24 @@ export interface components {
         };
         NodeIdJson: {
             id: string;
+        };
+        /** @description What a node has answered since it started. Subtract two readings to get rates. */
+        NodeTraffic: {
+            /** @description Upper bounds of the buckets in `hold_times` and `order_times`, in microseconds. The last bucket has no bound. */
+            bounds_us: number[];
+            hold_times: number[];
+            /**
+             * Format: int64
+             * @description Requests for a hold that succeeded.
+             */
+            holds: number;
+            order_times: number[];
+            /** @description Requests that ended in a problem, by its `code`. */
+            refusals: {
+                [key: string]: number;
+            };
+            /** Format: int64 */
+            uptime_ms: number;
         };
         /**
          * @description How seats are numbered, seen facing the stage. `plain`: 1 2 3 4 5 6. `right_to_left`: 6 5 4 3 2 1. `odd_even`: from both ends inwards, 1 3 5 6 4 2. `centre_out`: from the middle outwards, 5 3 1 2 4 6.
@@ -6356,6 +6405,21 @@ export interface components {
             /** @description For the provider: the payment token that the buyer's browser received, if any; otherwise the buyer pays on the provider's page. */
             token?: string | null;
         };
+        /** @description Open tasks for the payment provider. */
+        PaymentFigures: {
+            /**
+             * Format: int64
+             * @description In trouble, and still being retried.
+             */
+            failing: number;
+            /** Format: int64 */
+            pending: number;
+            /**
+             * Format: int64
+             * @description No longer retried: staff must decide.
+             */
+            stuck: number;
+        };
         /**
          * @description How a payment at the box office was made.
          * @enum {string}
@@ -6695,6 +6759,21 @@ export interface components {
             seed?: string | null;
             /** @description SHA-256 of the seed's text. */
             seed_hash: string;
+        };
+        /** @description The queues that take people. */
+        QueueFigures: {
+            /**
+             * Format: int64
+             * @description People whose turn it is.
+             */
+            inside: number;
+            /** Format: int64 */
+            open: number;
+            /**
+             * Format: int64
+             * @description People who have not been admitted yet.
+             */
+            waiting: number;
         };
         QueueSettings: {
             /** @default false */
@@ -7094,6 +7173,17 @@ export interface components {
             partial: boolean;
             /** @description Number of matching events on all pages. */
             total: number;
+        };
+        /** @description Seats and places in areas, of past showtimes too. */
+        SeatFigures: {
+            /** Format: int64 */
+            blocked: number;
+            /** Format: int64 */
+            free: number;
+            /** Format: int64 */
+            held: number;
+            /** Format: int64 */
+            sold: number;
         };
         Seats: {
             /**
@@ -7624,6 +7714,8 @@ export interface components {
              * @description Size of its copy of the state on disk.
              */
             state_bytes: number;
+            /** @description Missing if the node runs an older version. */
+            traffic?: components["schemas"]["NodeTraffic"];
             version: string;
         };
         /** @description A ticket for one place at one showtime. */
