@@ -9,6 +9,7 @@
 //! | `traces/` | traces for an OpenTelemetry collector |
 //! | `client/` | asking a cluster over HTTP, and telling what came of it (a crate) |
 //! | `watch/` `doctor/` | what `usher watch` and `doctor` do; `demo`, `bench` and `mock-psp` are in `tests/lab` (a crate) |
+//! | `top/` `terminal` | what `usher top` does; the terminal that it and `watch` draw on |
 //! | `sync_file_range` `batch_scheduling` `host_names` | those with `unsafe`: a system call that must not be there; one that no crate has; looking up hosts in a static program |
 
 mod batch_scheduling;
@@ -22,6 +23,8 @@ mod push;
 mod run;
 mod sms;
 mod sync_file_range;
+mod terminal;
+mod top;
 mod traces;
 mod watch;
 mod webhooks;

@@ -244,7 +244,7 @@ async fn join(config: &Path, learner: bool, globals: &Globals) -> anyhow::Result
 async fn status(globals: &Globals) -> anyhow::Result<()> {
     let mut status = globals.rest().get("/api/v1/cluster").await?;
     for node in status.get_mut("nodes").and_then(Value::as_array_mut).into_iter().flatten() {
-        let state = state(node);
+        let state = node_state(node);
         if let Value::Object(node) = node {
             node.insert("state".to_owned(), state.into());
         }
@@ -260,7 +260,7 @@ async fn status(globals: &Globals) -> anyhow::Result<()> {
 }
 
 /// A node's state as it reports it; its role comes from the membership, even if the node is down.
-fn state(node: &Value) -> &'static str {
+pub(crate) fn node_state(node: &Value) -> &'static str {
     let says = |name: &str| node.pointer(&format!("/says/{name}"));
     match node.get("says") {
         // A server of a version that did not ask.
@@ -324,7 +324,7 @@ mod tests {
             (json!({"role": "follower", "says": {"role": "damaged", "damaged": "why", "draining": false}}), "damaged"),
             (json!({"role": "follower"}), "unknown"),
         ] {
-            assert_eq!(state(&node), is, "{node}");
+            assert_eq!(node_state(&node), is, "{node}");
         }
     }
 }

@@ -30,8 +30,9 @@ use lab::mock_psp::{self, MockPspArgs};
 use crate::config::{self, Config, Log};
 use crate::doctor::{self, DoctorArgs};
 use crate::run;
+use crate::top::{self, TopArgs};
 use crate::watch::{self, WatchArgs};
-pub(crate) use cluster::local_address;
+pub(crate) use cluster::{local_address, node_state};
 
 /// A box office that cannot oversell: server, command line, demo and benchmarks in one program.
 #[derive(Debug, Parser)]
@@ -131,6 +132,8 @@ enum Command {
     Payments(payments::PaymentsCommand),
     /// Show a live seat map in the terminal.
     Watch(WatchArgs),
+    /// Show the whole cluster live in the terminal: nodes, sales, refusals, latency, queues and what is in trouble.
+    Top(TopArgs),
     /// Run a mock payment provider that moves no money, for the demo and for tests.
     MockPsp(MockPspArgs),
     /// Benchmark a cluster with a box office's workload, and check every response.
@@ -186,6 +189,7 @@ fn dispatch(cli: Cli) -> anyhow::Result<()> {
         Command::Doctor(args) => block_on(doctor::run(args, &globals)),
         Command::Ping => block_on(ping::run(&globals)),
         Command::Watch(args) => block_on(watch::run(args, &globals)),
+        Command::Top(args) => block_on(top::run(args, &globals)),
         Command::Bench(args) => block_on(bench::run(*args, globals.key.clone(), globals.output())),
         Command::Cluster(command) => block_on(cluster::run(command, &globals)),
         Command::Plan(command) => block_on(plans::plan(command, &globals)),

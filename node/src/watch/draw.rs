@@ -4,40 +4,18 @@ use std::fmt::Write as _;
 
 use anyhow::bail;
 use client::{items, text};
-use rustix::termios::tcgetwinsize;
 use serde_json::Value;
 
 use super::follow::Map;
+use crate::terminal::{GREEN, GREY, PLAIN, RED, Screen, YELLOW};
 
 /// Characters of free, held, sold and blocked seats.
 const SEATS: [char; 4] = ['·', 'o', '■', 'x'];
-/// Their colors: green, yellow, red, gray.
-const COLORS: [&str; 4] = ["\x1b[32m", "\x1b[33m", "\x1b[31m", "\x1b[90m"];
-const PLAIN: &str = "\x1b[0m";
+/// Their colors.
+const COLORS: [&str; 4] = [GREEN, YELLOW, RED, GREY];
 const BAR_CELLS: usize = 30;
 /// Title, counts, an empty line, the legend.
 const FRAME_LINES: usize = 5;
-
-/// Columns where there is no terminal.
-const FILE_COLUMNS: usize = 200;
-
-/// What is drawn on.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Screen {
-    pub(super) columns: usize,
-    pub(super) lines: usize,
-    pub(super) color: bool,
-}
-
-/// Columns of the terminal, or what fits most files.
-pub(super) fn columns() -> usize {
-    tcgetwinsize(std::io::stdout()).map_or(FILE_COLUMNS, |size| usize::from(size.ws_col).max(40))
-}
-
-/// Lines of the terminal.
-pub(super) fn lines() -> usize {
-    tcgetwinsize(std::io::stdout()).map_or(24, |size| usize::from(size.ws_row)).max(10)
-}
 
 struct Row {
     label: String,

@@ -5,7 +5,6 @@ mod draw;
 mod follow;
 mod socket;
 
-use std::io::{IsTerminal, Write};
 use std::time::Duration;
 
 use anyhow::Context;
@@ -15,7 +14,8 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use crate::cli::Globals;
-use draw::{House, Screen};
+use crate::terminal::{self, Alternate, Screen};
+use draw::House;
 use follow::{Map, Step};
 use socket::Socket;
 
@@ -23,9 +23,6 @@ use socket::Socket;
 const DRAW_EVERY: Duration = Duration::from_millis(100);
 /// Between two attempts to reach the node again.
 const PAUSE: Duration = Duration::from_secs(1);
-/// Into the alternate screen without a cursor, and back.
-const ENTER: &str = "\x1b[?1049h\x1b[?25l\x1b[2J";
-const LEAVE: &str = "\x1b[?25h\x1b[?1049l";
 
 /// `usher watch …`
 #[derive(Debug, Args)]
@@ -40,28 +37,6 @@ pub(crate) struct WatchArgs {
     section: Option<String>,
 }
 
-/// Leaves the alternate screen however the view ends.
-struct Alternate;
-
-impl Alternate {
-    fn enter() -> Self {
-        put(ENTER);
-        Self
-    }
-}
-
-impl Drop for Alternate {
-    fn drop(&mut self) {
-        put(LEAVE);
-    }
-}
-
-fn put(text: &str) {
-    let mut out = std::io::stdout().lock();
-    // Whoever closed the terminal sees nothing anyway.
-    drop(out.write_all(text.as_bytes()).and_then(|()| out.flush()));
-}
-
 /// Shows a showtime until Ctrl-C.
 pub(crate) async fn run(args: WatchArgs, globals: &Globals) -> anyhow::Result<()> {
     let mut rest = globals.rest();
@@ -73,11 +48,10 @@ pub(crate) async fn run(args: WatchArgs, globals: &Globals) -> anyhow::Result<()
     let house = House::read(&geometry, title, args.section.as_deref())?;
     if args.once {
         let map = snapshot(&mut rest, &args.showtime, &house, 0).await?;
-        let screen = Screen { columns: draw::columns(), lines: usize::MAX, color: std::io::stdout().is_terminal() };
-        output.result(&counts(&map), || draw::draw(&house, &map, screen));
+        output.result(&counts(&map), || draw::draw(&house, &map, Screen::scrolling()));
         return Ok(());
     }
-    let live = !output.is_json() && std::io::stdout().is_terminal();
+    let live = !output.is_json() && terminal::is_screen();
     let _alternate = live.then(Alternate::enter);
     let mut signals = StopSignals::listen(false)?;
     tokio::select! {
@@ -165,12 +139,10 @@ async fn follow(showtime: &str, house: &House, globals: &Globals, output: Output
 
 fn show(house: &House, map: &Map, output: Output, live: bool) {
     if live {
-        let screen = Screen { columns: draw::columns(), lines: draw::lines(), color: true };
-        // Each line is cleared to its end, and all below the last: nothing flickers.
-        let text = draw::draw(house, map, screen).replace('\n', "\x1b[K\r\n");
-        put(&format!("\x1b[H{text}\x1b[K\x1b[J"));
+        terminal::redraw(&draw::draw(house, map, Screen::now()));
     } else if output.is_json() {
-        put(&format!("{}\n", counts(map)));
+        // Whoever closed the pipe has read enough.
+        drop(terminal::put(&format!("{}\n", counts(map))));
     } else {
         let [free, held, sold, blocked] = map.counts();
         output.say(format!("index {}: free {free}  held {held}  sold {sold}  blocked {blocked}", map.index));

@@ -1,0 +1,156 @@
+//! `usher top`: the whole cluster on one screen, for the night of an on-sale. It reads `GET /api/v1/cluster` once a
+//! second, and acts through the same calls as `usher cluster`.
+//!
+//! | file | what |
+//! |---|---|
+//! | `source` | asking any node that answers |
+//! | `meter` | rates and latencies, from the counters in successive answers |
+//! | `controls` | what the keys do |
+//! | `draw` | the screen as text |
+
+mod controls;
+mod draw;
+mod meter;
+mod source;
+
+use std::pin::pin;
+use std::time::Duration;
+
+use clap::Args;
+use client::{Failure, StopSignals};
+use futures_util::stream::{self, FuturesUnordered};
+use futures_util::{Stream, StreamExt};
+use serde_json::json;
+use tokio::signal::unix::{SignalKind, signal};
+use tokio::time::{Instant, MissedTickBehavior, interval, interval_at};
+
+use crate::cli::Globals;
+use crate::terminal::{self, Alternate, Key, Keyboard, Screen};
+use controls::{Controls, Step};
+use meter::{Meter, Summary};
+use source::Source;
+
+const EVERY: Duration = Duration::from_secs(1);
+
+/// `usher top …`
+#[derive(Debug, Args)]
+#[command(after_help = "Keys: up and down select a node, d drains it or puts it back into service, t transfers \
+    leadership to it, q quits. Both actions ask first. The API key needs the scope `cluster`. Without a terminal, or \
+    with --json, it prints a line each second.")]
+pub(crate) struct TopArgs {
+    /// Measure for a second, print the screen once and exit.
+    #[arg(long)]
+    once: bool,
+}
+
+/// Shows the cluster until `q` or Ctrl-C.
+pub(crate) async fn run(args: TopArgs, globals: &Globals) -> anyhow::Result<()> {
+    let (mut source, mut meter) = (Source::new(globals.server.clone(), globals.key.clone()), Meter::default());
+    let status = source.status().await?;
+    let first = meter.take(source.address(), &status);
+    let mut summaries = pin!(summaries(source, meter));
+    if args.once {
+        let summary = summaries.next().await.unwrap_or(Ok(first))?;
+        globals.output().result(&json!(summary), || draw::screen(&summary, Duration::ZERO, None, Screen::scrolling()));
+        return Ok(());
+    }
+    let mut signals = StopSignals::listen(false)?;
+    let shown = async {
+        if !globals.json && terminal::is_screen() {
+            show(first, summaries, globals.key.as_deref()).await
+        } else {
+            print(summaries, globals.json).await
+        }
+    };
+    tokio::select! {
+        ended = shown => ended,
+        _ = signals.next() => Ok(()),
+    }
+}
+
+/// A summary each second, or why there is none.
+fn summaries(source: Source, meter: Meter) -> impl Stream<Item = Result<Summary, Failure>> {
+    let mut each = interval_at(Instant::now() + EVERY, EVERY);
+    each.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    stream::unfold((source, meter, each), |(mut source, mut meter, mut each)| async move {
+        each.tick().await;
+        let summary = source.status().await.map(|status| meter.take(source.address(), &status));
+        Some((summary, (source, meter, each)))
+    })
+}
+
+/// Waiting does not help if the key is no longer accepted.
+fn is_final(failure: &Failure) -> bool {
+    matches!(failure, Failure::Refused { status: 401 | 403, .. })
+}
+
+/// A line each second, until nobody reads them.
+async fn print(
+    mut summaries: impl Stream<Item = Result<Summary, Failure>> + Unpin,
+    as_json: bool,
+) -> anyhow::Result<()> {
+    while let Some(summary) = summaries.next().await {
+        let line = match summary {
+            Ok(summary) if as_json => json!(summary).to_string(),
+            Ok(summary) => draw::line(&summary),
+            Err(failure) if is_final(&failure) => return Err(failure.into()),
+            Err(failure) => {
+                client::complain(&format!("no node answers: {failure}"));
+                continue;
+            }
+        };
+        if terminal::put(&format!("{line}\n")).is_err() {
+            break;
+        }
+    }
+    Ok(())
+}
+
+/// The live screen. Keys are handled at once, even while a node keeps an answer waiting.
+async fn show(
+    mut summary: Summary,
+    mut summaries: impl Stream<Item = Result<Summary, Failure>> + Unpin,
+    api_key: Option<&str>,
+) -> anyhow::Result<()> {
+    let mut resized = signal(SignalKind::window_change())?;
+    let mut keyboard = Keyboard::open()?;
+    let _alternate = Alternate::enter();
+    let mut controls = keyboard.is_some().then(Controls::default);
+    let (mut heard, mut ageing) = (Instant::now(), interval(EVERY));
+    let mut acting = FuturesUnordered::new();
+    loop {
+        if let Some(controls) = &mut controls {
+            controls.follow(&summary.nodes);
+        }
+        terminal::redraw(&draw::screen(&summary, heard.elapsed(), controls.as_ref(), Screen::now()));
+        tokio::select! {
+            Some(next) = summaries.next() => match next {
+                Ok(next) => (summary, heard) = (next, Instant::now()),
+                Err(failure) if is_final(&failure) => return Err(failure.into()),
+                // The screen says how old its figures are.
+                Err(_) => {}
+            },
+            key = next_key(keyboard.as_mut()) => {
+                match controls.as_mut().zip(key).map_or(Step::Quit, |(controls, key)| controls.press(key, &summary.nodes)) {
+                    Step::Stay => {}
+                    Step::Quit => return Ok(()),
+                    Step::Act(action) => acting.push(source::act(summary.server.clone(), api_key, action)),
+                }
+            }
+            Some(outcome) = acting.next() => {
+                if let Some(controls) = &mut controls {
+                    controls.finished(outcome);
+                }
+            }
+            _ = resized.recv() => {}
+            _ = ageing.tick() => {}
+        }
+    }
+}
+
+async fn next_key(keyboard: Option<&mut Keyboard>) -> Option<Key> {
+    match keyboard {
+        Some(keyboard) => keyboard.next().await,
+        None => std::future::pending().await,
+    }
+}
