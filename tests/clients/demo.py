@@ -94,8 +94,8 @@ class Demo:
     def __init__(self, folder, nodes=1):
         self.folder = folder
         self.nodes = nodes
-        # Its nodes, their connections to each other, and the payment provider.
-        self.port = free_port((90, *range(1, NODES_MAX), *range(100, 100 + NODES_MAX)))
+        # Its nodes, their connections to each other, the payment provider, and Prometheus.
+        self.port = free_port((90, 91, *range(1, NODES_MAX), *range(100, 100 + NODES_MAX)))
         # By how much its clocks are turned, as faketime has it.
         self.later = None
 

@@ -1,7 +1,7 @@
 //! Programs of others against ours: scripts in `tests/clients` that use libraries of another language, which `.ci/run` puts into
 //! `target/tools`. Deliberately not here: what they check.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
@@ -42,7 +42,8 @@ pub(crate) fn check(lane: &Lane<'_>) -> Result<()> {
         std::fs::remove_dir_all(&template)?;
     }
     SCRIPTS.iter().try_for_each(|script| run(lane, script, Some(&template)))?;
-    generated(lane, &template)
+    generated(lane, &template)?;
+    monitoring(lane, &template)
 }
 
 /// Generated clients. The generator for TypeScript is among the UI's packages.
@@ -53,6 +54,16 @@ fn generated(lane: &Lane<'_>, template: &Path) -> Result<()> {
     }
     ui::install(lane)?;
     run(lane, &script, Some(template))
+}
+
+/// What operators watch: `usher top`, and the metrics, alerts and dashboard in Prometheus.
+fn monitoring(lane: &Lane<'_>, template: &Path) -> Result<()> {
+    run(lane, &Script { file: "tests/clients/top.py", imports: "termios" }, Some(template))?;
+    let script = Script { file: "tests/clients/monitoring.py", imports: "json" };
+    let Some(tools) = step::tool("promtool").zip(step::tool("prometheus")) else {
+        return suite::missing("Prometheus", script.file);
+    };
+    run_with(lane, &script, &<[PathBuf; 2]>::from(tools), Some(template))
 }
 
 /// Payments through a stand-in for Stripe that fails calls at random, so it runs at night.
@@ -66,6 +77,11 @@ pub(crate) fn pods(lane: &Lane<'_>) -> Result<()> {
 }
 
 fn run(lane: &Lane<'_>, script: &Script, template: Option<&Path>) -> Result<()> {
+    run_with(lane, script, &[], template)
+}
+
+/// The script gets the paths of `usher` and of these tools as its arguments.
+fn run_with(lane: &Lane<'_>, script: &Script, tools: &[PathBuf], template: Option<&Path>) -> Result<()> {
     let python = step::tool("python3").context("python3 is not installed")?;
     let import = format!("import {}", script.imports);
     let there = Command::new(&python).args(["-c", &import]).stderr(Stdio::null()).status()?;
@@ -74,7 +90,7 @@ fn run(lane: &Lane<'_>, script: &Script, template: Option<&Path>) -> Result<()> 
     }
     lane.programs()?;
     let mut command = Command::new(python);
-    command.current_dir(step::root()).arg(script.file).arg(usher());
+    command.current_dir(step::root()).arg(script.file).arg(usher()).args(tools);
     command.envs(template.map(|folder| ("USHER_DEMO_TEMPLATE", folder)));
     lane.run(script.file, &mut command, LIMIT)
 }

@@ -5,6 +5,7 @@
 mod clerk;
 mod content;
 mod fill;
+mod monitoring;
 mod posters;
 
 use std::fs;
@@ -19,6 +20,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::local::{self, LocalCluster, Ports, Provider};
+use monitoring::Monitoring;
 
 /// A node that does not answer by then never will.
 const STARTED_WITHIN: Duration = Duration::from_secs(30);
@@ -28,6 +30,8 @@ const STOPPED_WITHIN: Duration = Duration::from_secs(10);
 const PEER_OFFSET: u16 = 100;
 /// The payment provider's port: above all nodes, below their peer ports.
 const PROVIDER_OFFSET: u16 = 90;
+/// The port that is suggested for Prometheus.
+const PROMETHEUS_OFFSET: u16 = 91;
 /// For people who want to try it at once.
 const CARDS: &str = "4242 4242 4242 4242 is accepted, 4000 0000 0000 0002 is declined";
 const NODES_MAX: u16 = 9;
@@ -129,6 +133,8 @@ pub async fn run(args: DemoArgs, output: Output) -> anyhow::Result<()> {
     // So that webhooks can be tried with a server on this machine.
     let settings = provider.for_nodes().section()? + "\n[webhooks]\nallowed_networks = [\"127.0.0.0/8\", \"::1\"]\n";
     let mut cluster = LocalCluster::prepare(&folder, &ports, &settings)?;
+    let addresses: Vec<_> = cluster.nodes.iter().map(local::LocalNode::address).collect();
+    let monitoring = Monitoring::write(&folder, &addresses, args.port + PROMETHEUS_OFFSET)?;
     let mut signals = StopSignals::listen(false)?;
     let set_up = tokio::select! {
         done = set_up(&mut cluster, &mut provider, memory, &args, output) => done,
@@ -136,7 +142,7 @@ pub async fn run(args: DemoArgs, output: Output) -> anyhow::Result<()> {
     };
     let ended = match set_up {
         Ok(memory) => {
-            announce(&cluster, &provider, &memory, output);
+            announce(&cluster, &provider, &memory, &monitoring, output);
             watch_over(&mut cluster, &mut provider, output, signals).await;
             output.say("stopping …");
             Ok(())
@@ -193,7 +199,7 @@ async fn set_up(
     Ok(memory)
 }
 
-fn announce(cluster: &LocalCluster, provider: &Provider, memory: &Memory, output: Output) {
+fn announce(cluster: &LocalCluster, provider: &Provider, memory: &Memory, monitoring: &Monitoring, output: Output) {
     let url = |n: &local::LocalNode| n.address().to_string();
     let nodes: Vec<Value> = cluster
         .nodes
@@ -203,7 +209,7 @@ fn announce(cluster: &LocalCluster, provider: &Provider, memory: &Memory, output
     let key = &memory.key;
     let value = json!({
         "ready": true, "organization": memory.organization, "key": key, "folder": cluster.folder(), "nodes": nodes,
-        "others": memory.others, "payments": provider.told(), "clerk": memory.clerk,
+        "others": memory.others, "payments": provider.told(), "clerk": memory.clerk, "monitoring": monitoring,
     });
     output.result(&value, || {
         let nodes = cluster.nodes.iter().map(|n| {
@@ -215,7 +221,8 @@ fn announce(cluster: &LocalCluster, provider: &Provider, memory: &Memory, output
             "\n{}payments {}   pid {}   test cards: {}\nstaff    {first}/admin   {}, password {}\nAPI key  \
              {key}\n{}folder   {}\n\nBrowse:  {first}/   {first}/docs   {first}/api/v1/events\nTry:     usher --key \
              {key} --server {first} cluster status\n\x20        kill -9 one of the pids: the other nodes keep \
-             selling\n\nReady. Press Ctrl-C to stop.",
+             selling\nWatch:   usher --key {key} --server {first} top\n\x20        {}\n\x20        for Grafana: \
+             GF_PATHS_PROVISIONING={}\n\nReady. Press Ctrl-C to stop.",
             nodes.collect::<String>(),
             provider.for_nodes().provider_url,
             provider.pid().map_or_else(String::new, |p| p.to_string()),
@@ -223,7 +230,9 @@ fn announce(cluster: &LocalCluster, provider: &Provider, memory: &Memory, output
             memory.clerk.email,
             memory.clerk.password,
             others.collect::<String>(),
-            cluster.folder().display()
+            cluster.folder().display(),
+            monitoring.command(),
+            monitoring.folder.join("grafana").display()
         )
     });
 }

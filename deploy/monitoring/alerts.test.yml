@@ -1,0 +1,261 @@
+# Tests of alerts.yml: promtool test rules alerts.test.yml
+# Each case lists everything that fires at a moment, so it also shows that no other alert does.
+rule_files: [alerts.yml]
+evaluation_interval: 30s
+
+tests:
+  - name: one node goes down, and sales go on
+    interval: 1m
+    input_series:
+      - {series: 'up{job="usher", instance="a"}', values: 1x10}
+      - {series: 'up{job="usher", instance="b"}', values: 1 1 0x8}
+      - {series: 'usher_raft_has_leader{job="usher", instance="a"}', values: 1x10}
+      - {series: 'usher_peer_up{job="usher", instance="a", peer="b:8180"}', values: 1 1 0x8}
+    promql_expr_test:
+      - expr: &firing count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="UsherNodeDown", instance="b"}', value: 1}
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="UsherNodeDown", instance="b"}', value: 1}
+          - {labels: '{alertname="UsherPeerUnreachable"}', value: 1}
+
+  - name: the majority is lost, but not while one node knows a leader
+    interval: 1m
+    input_series:
+      - {series: 'usher_raft_has_leader{job="usher", instance="a"}', values: 1 0x9}
+      - {series: 'usher_raft_has_leader{job="usher", instance="b"}', values: 1x4 0x5}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 4m, exp_samples: []}
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="UsherNoLeader"}', value: 1}
+
+  - name: all nodes are down
+    interval: 1m
+    input_series:
+      - {series: 'up{job="usher", instance="a"}', values: 0x5}
+      - {series: 'up{job="usher", instance="b"}', values: 0x5}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="UsherNoLeader"}', value: 1}
+          - {labels: '{alertname="UsherNodeDown", instance="a"}', value: 1}
+          - {labels: '{alertname="UsherNodeDown", instance="b"}', value: 1}
+
+  - name: a drained node is left alone for two hours, a damaged one is not
+    interval: 1m
+    input_series:
+      - {series: 'usher_ready{job="usher", instance="a"}', values: 0x130}
+      - {series: 'usher_draining{job="usher", instance="a"}', values: 1x130}
+      - {series: 'usher_ready{job="usher", instance="b"}', values: 0x10 1x120}
+      - {series: 'usher_draining{job="usher", instance="b"}', values: 0x130}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="UsherNodeNotReady", instance="b"}', value: 1}
+      - {expr: *firing, eval_time: 119m, exp_samples: []}
+      - expr: *firing
+        eval_time: 121m
+        exp_samples:
+          - {labels: '{alertname="UsherNodeLeftDrained", instance="a"}', value: 1}
+
+  - name: a node that was scraped earlier in a rush is not behind, one that stands still is
+    interval: 1m
+    input_series:
+      - {series: 'usher_log_committed_index{job="usher", instance="a"}', values: 50000+60000x10}
+      - {series: 'usher_log_applied_index{job="usher", instance="b"}', values: 0+60000x10}
+      - {series: 'usher_log_applied_index{job="usher", instance="c"}', values: 0x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="UsherNodeBehind", instance="c"}', value: 1}
+
+  - name: a rolling restart is not too many elections
+    interval: 1m
+    input_series:
+      - {series: 'usher_leader_changes_total{job="usher", instance="a"}', values: 0x15 1 2 3x15 4+1x8}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 20m, exp_samples: []}
+      - expr: *firing
+        eval_time: 41m
+        exp_samples:
+          - {labels: '{alertname="UsherLeaderChangesOften"}', value: 1}
+
+  - name: requests fail, not counting /readyz
+    interval: 1m
+    input_series:
+      - {series: 'usher_http_requests_total{job="usher", instance="a", route="read", status="200"}', values: 0+900x30}
+      - {series: 'usher_http_requests_total{job="usher", instance="a", route="operation", status="503"}', values: 0+900x30}
+      - {series: 'usher_http_requests_total{job="usher", instance="a", route="place_hold", status="503"}', values: 0+9x14 226+100x15}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 14m, exp_samples: []}
+      - expr: *firing
+        eval_time: 26m
+        exp_samples:
+          - {labels: '{alertname="UsherRequestsFail"}', value: 1}
+
+  - name: a burst is not an overload
+    interval: 1m
+    input_series:
+      - {series: 'usher_proposals_busy_total{job="usher", instance="a"}', values: 0 5000x10 5000+600x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="UsherOverloaded"}', value: 1}
+
+  - name: holds become slow
+    interval: 1m
+    input_series:
+      - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="0.500000"}', values: 0+1000x10 10900+900x14}
+      - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="1.000000"}', values: 0+1000x25}
+      - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="+Inf"}', values: 0+1000x25}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="UsherHoldsSlow"}', value: 1}
+
+  - name: a request panics
+    interval: 1m
+    input_series:
+      - {series: 'usher_http_panics_total{job="usher", instance="a"}', values: 0 0 1x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="UsherPanics", instance="a"}', value: 1}
+      - {expr: *firing, eval_time: 20m, exp_samples: []}
+
+  - name: payments in trouble are reported once for the cluster
+    interval: 1m
+    input_series:
+      - {series: 'usher_payment_tasks{job="usher", instance="a", state="pending"}', values: 50x20}
+      - {series: 'usher_payment_tasks{job="usher", instance="a", state="failing"}', values: 2x20}
+      - {series: 'usher_payment_tasks{job="usher", instance="b", state="failing"}', values: 2x20}
+      - {series: 'usher_payment_tasks{job="usher", instance="a", state="stuck"}', values: 0x12 1x8}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="UsherPaymentsFailing"}', value: 1}
+          - {labels: '{alertname="UsherPaymentsStuck"}', value: 1}
+    alert_rule_test:
+      - alertname: UsherPaymentsFailing
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: usher, severity: warning}
+            exp_annotations:
+              summary: "usher: tasks for the payment provider keep failing (2)"
+              description: They are still being retried. `usher payments tasks --trouble` shows what the provider says.
+
+  - name: the mail server is away
+    interval: 1m
+    input_series:
+      - {series: 'usher_letters_delay_seconds{job="usher", instance="a"}', values: 0+60x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 15m, exp_samples: []}
+      - expr: *firing
+        eval_time: 22m
+        exp_samples:
+          - {labels: '{alertname="UsherLettersLate"}', value: 1}
+
+  - name: old failures of messages are not news
+    interval: 1m
+    input_series:
+      - {series: 'usher_letters{job="usher", instance="a", state="failed"}', values: 500x70 520x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 65m, exp_samples: []}
+      - expr: *firing
+        eval_time: 75m
+        exp_samples:
+          - {labels: '{alertname="UsherLettersFailing"}', value: 1}
+
+  - name: a disk fills up
+    interval: 1m
+    input_series:
+      - {series: 'usher_disk_size_bytes{job="usher", instance="a"}', values: 100e9x30}
+      - {series: 'usher_disk_free_bytes{job="usher", instance="a"}', values: 20e9x4 5e9x15 524288000x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 4m, exp_samples: []}
+      - expr: *firing
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="UsherDiskLow", instance="a"}', value: 1}
+      - expr: *firing
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="UsherDiskLow", instance="a"}', value: 1}
+          - {labels: '{alertname="UsherDiskNearlyFull", instance="a"}', value: 1}
+    alert_rule_test:
+      - alertname: UsherDiskNearlyFull
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: usher, instance: a, severity: critical}
+            exp_annotations:
+              summary: a has 500MiB of disk left
+              description: The node stops when its disk is full, and the other nodes store just as much. Free some space now.
+
+  - name: one disk is slow
+    interval: 1m
+    input_series:
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="0.050000"}', values: 0+90x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="0.100000"}', values: 0+100x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="+Inf"}', values: 0+100x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="0.050000"}', values: 0+10x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="0.100000"}', values: 0+100x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="+Inf"}', values: 0+100x15}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="UsherDiskSlow", instance="b"}', value: 1}
+
+  - name: memory runs low
+    interval: 1m
+    input_series:
+      - {series: 'usher_memory_limit_bytes{job="usher", instance="a"}', values: 1000x30}
+      - {series: 'usher_memory_bytes{job="usher", instance="a"}', values: 600+10x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 15m, exp_samples: []}
+      - expr: *firing
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="UsherMemoryHigh", instance="a"}', value: 1}
+
+  - name: a certificate has two weeks left after ten minutes, and is renewed
+    interval: 1m
+    input_series:
+      - {series: 'usher_certificate_expiry_timestamp_seconds{job="usher", instance="a", certificate="http"}', values: 1210200x20 9000000x5}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="UsherCertificateExpires", instance="a"}', value: 1}
+      - {expr: *firing, eval_time: 22m, exp_samples: []}
+
+  - name: only the clock that differs from the others is reported
+    interval: 1m
+    input_series:
+      - {series: 'usher_clock_offset_seconds{job="usher", instance="a"}', values: 600x15}
+      - {series: 'usher_clock_offset_seconds{job="usher", instance="b"}', values: 601x15}
+      - {series: 'usher_clock_offset_seconds{job="usher", instance="c"}', values: 540x15}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="UsherClockOff", instance="c"}', value: 1}

@@ -1,0 +1,179 @@
+# Prometheus alert rules for Usher: see ../monitoring.md. Each cluster is one job whose name begins with "usher".
+# "critical" means that sales have stopped or are about to. The tests are in alerts.test.yml.
+groups:
+  - name: usher-cluster
+    rules:
+      - alert: UsherNoLeader
+        expr: max by (job) (usher_raft_has_leader) == 0 or max by (job) (up{job=~"usher.*"}) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }}: no node that can be reached has a leader, so nothing is sold"
+          description: Start the missing nodes and check the network between them. Nothing is lost.
+
+      - alert: UsherNodeDown
+        expr: up{job=~"usher.*"} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer"
+          description: Losing another node may stop sales. Look at its log, then restart or replace it.
+
+      - alert: UsherNodeNotReady
+        expr: usher_ready == 0 unless usher_draining == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is running but not ready"
+          description: Its /readyz says why. Replace a node that is damaged.
+
+      - alert: UsherNodeLeftDrained
+        expr: usher_draining == 1
+        for: 2h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has been out of service for two hours"
+          description: Put it back with `usher cluster drain NODE --undo`.
+
+      - alert: UsherPeerUnreachable
+        expr: count by (job, peer) (usher_peer_up == 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.peer }} cannot be reached by {{ $value }} of the other nodes"
+          description: If that node is running, check firewalls, certificates and the cluster secret.
+
+      # Nodes are scraped at different moments, so a difference in entries would only show how busy the cluster is.
+      - alert: UsherNodeBehind
+        expr: usher_log_applied_index < on (job) group_left () max by (job) (usher_log_committed_index offset 2m)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is minutes behind the cluster"
+          description: Its disk or network is slow. Run `usher doctor` on it.
+
+      - alert: UsherLeaderChangesOften
+        expr: max by (job) (increase(usher_leader_changes_total[15m])) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: the leader has changed more than five times in 15 minutes"
+          description: The cores are overloaded, a disk syncs slowly or the network loses packets. Run `usher doctor`.
+
+  - name: usher-sales
+    rules:
+      # The class "operation" is left out, because /readyz answers 503 on a drained node.
+      - alert: UsherRequestsFail
+        expr: |
+          sum by (job) (rate(usher_http_requests_total{route!="operation", status=~"5.."}[5m]))
+            / sum by (job) (rate(usher_http_requests_total{route!="operation"}[5m])) > 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value | humanizePercentage }} of requests fail"
+          description: The dashboard's refusals by reason show how, and the nodes' logs show why.
+
+      - alert: UsherOverloaded
+        expr: sum by (job) (rate(usher_proposals_busy_total[2m])) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: buyers are turned away because the cluster is overloaded"
+          description: Turn on the showtime's queue or lower its pace.
+
+      - alert: UsherHoldsSlow
+        expr: histogram_quantile(0.99, sum by (job, le) (rate(usher_http_request_seconds_bucket{route="place_hold"}[5m]))) > 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: one hold in a hundred takes more than half a second"
+          description: Look at the disks' sync times and the load on the cores.
+
+      - alert: UsherPanics
+        expr: increase(usher_http_panics_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: a request hit a bug"
+          description: Find "panicked" in the node's log, and report it.
+
+      - alert: UsherPaymentsFailing
+        expr: max by (job) (usher_payment_tasks{state="failing"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: tasks for the payment provider keep failing ({{ $value }})"
+          description: They are still being retried. `usher payments tasks --trouble` shows what the provider says.
+
+      - alert: UsherPaymentsStuck
+        expr: max by (job) (usher_payment_tasks{state="stuck"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: payments or refunds need a decision by staff ({{ $value }})"
+          description: List them with `usher payments tasks --trouble`, then retry or resolve each.
+
+      - alert: UsherLettersLate
+        expr: max by (job) (usher_letters_delay_seconds) > 15 * 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: tickets or other messages have waited for {{ $value | humanizeDuration }}"
+          description: The mail server or gateway is away, slow or puts them off. `usher doctor` tries the mail server.
+
+      - alert: UsherLettersFailing
+        expr: max by (job) (usher_letters{state="failed"}) - max by (job) (usher_letters{state="failed"} offset 1h) > 10
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} messages have failed for good within an hour"
+          description: "`usher mails --failed` says why."
+
+  - name: usher-machines
+    rules:
+      - alert: UsherDiskLow
+        expr: usher_disk_free_bytes / usher_disk_size_bytes < 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left"
+          description: Free some space or use a larger disk.
+
+      - alert: UsherDiskNearlyFull
+        expr: usher_disk_free_bytes < 2^30
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk left"
+          description: The node stops when its disk is full, and the other nodes store just as much. Free some space now.
+
+      - alert: UsherDiskSlow
+        expr: histogram_quantile(0.5, rate(usher_log_sync_seconds_bucket[5m])) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} to sync its log"
+          description: Every sale waits for a sync on a majority of the nodes. Run `usher doctor` on it.
+
+      - alert: UsherMemoryHigh
+        expr: usher_memory_bytes / usher_memory_limit_bytes > 0.7
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory"
+          description: Add memory. From 90 % on (by default), new showtimes and seating plans are refused.
+
+      - alert: UsherCertificateExpires
+        expr: usher_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the certificate {{ $labels.certificate }} expires within two weeks, or has expired"
+          description: Renew it. A node picks up a new http certificate by itself, and the others after a restart.
+
+      # Cluster time follows the clocks very slowly and may differ from all of them, so a node is compared with the others.
+      - alert: UsherClockOff
+        expr: abs(usher_clock_offset_seconds - on (job) group_left () quantile by (job) (0.5, usher_clock_offset_seconds)) > 3
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} away from the other nodes'"
+          description: Run an NTP client on all nodes. Holds are not affected, but tokens and second factors are.

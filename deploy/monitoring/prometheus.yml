@@ -1,0 +1,14 @@
+# Prometheus for a cluster of three nodes: see ../monitoring.md.
+global:
+  scrape_interval: 15s
+  evaluation_interval: 15s
+
+rule_files:
+  - alerts.yml
+
+scrape_configs:
+  # One job for each cluster, with a name that begins with "usher".
+  - job_name: usher
+    static_configs:
+      # Every node's `http.listen`, not the reverse proxy.
+      - targets: ["10.0.0.1:8080", "10.0.0.2:8080", "10.0.0.3:8080"]
