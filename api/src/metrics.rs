@@ -10,6 +10,8 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use booking::webhooks::Off;
+use booking::webhooks::deliveries::DeliveryState;
 use raft::Member;
 use tokio::time::Instant;
 
@@ -52,10 +54,10 @@ macro_rules! classes {
 classes! {
     PlaceHold "place_hold", ChangeHold "change_hold", PlaceOrder "place_order", Read "read", Change "change",
     Seats "seats", Search "search", Live "live", Cluster "cluster", Operation "operation", Other "other",
-    SignIn "sign_in", LookUp "look_up", Queue "queue",
+    SignIn "sign_in", LookUp "look_up", Queue "queue", Feed "feed",
 }
 
-const CLASSES: usize = 14;
+const CLASSES: usize = 15;
 /// Statuses counted apart; the last slot is for all others.
 const STATUSES: [u16; 24] = [
     101, 200, 201, 204, 304, 400, 401, 403, 404, 405, 406, 408, 409, 410, 412, 413, 415, 422, 429, 500, 503, 504, 426,
@@ -106,6 +108,7 @@ impl Metrics {
             connections: AtomicU64::new(0),
             connections_refused: AtomicU64::new(0),
             panics: AtomicU64::new(0),
+            queue_shortcuts: AtomicU64::new(0),
         }
     }
 
@@ -164,6 +167,7 @@ impl Metrics {
         write_raft(&mut page, app);
         write_state(&mut page, app);
         write_figures(&mut page, &figures);
+        write_webhooks(&mut page, app);
         write_peers(&mut page, &peers);
         write_machine(&mut page, app);
         page.0
@@ -377,6 +381,20 @@ fn write_figures(page: &mut Page, figures: &Figures) {
     page.by("usher_letters", "gauge", help, "state", [("waiting", letters.waiting), ("failed", letters.failed)]);
     let help = "Longest wait among the unsent messages that somebody expects now, such as tickets.";
     page.one("usher_letters_delay_seconds", "gauge", help, letters.delay_seconds);
+}
+
+fn write_webhooks(page: &mut Page, app: &App) {
+    let (mut waiting, mut broken) = (0, 0);
+    let state = app.cluster.state();
+    for webhook in state.webhooks() {
+        match webhook.off {
+            None => waiting += u64::from(state.deliveries_count(webhook.id, DeliveryState::Waiting)),
+            Some(Off::Gone | Off::Failing | Off::Behind) => broken += 1,
+            Some(Off::ByStaff) => {}
+        }
+    }
+    page.one("usher_webhook_deliveries_waiting", "gauge", "Changes that wait for webhooks that are on.", waiting);
+    page.one("usher_webhooks_broken", "gauge", "Webhooks that Usher has switched off by itself.", broken);
 }
 
 fn write_peers(page: &mut Page, peers: &[(Member, bool)]) {

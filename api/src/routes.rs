@@ -242,7 +242,7 @@ rows! {
     books::schedule::set                     SELL      Change,
 
     // Other programs.
-    changes::list                            ORDERS    Read,
+    changes::list                            ORDERS    Feed,
     changes::snapshot::read                  ORDERS    Read,
     webhooks::create                         KEYS      Change,
     webhooks::list                           KEYS      Read,

@@ -184,6 +184,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="UsherLettersFailing"}', value: 1}
 
+  - name: a webhook is switched off
+    interval: 1m
+    input_series:
+      - {series: 'usher_webhooks_broken{job="usher", instance="a"}', values: 0x5 1x5}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 4m, exp_samples: []}
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="UsherWebhookBroken"}', value: 1}
+
   - name: a disk fills up
     interval: 1m
     input_series:

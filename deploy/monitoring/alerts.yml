@@ -127,6 +127,14 @@ groups:
           summary: "{{ $labels.job }}: {{ $value }} messages have failed for good within an hour"
           description: "`usher mails --failed` says why."
 
+      - alert: UsherWebhookBroken
+        expr: max by (job) (usher_webhooks_broken) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: a webhook has been switched off, and its program is missing changes"
+          description: "The organization's owner sees why under Webhooks, and can switch it on again or delete it."
+
   - name: usher-machines
     rules:
       - alert: UsherDiskLow

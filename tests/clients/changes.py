@@ -13,7 +13,7 @@ import threading
 from collections.abc import Callable
 from typing import Any
 
-from demo import WITHIN_S, Demo, call, expect, until
+from demo import WITHIN_S, Demo, call, expect, raw, until
 from post import certificate, is_over, restarted
 from standardwebhooks.webhooks import Webhook
 
@@ -121,6 +121,7 @@ def responses_are_judged(demo: Demo, tls: tuple[str, str]) -> None:
         server.answer = lambda _: 410
         order = buy(demo)
         until("the end of the webhook", lambda: server.now().get("disabled_reason") == "gone")
+        expect(True, b"\nusher_webhooks_broken 1\n" in raw("GET", f"{demo.url}/metrics")[2], "the metric")
         server.answer = lambda _: 200
         server.secret = Webhook(demo.staff("POST", f"{server.path}/secret")["secret"])
         demo.staff("PATCH", server.path, {"enabled": True})
