@@ -470,7 +470,7 @@ export interface paths {
         };
         /**
          * List event categories
-         * @description All categories of the events you can list, in alphabetical order.
+         * @description All categories of the events you can list, in alphabetical order. Without `limit`, all are returned.
          */
         get: operations["get_categories"];
         put?: never;
@@ -980,6 +980,26 @@ export interface paths {
          * @description Creates up to 500 showtimes from a rule, from single dates, or both: all or none. Times are local to the showtimes' `zone` (by default the venue's), so 20:00 stays 20:00 when the clocks change. A time that the clocks skip is moved forward, and of a time that occurs twice the first is taken; `adjusted` lists both.
          */
         post: operations["post_events_event_showtimes_series"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/events/{event}/widget": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get what the widget needs to start
+         * @description For published events. Pages of any origin can read the response: it is 403 `cross-origin` unless the event's organization has listed that origin among its sites.
+         */
+        get: operations["get_events_event_widget"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1553,7 +1573,7 @@ export interface paths {
         };
         /**
          * List the e-mails about an order
-         * @description Oldest first, with their delivery state. Kept for 30 days.
+         * @description With their delivery state. Kept for 30 days.
          */
         get: operations["get_orders_order_letters"];
         put?: never;
@@ -1677,7 +1697,7 @@ export interface paths {
         };
         /**
          * List an order's tickets
-         * @description As JSON, or with `Accept: application/pdf` as a PDF of the valid tickets, one on each page; 409 `conflict` if there are none.
+         * @description As JSON, or with `Accept: application/pdf` as a PDF of the valid tickets, one on each page; 409 `conflict` if there are none. Valid tickets have their `code` for their holder and for staff with the scope `sell`.
          */
         get: operations["get_orders_order_tickets"];
         put?: never;
@@ -2054,6 +2074,27 @@ export interface paths {
          * @description Also applies to past showtimes: data older than this is erased at once.
          */
         put: operations["put_organizations_organization_retention"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{organization}/sites": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the sites that may embed the widget */
+        get: operations["get_organizations_organization_sites"];
+        /**
+         * Replace the sites that may embed the widget
+         * @description Pages of these origins can read this organization's published dates and seats, follow them live, and place holds. They get no other access, and none with cookies. The response has the origins as browsers write them, sorted.
+         */
+        put: operations["put_organizations_organization_sites"];
         post?: never;
         delete?: never;
         options?: never;
@@ -2753,7 +2794,7 @@ export interface paths {
         };
         /**
          * List active holds
-         * @description Holds without an order, oldest first.
+         * @description Holds without an order.
          */
         get: operations["get_showtimes_showtime_holds"];
         put?: never;
@@ -2777,7 +2818,7 @@ export interface paths {
         };
         /**
          * List the messages to a showtime's ticket holders
-         * @description Oldest first, with their progress. Reminders and thank-you messages are not included.
+         * @description With their progress. Reminders and thank-you messages are not included.
          */
         get: operations["get_showtimes_showtime_messages"];
         put?: never;
@@ -3244,7 +3285,7 @@ export interface paths {
         };
         /**
          * List pending tasks
-         * @description Your organization's, oldest first.
+         * @description Your organization's.
          */
         get: operations["get_tasks"];
         put?: never;
@@ -3295,6 +3336,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tickets.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Export tickets as CSV
+         * @description Like the export of orders, with one line for each ticket, void ones included. `showtime`, `event` and `place` leave out an order's other tickets; `state` is the order's. `price_minor` includes the ticket's own fees and taxes. `code` needs the scope `sell`.
+         */
+        get: operations["get_tickets_csv"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets/{ticket}": {
         parameters: {
             query?: never;
@@ -3324,7 +3385,7 @@ export interface paths {
         };
         /**
          * List a ticket's scans
-         * @description In the order they were made. A ticket keeps 32 scans; beyond that, the oldest that admitted nobody are dropped first.
+         * @description In the order they were made. A ticket keeps 32 scans; beyond that, the oldest that admitted nobody are dropped first. Without `limit`, all are returned.
          */
         get: operations["get_tickets_ticket_scans"];
         put?: never;
@@ -3603,7 +3664,7 @@ export interface paths {
         };
         /**
          * List vouchers
-         * @description Your organization's, oldest first. A page may have fewer items than `limit`; the list ends when `next_cursor` is null.
+         * @description Your organization's. A page may have fewer items than `limit`; the list ends when `next_cursor` is null.
          */
         get: operations["get_vouchers"];
         put?: never;
@@ -4688,7 +4749,10 @@ export interface components {
             /** @description Send it as `after` next time, also if there were no items. */
             next: string;
         };
-        /** @description A program that acts for users or for itself. */
+        /**
+         * RegisteredClient
+         * @description A program that acts for users or for itself.
+         */
         Client: {
             confidential: boolean;
             created_at: components["schemas"]["Time"];
@@ -6917,7 +6981,10 @@ export interface components {
             verdict: string;
             way: components["schemas"]["Way"];
         };
-        /** @description Codes that replace the authenticator app. Each works once. */
+        /**
+         * RecoveryCodeList
+         * @description Codes that replace the authenticator app. Each works once.
+         */
         RecoveryCodes: {
             recovery_codes: string[];
         };
@@ -7442,6 +7509,11 @@ export interface components {
         SigningKeys: {
             items: components["schemas"]["SigningKey"][];
         };
+        /** @description The websites that may embed the widget. */
+        Sites: {
+            /** @description Each is `http` or `https`, a host and an optional port, without a path or wildcards. */
+            origins: string[];
+        };
         /** @description Attributes for some seats. */
         SpecialBody: {
             /** @description `wheelchair`, `companion`, `restricted_view` or `aisle`. */
@@ -7722,7 +7794,7 @@ export interface components {
         Ticket: {
             /** @description ID of the area; absent for numbered seats. */
             area?: string | null;
-            /** @description The content of its QR code. Only returned for a single ticket, to its holder and to staff who sell. */
+            /** @description The content of its QR code. Only for its holder and staff who sell, and not within an order. */
             code?: string | null;
             /** @description The entrance to use, if the seating plan names one. */
             entrance?: string | null;
@@ -8057,6 +8129,7 @@ export interface components {
             /** @description Name of the section in the seating plans. */
             section: string;
         };
+        /** ViewList */
         Views: {
             /** @description One for each section. */
             views: components["schemas"]["View"][];
@@ -8418,6 +8491,15 @@ export interface components {
         };
         /** @enum {string} */
         Weekday: "mon" | "tue" | "wed" | "thu" | "fri" | "sat" | "sun";
+        /** @description What the widget needs to start. */
+        Widget: {
+            /** @description The organization's colour, `#rrggbb`. */
+            accent?: string | null;
+            /** @description The cluster's public URLs, to try when a node does not answer. */
+            nodes: string[];
+            /** @description The event's title. */
+            title: string;
+        };
         /** @description Use `{{ event }}` for a value, and `{% if reason %}…{% endif %}` for optional parts. */
         Wording: {
             /** @description An HTML page, instead of the text in the standard layout. */
@@ -8579,22 +8661,22 @@ export interface components {
                 "application/json": components["schemas"]["Retention"];
             };
         };
-        /** @description The newest 16 keys */
+        /** @description The sites */
         "200-18": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["TicketKeys"];
+                "application/json": components["schemas"]["Sites"];
             };
         };
-        /** @description Received */
+        /** @description The newest 16 keys */
         "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["TakenJson"];
+                "application/json": components["schemas"]["TicketKeys"];
             };
         };
         /** @description The account */
@@ -8606,8 +8688,17 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description The plan */
+        /** @description Received */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["TakenJson"];
+            };
+        };
+        /** @description The plan */
+        "200-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8616,7 +8707,7 @@ export interface components {
             };
         };
         /** @description The schedule */
-        "200-21": {
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8625,7 +8716,7 @@ export interface components {
             };
         };
         /** @description The briefing */
-        "200-22": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8634,7 +8725,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-23": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8643,7 +8734,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-24": {
+        "200-25": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8652,7 +8743,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-25": {
+        "200-26": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8661,7 +8752,7 @@ export interface components {
             };
         };
         /** @description The subscription */
-        "200-26": {
+        "200-27": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8670,7 +8761,7 @@ export interface components {
             };
         };
         /** @description The notes */
-        "200-27": {
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8679,21 +8770,12 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-28": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Plan"];
-            };
-        };
-        /** @description The views */
         "200-29": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Views"];
+                "application/json": components["schemas"]["Plan"];
             };
         };
         /** @description A page of orders */
@@ -8705,8 +8787,17 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
-        /** @description The webhook */
+        /** @description The views */
         "200-30": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Views"];
+            };
+        };
+        /** @description The webhook */
+        "200-31": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8715,7 +8806,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-31": {
+        "200-32": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8724,7 +8815,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-32": {
+        "200-33": {
             headers: {
                 [name: string]: unknown;
             };
@@ -8939,14 +9030,18 @@ export interface components {
         };
     };
     parameters: {
-        /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+        /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
         "Idempotency-Key": string;
         /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
         "If-Match": string;
         /** @description The `ETag`s that you have */
         "If-None-Match": string;
+        /** @description The solved challenge of a `proof-required` refusal */
+        "X-Altcha": string;
         /** @description Accepted by every operation under `/api/`: answer only once this node has applied that log index. 503 `node-behind` after 2 s. */
         "X-Min-Log-Index": number;
+        /** @description The `token` of a queue ticket */
+        "X-Queue-Ticket": string;
         /** @description Only this action */
         action: string;
         /** @description ID of a user, API key or client */
@@ -9140,7 +9235,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -9187,7 +9282,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9232,7 +9327,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -9256,7 +9351,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9275,7 +9370,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9316,7 +9411,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9335,7 +9430,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9358,7 +9453,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -9376,7 +9471,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9395,7 +9490,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9422,7 +9517,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9445,7 +9540,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9564,7 +9659,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9615,7 +9710,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9634,7 +9729,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -9656,7 +9751,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9807,7 +9902,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -9855,7 +9950,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -9873,7 +9968,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -9980,7 +10075,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10031,7 +10126,7 @@ export interface operations {
             header: {
                 /** @description The cluster's secret */
                 "X-Cluster-Secret": string;
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10058,7 +10153,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10085,7 +10180,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10104,7 +10199,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10122,7 +10217,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10152,7 +10247,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10198,7 +10293,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10224,7 +10319,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10242,7 +10337,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10282,7 +10377,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10296,6 +10391,8 @@ export interface operations {
     get_disputes: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `open`: only those with an undecided dispute */
                 state?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
@@ -10314,7 +10411,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page of orders, oldest first */
+            /** @description A page of orders */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10328,6 +10425,8 @@ export interface operations {
     get_events: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description Only of this organization */
                 organization?: components["parameters"]["organization-2"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
@@ -10361,7 +10460,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10401,7 +10500,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10419,7 +10518,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -10534,7 +10633,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10559,7 +10658,7 @@ export interface operations {
                 preview?: boolean;
             };
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10594,11 +10693,40 @@ export interface operations {
             };
         };
     };
+    get_events_event_widget: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the event */
+                event: components["parameters"]["event"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The widget's settings */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Widget"];
+                };
+            };
+        };
+    };
     "post_gift-balance": {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10625,7 +10753,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10670,7 +10798,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10721,7 +10849,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10782,7 +10910,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10808,7 +10936,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -10825,6 +10953,8 @@ export interface operations {
     get_images: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -10856,7 +10986,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -10864,9 +10994,9 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "image/jpeg": number[];
-                "image/png": number[];
-                "image/webp": number[];
+                "image/jpeg": string;
+                "image/png": string;
+                "image/webp": string;
             };
         };
         responses: {
@@ -10898,7 +11028,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -10940,7 +11070,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -11018,6 +11148,8 @@ export interface operations {
     get_keys: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -11049,7 +11181,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -11076,7 +11208,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11184,7 +11316,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11208,7 +11340,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11290,7 +11422,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -11353,7 +11485,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -11399,7 +11531,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -11444,7 +11576,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11466,7 +11598,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -11527,7 +11659,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11556,6 +11688,8 @@ export interface operations {
     get_orders_order_letters: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -11590,7 +11724,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11608,7 +11742,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11630,7 +11764,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11652,7 +11786,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11674,7 +11808,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11704,7 +11838,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11786,7 +11920,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -11834,7 +11968,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -11858,7 +11992,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11967,7 +12101,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -11997,7 +12131,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12079,7 +12213,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12109,7 +12243,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12168,7 +12302,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12198,7 +12332,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12251,7 +12385,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12271,7 +12405,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -12305,7 +12439,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12354,7 +12488,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12426,7 +12560,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12469,7 +12603,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12485,6 +12619,49 @@ export interface operations {
         };
         responses: {
             200: components["responses"]["200-17"];
+        };
+    };
+    get_organizations_organization_sites: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization-3"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-18"];
+        };
+    };
+    put_organizations_organization_sites: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization-3"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Sites"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-18"];
         };
     };
     get_organizations_organization_templates: {
@@ -12553,7 +12730,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12587,7 +12764,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12679,7 +12856,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12705,7 +12882,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12749,14 +12926,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     "post_organizations_organization_ticket-keys": {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12767,14 +12944,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-18"];
+            201: components["responses"]["200-19"];
         };
     };
     "post_payment-options": {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -12801,7 +12978,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -12813,14 +12990,14 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     post_payments_webhook_organization: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12835,7 +13012,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     get_payouts: {
@@ -12878,14 +13055,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     delete_plans_plan: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -12972,14 +13149,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     "put_report-schedule": {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -12991,7 +13168,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     get_reports: {
@@ -13080,7 +13257,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -13267,7 +13444,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -13286,7 +13463,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -13301,7 +13478,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -13324,7 +13501,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -13343,7 +13520,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -13364,7 +13541,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13448,7 +13625,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13466,7 +13643,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -13576,6 +13753,8 @@ export interface operations {
     get_showtimes_showtime_blocks: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -13610,7 +13789,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13640,7 +13819,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13674,14 +13853,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     put_showtimes_showtime_briefing: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13696,7 +13875,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     "get_showtimes_showtime_door-list": {
@@ -13733,6 +13912,8 @@ export interface operations {
     get_showtimes_showtime_holds: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description Only the hold of the place with this ID */
                 place?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
@@ -13769,7 +13950,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description The `token` of a queue ticket */
+                "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
+                /** @description The solved challenge of a `proof-required` refusal */
+                "X-Altcha"?: components["parameters"]["X-Altcha"];
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13790,6 +13975,8 @@ export interface operations {
     get_showtimes_showtime_messages: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -13824,7 +14011,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13846,7 +14033,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13876,7 +14063,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13909,6 +14096,8 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
+                /** @description The `token` of a queue ticket */
+                "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
             };
@@ -13935,7 +14124,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -13986,7 +14175,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14016,7 +14205,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description The `token` of a queue ticket */
+                "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
+                /** @description The solved challenge of a `proof-required` refusal */
+                "X-Altcha"?: components["parameters"]["X-Altcha"];
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14060,14 +14253,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     post_showtimes_showtime_refunds: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14082,14 +14275,14 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-23"];
+            201: components["responses"]["200-24"];
         };
     };
     post_showtimes_showtime_reseat: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14119,7 +14312,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14141,7 +14334,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14171,7 +14364,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14231,7 +14424,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14275,14 +14468,16 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     post_showtimes_showtime_waitlist: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description The `token` of a queue ticket */
+                "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14304,7 +14499,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -14321,7 +14516,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -14411,7 +14606,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14467,7 +14662,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -14479,14 +14674,14 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     put_stripe_mode: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -14498,14 +14693,14 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     "post_stripe_test-payment": {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -14546,14 +14741,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     put_subscriptions_token: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14568,12 +14763,14 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     get_tasks: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `trouble`: only tasks that fail; they are retried unless `for_good` is set */
                 state?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
@@ -14607,7 +14804,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14637,7 +14834,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14657,6 +14854,46 @@ export interface operations {
                     "application/json": components["schemas"]["Task"];
                 };
             };
+        };
+    };
+    get_tickets_csv: {
+        parameters: {
+            query?: {
+                /** @description Only for this showtime */
+                showtime?: components["parameters"]["showtime"];
+                /** @description Only the current order of this seat; needs `showtime` */
+                place?: components["parameters"]["place"];
+                /** @description Only for this event */
+                event?: components["parameters"]["event-2"];
+                /** @description Only in this state */
+                state?: components["parameters"]["state"];
+                /** @description Part of the buyer's name or e-mail address */
+                buyer?: components["parameters"]["buyer"];
+                /** @description The buyer's whole e-mail address */
+                email?: components["parameters"]["email"];
+                /** @description Part of the staff's note */
+                note?: components["parameters"]["note"];
+                /** @description Placed at this time or later */
+                placed_from?: components["parameters"]["placed_from"];
+                /** @description Placed before this time */
+                placed_until?: components["parameters"]["placed_until"];
+                /** @description With an `updated_at` at or after this time */
+                changed_since?: components["parameters"]["changed_since"];
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-5"];
         };
     };
     get_tickets_ticket: {
@@ -14727,7 +14964,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14789,7 +15026,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -14855,7 +15092,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14877,7 +15114,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -14920,6 +15157,8 @@ export interface operations {
     get_venues: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description Only of this organization */
                 organization?: components["parameters"]["organization-2"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
@@ -14953,7 +15192,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -14993,7 +15232,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15011,7 +15250,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -15049,14 +15288,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     put_venues_venue_notes: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15071,12 +15310,14 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     get_venues_venue_plans: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -15116,7 +15357,7 @@ export interface operations {
                 name?: string;
             };
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15133,8 +15374,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-28"];
-            201: components["responses"]["200-20"];
+            200: components["responses"]["200-29"];
+            201: components["responses"]["200-21"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -15144,7 +15385,7 @@ export interface operations {
                 preview?: components["parameters"]["preview"];
             };
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15159,8 +15400,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-28"];
-            201: components["responses"]["200-20"];
+            200: components["responses"]["200-29"];
+            201: components["responses"]["200-21"];
         };
     };
     get_venues_venue_views: {
@@ -15181,14 +15422,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     put_venues_venue_views: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15203,12 +15444,14 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     get_vouchers: {
         parameters: {
             query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
                 /** @description Only the active voucher with this code */
                 code?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
@@ -15242,7 +15485,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -15261,7 +15504,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -15309,7 +15552,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15327,7 +15570,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -15372,7 +15615,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15390,7 +15633,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -15414,7 +15657,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15432,7 +15675,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -15464,7 +15707,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15512,7 +15755,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path?: never;
@@ -15553,14 +15796,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     delete_webhooks_webhook: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15578,7 +15821,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
                 /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
                 "If-Match"?: components["parameters"]["If-Match"];
@@ -15595,7 +15838,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -15668,7 +15911,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15696,7 +15939,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15722,7 +15965,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. At least 16 characters without a token. */
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
             path: {
@@ -15827,8 +16070,8 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "image/jpeg": number[];
-                    "image/webp": number[];
+                    "image/jpeg": string;
+                    "image/webp": string;
                 };
             };
         };
@@ -15936,7 +16179,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     post_oauth_logout: {
@@ -15952,7 +16195,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     post_oauth_revoke: {
@@ -16010,7 +16253,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     post_oauth_userinfo: {
@@ -16022,11 +16265,11 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/x-www-form-urlencoded": components["schemas"]["UserinfoForm"] | null;
+                "application/x-www-form-urlencoded": components["schemas"]["UserinfoForm"];
             };
         };
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     get_problems_code: {
@@ -16140,7 +16383,9 @@ export interface operations {
         /** @description `List-Unsubscribe=One-Click`, also as `multipart/form-data` */
         requestBody: {
             content: {
-                "application/x-www-form-urlencoded": string;
+                "application/x-www-form-urlencoded": {
+                    "List-Unsubscribe": string;
+                };
             };
         };
         responses: {
