@@ -240,6 +240,12 @@ impl Problem {
             .with("errors", json!([{ "in": part, "pointer": at, "detail": detail }]))
     }
 
+    /// The request has to wait until an upgrade is complete. Not 503: no other node could do better, and a proxy would
+    /// take one node after the other out of service.
+    pub(crate) fn upgrading(detail: &'static str) -> Self {
+        Kind::Conflict.detail(detail).because("UpgradeInProgress")
+    }
+
     fn because(self, reason: &str) -> Self {
         self.with("reason", reasons::code(reason))
     }
@@ -390,8 +396,9 @@ impl From<raft::Error> for Problem {
             raft::Error::Busy { writes_per_s } => Kind::RateLimited
                 .detail("the cluster is overloaded and did not process the request")
                 .limited(Standing { limit: "cluster", requests: writes_per_s, within_s: 1, left: 0, free_in_s: 1 }),
-            raft::Error::NotYet => Kind::NoLeader
-                .detail("the cluster is being upgraded: this will work once all nodes run the new version"),
+            raft::Error::NotYet => {
+                Self::upgrading("the cluster is being upgraded: this will work once all nodes run the new version")
+            }
             raft::Error::TooLarge => Kind::TooLarge.detail("the request does not fit into one log entry"),
             raft::Error::TooFewKept { .. } => Kind::NoMajority.detail(error.to_string()),
             raft::Error::AlreadyJoined => Kind::Conflict.detail("the node already belongs to a cluster"),

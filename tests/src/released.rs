@@ -12,7 +12,7 @@ use tokio::net::TcpSocket;
 
 use crate::faults::WallClock;
 use crate::harness::{Cluster, PATIENCE, Setup, draw_key, private_file};
-use crate::http::Call;
+use crate::http::{Answer, Call};
 use crate::process::Node;
 use crate::stage::{sell, text};
 use crate::waiting::until;
@@ -181,7 +181,8 @@ impl Released {
     pub async fn is_in_the_books(&self, cluster: &Cluster, number: usize) {
         let read = async |path: &str| {
             let call = Call::get(path).bearer(&self.key);
-            let answered = async || cluster.call(number, &call).await.ok().filter(|answer| answer.status < 500);
+            let is_final = |answer: &Answer| answer.status < 500 && answer.json()["reason"] != "upgrade-in-progress";
+            let answered = async || cluster.call(number, &call).await.ok().filter(is_final);
             until(path, PATIENCE, answered).await.expect(200)
         };
         let list = |of: &Value| of.as_array().cloned().unwrap_or_default();

@@ -64,7 +64,7 @@ pub(super) fn ledger_at(app: &App, asked: Option<u64>) -> Result<(State, u64), P
     };
     let Some(first) = state.books_since() else {
         let why = "the ledger is being set up after an upgrade: this works once all nodes run the new version";
-        return Err(Kind::NoLeader.detail(why));
+        return Err(Problem::upgrading(why));
     };
     let index = asked.unwrap_or(newest);
     if !(first..=newest).contains(&index) {

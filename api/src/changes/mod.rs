@@ -84,7 +84,7 @@ async fn open(app: &App, reading: &Reading, consistency: Option<Consistency>) ->
     let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
     fresh(app, consistency.unwrap_or(Consistency::Linearizable)).await?;
     if app.cluster.state().meta().rules_version < notices::SINCE {
-        return Err(Kind::Conflict.detail("the change feed starts once every node of the cluster has been upgraded"));
+        return Err(Problem::upgrading("the change feed starts once every node of the cluster has been upgraded"));
     }
     Ok(organization)
 }

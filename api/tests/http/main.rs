@@ -55,6 +55,7 @@ mod templates;
 mod tickets;
 mod tls;
 mod transfers;
+mod upgrading;
 mod vouchers;
 mod waitlist;
 mod webhooks;
