@@ -37,8 +37,8 @@ const PAUSE_MS: usize = 2_000;
 #[derive(Clone)]
 pub struct Sale {
     nodes: Vec<SocketAddr>,
-    showtime: String,
-    places: Arc<[String]>,
+    pub showtime: String,
+    pub places: Arc<[String]>,
 }
 
 /// What a buyer's card does: most pay; some are declined and lapse, some break their promise when it is called in.

@@ -1,7 +1,13 @@
 //! A cluster of a released version is upgraded node by node while it sells. `USHER_OLD` names that version's program;
 //! without it this fails. Apart from the other cluster tests, which need no program but today's.
+//! The test here adds changes of leader, crashes and snapshots; `no_request_fails` follows the manual, with `proxy` and `visitors`.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "parts of tests are tests")]
+#![expect(clippy::print_stdout, clippy::print_stderr, reason = "what a run did is told with its result")]
+
+mod no_request_fails;
+mod proxy;
+mod visitors;
 
 use std::path::PathBuf;
 
@@ -29,12 +35,17 @@ fn old() -> PathBuf {
 }
 
 /// Stops a node and starts it again as the program under test.
-async fn upgrade(cluster: &mut Cluster, buyers: &mut Buyers, number: usize) {
+async fn replace_program(cluster: &mut Cluster, number: usize) {
     cluster.node(number).ask_to_stop();
     let status = cluster.node(number).ended(PATIENCE).await;
     assert!(status.success(), "{status}: {}", cluster.node(number).last_lines(20));
     cluster.node(number).other_program = None;
     cluster.restart(number).await;
+}
+
+/// The same, and sales go on.
+async fn upgrade(cluster: &mut Cluster, buyers: &mut Buyers, number: usize) {
+    replace_program(cluster, number).await;
     buyers.acknowledge(BETWEEN, PATIENCE).await;
 }
 

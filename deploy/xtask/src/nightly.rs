@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 
 use crate::lane::{Lane, Run};
 use crate::programs::{named, usher};
-use crate::{clients, package, schema, step, suite};
+use crate::{clients, package, schema, step, suite, ui};
 
 const MINUTE: Duration = Duration::from_mins(1);
 /// Simulated clusters with seeds that nobody has tried, and the seconds of faults in each.
@@ -76,8 +76,10 @@ fn packages(lane: &Lane<'_>) -> Result<()> {
     lane.run("install the packages", &mut install, 20 * MINUTE)
 }
 
-/// A cluster of the released version, upgraded node by node while it sells.
+/// A cluster of the released version, upgraded node by node while it sells. Needs nginx and HAProxy.
 fn upgrade(lane: &Lane<'_>) -> Result<()> {
+    // Buyers load the new pages' scripts while some nodes do not have them yet.
+    ui::build(lane)?;
     let old = match std::env::var_os("USHER_OLD") {
         Some(old) => PathBuf::from(old),
         None => released(lane)?,
