@@ -1,9 +1,8 @@
 //! An upgrade as `deploy/upgrade.md` describes it, behind the proxies of `deploy/network.md`: no request fails, although
 //! nobody sends one twice, and every sale is there afterwards.
 
-use std::time::Instant;
-
 use serde_json::json;
+use tokio::time::Instant;
 
 use tests::harness::{Cluster, PATIENCE, Setup};
 use tests::http::{Call, call};

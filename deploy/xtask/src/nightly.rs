@@ -76,7 +76,7 @@ fn packages(lane: &Lane<'_>) -> Result<()> {
     lane.run("install the packages", &mut install, 20 * MINUTE)
 }
 
-/// A cluster of the released version, upgraded node by node while it sells. Needs nginx and HAProxy.
+/// A cluster of the released version, upgraded node by node while it sells. Needs `nginx` and `haproxy`.
 fn upgrade(lane: &Lane<'_>) -> Result<()> {
     // Buyers load the new pages' scripts while some nodes do not have them yet.
     ui::build(lane)?;
