@@ -27,6 +27,7 @@ use crate::reservations::Reservation;
 use crate::tasks::Task;
 use crate::vouchers::Voucher;
 use crate::waitlist::{Entry, Waitlist};
+use crate::wallets::PassId;
 use crate::webhooks::Webhook;
 use crate::webhooks::deliveries::DeliveryId;
 
@@ -231,6 +232,10 @@ pub enum Change {
     WebhookChanged(WebhookId),
     /// It is a delivery's turn to be sent.
     DeliveryDue(DeliveryId),
+    /// What an organization's passes are signed with has changed.
+    PassesChanged(OrganizationId),
+    /// A pass has to be updated.
+    PassDue(PassId),
 }
 
 /// What one proposal did.

@@ -34,6 +34,7 @@
 //! | `queues/` | the waiting room of a busy on-sale: who is let in to hold seats, and when |
 //! | `waitlist/` | who waits for seats that come back, and who is offered them |
 //! | `notices/` `webhooks/` `sites` | for other programs: the change feed; where it is pushed; who may embed the widget |
+//! | `wallets` | passes in Apple Wallet and Google Wallet, and which are out of date |
 //! | `issuer/` | what tokens for programs rest on: signing keys, clients, grants |
 //! | `idempotency` | recorded answers |
 //! | `record` `stored` | all kinds of records and who owns them; the state from its records |
@@ -96,6 +97,7 @@ pub mod tasks;
 mod text;
 pub mod vouchers;
 pub mod waitlist;
+pub mod wallets;
 pub mod webhooks;
 
 pub use change::{Applied, Change, Reply};

@@ -448,3 +448,11 @@ pub const RESENT_MAX: usize = 10_000;
 pub const SITES_MAX: usize = 50;
 /// Characters of an origin: a scheme, a host of 253, and a port.
 pub const ORIGIN_CHARS_MAX: usize = 270;
+/// Apple devices on which one pass is kept up to date.
+pub const DEVICES_PER_PASS_MAX: usize = 10;
+/// Characters of an Apple device's push token.
+pub const PUSH_TOKEN_CHARS_MAX: usize = 256;
+/// How long after its show a pass is kept up to date, in ms.
+pub const PASS_KEPT_MS: u64 = 7 * DAY_MS;
+/// Characters of the reason why a pass could not be updated.
+pub const PASS_TROUBLE_CHARS_MAX: usize = 400;

@@ -121,6 +121,9 @@ pub(crate) fn rotate_ticket_key(state: &mut State, cx: &mut Context, c: &RotateT
     let used_up = || Rejection::from(Conflict::TooManyTicketKeys);
     after.ticket_key = after.ticket_key.checked_add(1).ok_or_else(used_up)?;
     state.tenants.organizations.insert(&mut cx.journal, c.organization, organization);
+    if state.passes_of(c.organization, None).next().is_some() {
+        cx.changes.push(Change::PassesChanged(c.organization));
+    }
     Ok(Reply::Organization(c.organization))
 }
 

@@ -20,7 +20,7 @@ use crate::table::{Owner, Stored};
 use crate::{
     accounts, alerts, audit, bank, blocks, books, catalogue, contacts, example, holds, idempotency, images, inventory,
     issuer, keys, letters, merchants, moving, notices, orders, organizations, plan, prices, privacy, queues,
-    reservations, rounds, sites, tasks, vouchers, waitlist, webhooks,
+    reservations, rounds, sites, tasks, vouchers, waitlist, wallets, webhooks,
 };
 
 macro_rules! records {
@@ -245,4 +245,8 @@ records! {
     Delivery(id: webhooks::deliveries::DeliveryId) => webhooks.deliveries: webhooks::deliveries::Delivery,
     /// The websites that may embed an organization's widget.
     Sites(id: OrganizationId) => tenants.sites: sites::Sites,
+    /// An organization's credentials for Apple Wallet or Google Wallet.
+    Wallet(id: wallets::WalletId) => wallets.all: wallets::Wallet,
+    /// A pass that is kept up to date.
+    Pass(id: wallets::PassId) => wallets.passes: wallets::Pass,
 }

@@ -55,6 +55,7 @@ use crate::vouchers;
 use crate::waitlist::extra::ExtraDates;
 use crate::waitlist::sharing::{self, CameBack};
 use crate::waitlist::{Waitlists, delaying, inviting, joining};
+use crate::wallets::{self, Wallets};
 use crate::webhooks::{self, Webhooks, deliveries};
 
 mod owners;
@@ -150,6 +151,7 @@ pub struct State {
     pub(crate) queues: Queues,
     pub(crate) notices: Notices,
     pub(crate) webhooks: Webhooks,
+    pub(crate) wallets: Wallets,
 }
 
 impl State {
@@ -181,6 +183,7 @@ impl State {
         links::forget_ended(self, &mut cx);
         letters::forget_old(self, &mut cx);
         notices::forget_old(self, &mut cx);
+        wallets::forget_old(self, &mut cx);
         if let Some(found) = request.idempotency.and_then(|mark| self.answers.answer_to(mark, cx.now_ms)) {
             let (reply, replayed) = found.map_or_else(|r| (Err(r), false), |answer| (answer.reply.clone(), true));
             return self.applied(cx, reply, replayed);
@@ -360,6 +363,8 @@ impl State {
             Command::ChangeWebhook(c) => webhooks::change(self, cx, c),
             Command::ReportDelivery(c) => Ok(deliveries::report(self, cx, c)),
             Command::SetSites(c) => sites::set(self, cx, c),
+            Command::ChangeWallet(c) => wallets::change(self, cx, c),
+            Command::ChangePass(c) => wallets::change_pass(self, cx, c),
         }
     }
 

@@ -73,7 +73,7 @@ impl Changed {
             | Change::ShowtimeDeleted(_)
             | Change::PlanDeleted(_)
             | Change::WebhookChanged(_)
-            | Change::DeliveryDue(_) => {}
+            | Change::DeliveryDue(_) | Change::PassesChanged(_) | Change::PassDue(_) => {}
         }
     }
 

@@ -460,7 +460,9 @@ impl State {
                 | Change::ShowtimeMoved { .. }
                 | Change::PlanDeleted(_)
                 | Change::WebhookChanged(_)
-                | Change::DeliveryDue(_) => {}
+                | Change::DeliveryDue(_)
+                | Change::PassesChanged(_)
+                | Change::PassDue(_) => {}
                 // Whoever watches a showtime that is gone is told so when they start over.
                 Change::PlanChanged(showtime) | Change::ShowtimeDeleted(showtime) => self.renumber(*showtime),
             }

@@ -245,4 +245,8 @@ actions! {
     WebhookDeleted = "webhook_deleted",
     /// Changed which websites may embed the widget.
     SitesChanged = "sites_changed",
+    /// Saved credentials for Apple Wallet or Google Wallet.
+    WalletSaved = "wallet_saved",
+    /// Removed them.
+    WalletRemoved = "wallet_removed",
 }

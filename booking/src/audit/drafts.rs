@@ -6,8 +6,8 @@ use crate::audit::{Action, CLUSTER};
 use crate::books;
 use crate::catalogue::ShowtimeState;
 use crate::command::{
-    Actor, BeginSession, ChangeMerchant, ChangeWebhook, Command, FollowLink, MerchantChange, Overrides, Pay,
-    PlaceOrder, RefundOrder, SetRole, UpdateShowtime, WebhookChange,
+    Actor, BeginSession, ChangeMerchant, ChangeWallet, ChangeWebhook, Command, FollowLink, MerchantChange, Overrides,
+    Pay, PlaceOrder, RefundOrder, SetRole, UpdateShowtime, WalletChange, WebhookChange,
 };
 use crate::contacts::ContactId;
 use crate::holds::HoldState;
@@ -260,6 +260,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::SetGiftShop(c) => of(c.organization, Action::GiftShopChanged, c.organization),
         Command::SetQueue(c) => of(c.organization, Action::QueueChanged, c.showtime).named(state.title_of(c.showtime)),
         Command::ChangeWebhook(c) => webhook(state, c)?,
+        Command::ChangeWallet(c) => wallet(c)?,
         Command::SetSites(c) => of(c.organization, Action::SitesChanged, c.organization).counting(c.origins.len()),
         Command::ReportAction(c) => match c.user {
             Some(user) => about(state, user, c.action),
@@ -298,6 +299,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         | Command::PlaceQueuedHold(_)
         | Command::AskQueueLink(_)
         | Command::ReportDelivery(_)
+        | Command::ChangePass(_)
         | Command::SendImported(_)
         | Command::SetImageLook(_) => return None,
     })
@@ -307,7 +309,15 @@ fn named(role: Option<Role>) -> &'static str {
     Role::NAMES.iter().find(|(one, _)| Some(*one) == role).map_or("", |(_, name)| name)
 }
 
-/// Names the account and the mode, and nothing of the keys.
+fn wallet(c: &ChangeWallet) -> Option<Draft> {
+    let action = match c.change {
+        WalletChange::Save { .. } => Action::WalletSaved,
+        WalletChange::Remove => Action::WalletRemoved,
+        WalletChange::Reseal { .. } => return None,
+    };
+    Some(of(c.id.organization, action, c.id.organization).named(c.id.platform.name()))
+}
+
 /// Named by its host, because the rest of a URL often contains a secret.
 fn webhook(state: &State, c: &ChangeWebhook) -> Option<Draft> {
     let known = state.webhook(c.id).map_or("", |webhook| &webhook.settings.url);
@@ -321,6 +331,7 @@ fn webhook(state: &State, c: &ChangeWebhook) -> Option<Draft> {
     Some(of(c.organization, action, c.id).named(url.split(['/', '?']).nth(2).unwrap_or_default()))
 }
 
+/// Names the account and the mode, and nothing of the keys.
 fn merchant(c: &ChangeMerchant) -> Option<Draft> {
     let draft = |action| of(c.organization, action, c.organization);
     match &c.change {

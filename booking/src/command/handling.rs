@@ -164,6 +164,8 @@ impl Command {
             | Self::ChangeWebhook(_)
             | Self::ReportDelivery(_)
             | Self::SetSites(_)
+            | Self::ChangeWallet(_)
+            | Self::ChangePass(_)
             | Self::OpenTill(_)
             | Self::MoveCash(_)
             | Self::CloseTill(_)

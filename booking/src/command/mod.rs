@@ -31,6 +31,7 @@ mod rounds;
 mod since;
 mod vouchers;
 mod waitlist;
+mod wallets;
 mod webhooks;
 
 pub use crate::catalogue::briefings::SetBriefing;
@@ -74,6 +75,7 @@ pub use queues::{AskQueueLink, JoinQueue, Joiner, MoveQueue, PlaceQueuedHold, Se
 pub use rounds::{SendMessage, SetMessages, StopMessage};
 pub use vouchers::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 pub use waitlist::{ChangeEntry, DelayOffer, InviteWaiting, JoinWaitlist, LeaveWaitlist, OfferSeats, SetWaitlist};
+pub use wallets::{ChangePass, ChangeWallet, PassChange, WalletChange};
 pub use webhooks::{ChangeWebhook, ReportDelivery, WebhookChange};
 
 /// Who asks, for the history.
@@ -409,6 +411,10 @@ pub enum Command {
     ReportDelivery(ReportDelivery),
     /// Lists the websites that may embed an organization's widget.
     SetSites(SetSites),
+    /// Saves or removes an organization's credentials for Apple Wallet or Google Wallet.
+    ChangeWallet(Box<ChangeWallet>),
+    /// Adds or removes a pass, or records what came of updating it.
+    ChangePass(Box<ChangePass>),
 }
 
 /// See [`Command::AddImage`].

@@ -78,7 +78,11 @@ impl Command {
             | Self::MoveQueue(_)
             | Self::PlaceQueuedHold(_)
             | Self::AskQueueLink(_) => queues::SINCE,
-            Self::ChangeWebhook(_) | Self::ReportDelivery(_) | Self::SetSites(_) => notices::SINCE,
+            Self::ChangeWebhook(_)
+            | Self::ReportDelivery(_)
+            | Self::SetSites(_)
+            | Self::ChangeWallet(_)
+            | Self::ChangePass(_) => notices::SINCE,
             Self::Tick
             | Self::RaiseRulesVersion(_)
             | Self::CreateOrganization(_)

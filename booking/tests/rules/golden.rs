@@ -56,6 +56,7 @@ mod queues;
 mod refusals;
 mod rounds;
 mod waitlist;
+mod wallets;
 
 use accounts::{LINK, SESSION, USER, account_commands, account_records};
 use audit::{audit_commands, audit_records};
@@ -77,6 +78,7 @@ use queues::{queue_commands, queue_records, queue_reply};
 use refusals::{rejections, things};
 use rounds::{ROUND, round_commands, round_records};
 use waitlist::{entry, waitlist, waitlist_commands, waitlist_records};
+use wallets::{wallet_commands, wallet_records};
 
 const ORG: OrganizationId = OrganizationId(0x11);
 const VENUE: VenueId = VenueId(0x12);
@@ -477,6 +479,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(waitlist_commands()).chain(contact_commands()).chain(image_commands());
     let more = more.chain(extra_commands()).chain(round_commands()).chain(privacy_commands()).chain(example_commands());
     let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands()).chain(notice_commands());
+    let more = more.chain(wallet_commands());
     for command in commands().into_iter().chain(more).chain(merchant_commands()).chain(queue_commands()) {
         pinned.pin("Command", &command);
     }
@@ -496,6 +499,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(waitlist_records()).chain(contact_records()).chain(image_records());
     let more = more.chain(extra_records()).chain(round_records()).chain(privacy_records()).chain([example_record()]);
     let more = more.chain(moving_records()).chain(book_records()).chain(bank_records()).chain(notice_records());
+    let more = more.chain(wallet_records());
     for (key, record) in records().into_iter().chain(more).chain(merchant_records()).chain(queue_records()) {
         pinned.pin("RecordKey", &key);
         pinned.pin("Record", &record);

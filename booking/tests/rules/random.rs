@@ -300,7 +300,9 @@ impl Observer {
                 | Change::EntryChanged(_)
                 | Change::PlanDeleted(_)
                 | Change::WebhookChanged(_)
-                | Change::DeliveryDue(_) => {}
+                | Change::DeliveryDue(_)
+                | Change::PassesChanged(_)
+                | Change::PassDue(_) => {}
                 Change::PlanChanged(id) => self.plan_changed(state, *id),
                 Change::ShowtimeDeleted(id) => {
                     self.map.retain(|(of, _), _| of != id);

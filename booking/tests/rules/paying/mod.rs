@@ -13,4 +13,5 @@ mod notices;
 mod refunds;
 mod shares;
 mod takings;
+mod wallets;
 mod webhooks;

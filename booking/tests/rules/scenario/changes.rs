@@ -52,6 +52,7 @@ impl Stage {
                 Change::PlanDeleted(_) => "plan removed".to_owned(),
                 Change::WebhookChanged(_) => "webhook changed".to_owned(),
                 Change::DeliveryDue(_) => "delivery due".to_owned(),
+                Change::PassesChanged(_) | Change::PassDue(_) => "passes due".to_owned(),
             });
         }
         if texts.is_empty() { "none".to_owned() } else { texts.join(" · ") }

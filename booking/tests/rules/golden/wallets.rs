@@ -1,0 +1,44 @@
+//! Samples of what is stored about wallets and their passes.
+
+use booking::command::{ChangePass, ChangeWallet, PassChange, WalletChange};
+use booking::ids::TicketId;
+use booking::merchants::Sealed;
+use booking::wallets::{Pass, PassId, Platform, Serial, Wallet, WalletId};
+use booking::{Command, Record, RecordKey};
+
+use super::{ORG, SHOW};
+
+const WALLET: WalletId = WalletId { organization: ORG, platform: Platform::Google };
+const PASS: PassId =
+    PassId { serial: Serial { ticket: TicketId(1), generation: 2 }, platform: Platform::Apple, device: 3 };
+
+pub(super) fn wallet_commands() -> Vec<Command> {
+    let of_wallets = [
+        WalletChange::Save { credentials: Sealed([1].into()), expires_at_ms: Some(2) },
+        WalletChange::Reseal { old: Sealed([1].into()), new: Sealed([2].into()) },
+        WalletChange::Remove,
+    ];
+    let of_passes = [
+        PassChange::Add { push_token: "t".into() },
+        PassChange::Remove,
+        PassChange::Told(4),
+        PassChange::Failed("f".into()),
+    ];
+    let of_wallets = of_wallets.map(|change| Command::ChangeWallet(ChangeWallet { id: WALLET, change }.into()));
+    let of_passes = of_passes.map(|change| Command::ChangePass(ChangePass { id: PASS, change }.into()));
+    of_wallets.into_iter().chain(of_passes).collect()
+}
+
+pub(super) fn wallet_records() -> [(RecordKey, Record); 2] {
+    let credentials = Sealed([1].into());
+    let wallet = Wallet { credentials, expires_at_ms: Some(2), saved_at_ms: 3, version: 4, trouble: Some("t".into()) };
+    let pass = Pass {
+        organization: ORG,
+        showtime: SHOW,
+        push_token: "p".into(),
+        told: Some(1),
+        told_at_ms: 2,
+        kept_until_ms: 3,
+    };
+    [(RecordKey::Wallet(WALLET), Record::Wallet(wallet.into())), (RecordKey::Pass(PASS), Record::Pass(pass.into()))]
+}
