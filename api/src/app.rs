@@ -40,6 +40,7 @@ use crate::tickets::fonts::Fonts;
 use crate::tokens::Tokens;
 use crate::traces::Traces;
 use crate::ui::Files;
+use crate::wallets::google::GoogleWallet;
 
 /// How the edge is set up.
 #[derive(Debug, Clone)]
@@ -68,6 +69,8 @@ pub struct Config {
     pub payments: Option<Payments>,
     /// Stripe for organizations' own accounts; none if the operator has not turned them on.
     pub stripe: Option<Arc<dyn Gateway>>,
+    /// Google Wallet; without it, no organization can set it up.
+    pub google_wallet: Option<Arc<dyn GoogleWallet>>,
     /// Connections at one time; further ones wait to be accepted.
     pub connections_max: usize,
     /// Of one address; further ones are closed at once.
@@ -136,6 +139,7 @@ impl Config {
             search_folder: None,
             payments: None,
             stripe: None,
+            google_wallet: None,
             connections_max: 16_384,
             connections_per_address: 2_000,
             sockets_max: 12_000,

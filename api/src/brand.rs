@@ -17,6 +17,7 @@ use crate::images::{self, ShownBody};
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading};
 use crate::reply::Reply;
+use crate::wallets::{self, PlatformJson};
 use crate::{conditional, patch};
 
 /// Bytes of a change: four texts of 20,000 characters, whatever these are.
@@ -71,6 +72,9 @@ pub(crate) struct BrandJson {
     /// Its gift shop is open. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     sells_gifts: Option<bool>,
+    /// The wallets that its tickets can be added to. Read only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    wallets: Option<Vec<PlatformJson>>,
 }
 
 /// Red, green and blue from `#rrggbb`.
@@ -110,14 +114,19 @@ impl BrandBody {
 }
 
 /// An answer with its version; nothing if there is no such organization.
-fn view(state: &State, id: OrganizationId) -> Option<Result<Reply, Problem>> {
+fn view(app: &App, state: &State, id: OrganizationId) -> Option<Result<Reply, Problem>> {
     let organization = state.organization(id)?;
     let Brand { logo, poster, .. } = &organization.brand;
     let sells_gifts = state.gift_shop(id).is_some_and(|shop| shop.is_offered).then_some(true);
     let variant = images::variant(logo.iter().chain(poster), state);
     let variant = sells_gifts.map(|_| format!("{}g", variant.as_deref().unwrap_or_default())).or(variant);
+    let wallets = Some(wallets::offered(app, state, id)).filter(|offered| !offered.is_empty());
+    let variant = wallets
+        .iter()
+        .flatten()
+        .fold(variant, |so_far, wallet| Some(format!("{}w{}", so_far.unwrap_or_default(), *wallet as u8)));
     let [logo, poster] = [logo, poster].map(|image| image.as_ref().map(|shown| ShownBody::view(shown, state)));
-    let json = BrandJson { id, body: BrandBody { logo, poster, ..BrandBody::of(organization) }, sells_gifts };
+    let json = BrandJson { id, body: BrandBody { logo, poster, ..BrandBody::of(organization) }, sells_gifts, wallets };
     Some(Reply::ok(&json).map(|reply| match variant {
         Some(variant) => reply.variant(organization.version, &variant),
         None => reply.version(organization.version),
@@ -135,7 +144,7 @@ pub(crate) async fn read(
     reading.fresh(&app, Consistency::Local).await?;
     app.must_find(|state| state.organization(id).map(|_| ())).await?;
     let state = app.cluster.state();
-    let reply = view(&state, id).ok_or_else(|| Kind::Internal.problem())??;
+    let reply = view(&app, &state, id).ok_or_else(|| Kind::Internal.problem())??;
     Ok(reply.at(state.index()))
 }
 
@@ -160,7 +169,7 @@ pub(crate) async fn update(
         return Err(Problem::rejected(rejection, None).answered(&answer).unless_named(named));
     }
     app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;
-    let reply = view(&app.cluster.state(), id).ok_or_else(|| Kind::Internal.problem())??;
+    let reply = view(&app, &app.cluster.state(), id).ok_or_else(|| Kind::Internal.problem())??;
     Ok(reply.answered(&answer))
 }
 

@@ -20,6 +20,7 @@
 //! | `changes/` `webhooks/` | the change feed for other programs, and where it is pushed |
 //! | `search/` | finding events |
 //! | `holds` `orders/` `tickets/` `vouchers` `waitlist/` `reservations` | selling |
+//! | `wallets/` | tickets in Apple Wallet and Google Wallet |
 //! | `queues/` | the waiting room, and proofs of work |
 //! | `books/` | tills, gift vouchers, invoices, reports |
 //! | `transfers/` | the bank account, bank statements, and the credits in them |
@@ -124,6 +125,7 @@ mod visibility;
 mod visit;
 mod vouchers;
 mod waitlist;
+mod wallets;
 mod webhooks;
 mod widget;
 
@@ -147,6 +149,9 @@ pub use time::moment_ms;
 pub use tokens::{secret_name, secrets_clash};
 pub use traces::spans::{Attribute, Span};
 pub use visit::REQUESTS;
+pub use wallets::PassUpdate;
+pub use wallets::apple::ApplePush;
+pub use wallets::google::{GoogleAccount, GooglePass, GoogleWallet};
 pub use webhooks::Target;
 pub use webhooks::deliveries::Parcel;
 
@@ -236,6 +241,11 @@ impl Api {
     /// A delivery to a webhook, as it is to be sent now; or why it cannot be.
     pub fn parcel(&self, id: booking::webhooks::deliveries::DeliveryId) -> Result<Parcel, &'static str> {
         webhooks::deliveries::parcel(&self.app, id)
+    }
+
+    /// What brings a pass up to date now; or why nothing can.
+    pub fn pass_update(&self, id: booking::wallets::PassId) -> Result<PassUpdate, &'static str> {
+        wallets::update(&self.app, id)
     }
 
     /// The spans of the requests that were traced since the last call.

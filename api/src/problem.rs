@@ -135,6 +135,8 @@ kinds! {
         "Something went wrong on this node. Its log has details under the request id." "Repeat the request once with the same idempotency key; if it fails again, tell the operator.";
     ProviderUnreachable 502 "provider-unreachable" "Payment provider unreachable":
         "The payment provider had to be asked and gave no usable answer. Nothing was changed." "Repeat the request later.";
+    WalletUnreachable 502 "wallet-unreachable" "Google Wallet unreachable":
+        "Google Wallet had to be asked and gave no usable answer in time." "Repeat the request later. The organization's wallet settings say why a pass was not accepted.";
     NoLeader 503 "no-leader" "No leader":
         "The cluster cannot accept changes at the moment." "Repeat the request after `Retry-After` seconds with the same idempotency key, through any node.";
     NoMajority 503 "no-majority" "No majority":

@@ -10,7 +10,7 @@ use booking::merchants::Sealed;
 use crate::app::{App, own_request};
 use crate::problem::{Kind, Problem};
 use crate::tokens::Derived;
-use crate::{merchants, webhooks};
+use crate::{merchants, wallets, webhooks};
 
 /// How often the leader looks for secrets that are sealed under a former cluster secret.
 const LOOK_EVERY: Duration = Duration::from_secs(5);
@@ -54,7 +54,8 @@ pub(crate) async fn keep(app: &App) -> Infallible {
     loop {
         app.cluster.wait_until_leads(true).await;
         if app.tokens.is_newest(&app.tokens) && app.tokens.good().count() > 1 {
-            for command in merchants::sealing::outdated(app).into_iter().chain(webhooks::secrets::outdated(app)) {
+            let outdated = [merchants::sealing::outdated, webhooks::secrets::outdated, wallets::credentials::outdated];
+            for command in outdated.map(|of| of(app)).into_iter().flatten() {
                 if let Err(error) = app.cluster.propose(0, own_request(command)).await {
                     tracing::warn!(%error, "cannot encrypt a stored key with the new cluster secret yet");
                     break;

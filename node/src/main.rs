@@ -6,6 +6,7 @@
 //! | `cli/` `config/` `run/` | the command line; the configuration; a node from start to end |
 //! | `payments/` `mail/` `effects/` | the payment provider over HTTP; letters by SMTP; what the leader does in the outside world (a crate) |
 //! | `sms` `push` `webhooks` | text messages through a gateway; notifications for browsers; changes for other programs |
+//! | `wallets/` | updates for passes in Apple Wallet and Google Wallet |
 //! | `traces/` | traces for an OpenTelemetry collector |
 //! | `client/` | asking a cluster over HTTP, and telling what came of it (a crate) |
 //! | `watch/` `doctor/` | what `usher watch` and `doctor` do; `demo`, `bench` and `mock-psp` are in `tests/lab` (a crate) |
@@ -26,6 +27,7 @@ mod sync_file_range;
 mod terminal;
 mod top;
 mod traces;
+mod wallets;
 mod watch;
 mod webhooks;
 

@@ -12,9 +12,10 @@ use crate::rights::Needs;
 use crate::routes::Route;
 
 /// Media types that are not text.
-const BINARY: [&str; 7] = [
+const BINARY: [&str; 8] = [
     "application/octet-stream",
     "application/pdf",
+    "application/vnd.apple.pkpass",
     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     "application/vnd.usher.seats",
     "image/jpeg",
@@ -143,6 +144,8 @@ fn part(name: &str) -> String {
         "language" => "Language code, such as `en`".to_owned(),
         "link" => "ID of the invitation".to_owned(),
         "occasion" => "What the e-mail is about, such as `tickets`".to_owned(),
+        "pass_type" => "Pass type identifier".to_owned(),
+        "serial" => "Serial number of the pass".to_owned(),
         "token" => "Token from the link in the e-mail".to_owned(),
         "user" => "User ID".to_owned(),
         thing => format!("ID of the {thing}"),

@@ -35,6 +35,7 @@ use crate::programme::base;
 use crate::reading::{Consistency, Id, Reading};
 use crate::reply::Reply;
 use crate::time::Time;
+pub(crate) use pdf::CURTAIN;
 
 /// A ticket for one place at one showtime.
 #[derive(Debug, Serialize, ToSchema)]
@@ -184,8 +185,16 @@ fn may_enter(app: &App, caller: &Caller, order: &Order, ticket: &Ticket) -> Resu
     Err(Kind::RoleRequired.detail("to see a ticket's code you need the sell scope").with("scope", "sell"))
 }
 
+/// The organization and generation of a ticket whose code the caller may have.
+pub(crate) fn held_by(app: &App, caller: &Caller, id: TicketId) -> Result<(OrganizationId, u16), Problem> {
+    let found = find(app, caller, id)?;
+    let ticket = found.ticket().ok_or_else(|| Kind::NotFound.problem())?;
+    may_enter(app, caller, &found.order, ticket)?;
+    Ok((found.order.organization, ticket.generation))
+}
+
 /// A ticket's code, signed with the organization's newest key.
-fn code_of(app: &App, state: &State, order: &Order, ticket: &Ticket) -> Option<String> {
+pub(crate) fn code_of(app: &App, state: &State, order: &Order, ticket: &Ticket) -> Option<String> {
     sign(app, signing_key(state, order)?, order, ticket)
 }
 

@@ -13,7 +13,7 @@ use crate::printing::{DIM, INK, LEFT, LINE, PAGE, RIGHT, Sheet};
 
 /// The part of the ticket that the code stands on.
 const STUB: f32 = 210.0;
-const CURTAIN: (u8, u8, u8) = (178, 30, 45);
+pub(crate) const CURTAIN: (u8, u8, u8) = (178, 30, 45);
 
 /// A colour as near to the given one as can be read on white (WCAG 2.2: a contrast of 4.5).
 fn legible((red, green, blue): (u8, u8, u8)) -> (u8, u8, u8) {

@@ -8,6 +8,8 @@ use crate::time::{self, which};
 
 /// The words of a language.
 pub(crate) struct Words {
+    /// BCP 47.
+    pub(crate) language: &'static str,
     months: [&'static str; 12],
     /// From Monday.
     days: [&'static str; 7],
@@ -36,9 +38,15 @@ pub(crate) struct Words {
     pub(crate) age: &'static str,
     /// `{}`: the address of its page.
     pub(crate) original: &'static str,
+    /// Labels on a wallet pass, and what a void one says.
+    pub(crate) when: &'static str,
+    pub(crate) venue: &'static str,
+    pub(crate) notice: &'static str,
+    pub(crate) void: &'static str,
 }
 
 const ENGLISH: Words = Words {
+    language: "en",
     months: [
         "January",
         "February",
@@ -73,9 +81,14 @@ const ENGLISH: Words = Words {
     refund_until: "You can refund this ticket yourself until {}.",
     age: "Ages {}+.",
     original: "Some names here are transliterated. To see the original spelling, visit {}",
+    when: "Date",
+    venue: "Venue",
+    notice: "Please note",
+    void: "This pass is no longer valid.",
 };
 
 const GERMAN: Words = Words {
+    language: "de",
     months: [
         "Januar",
         "Februar",
@@ -111,9 +124,14 @@ const GERMAN: Words = Words {
     refund_until: "Sie können diese Karte bis {} selbst zurückgeben.",
     age: "Ab {} Jahren.",
     original: "Einige Namen sind in lateinische Schrift übertragen. Die ursprüngliche Schreibweise finden Sie unter {}",
+    when: "Termin",
+    venue: "Spielstätte",
+    notice: "Hinweis",
+    void: "Diese Karte ist nicht mehr gültig.",
 };
 
 const TURKISH: Words = Words {
+    language: "tr",
     months: [
         "Ocak", "Şubat", "Mart", "Nisan", "Mayıs", "Haziran", "Temmuz", "Ağustos", "Eylül", "Ekim", "Kasım", "Aralık",
     ],
@@ -137,6 +155,10 @@ const TURKISH: Words = Words {
     refund_until: "Bu bileti {} tarihine kadar kendiniz iade edebilirsiniz.",
     age: "{} yaş ve üzeri.",
     original: "Bazı adlar burada Latin harfleriyle yazılmıştır. Kendi yazılarıyla: {}",
+    when: "Tarih",
+    venue: "Mekân",
+    notice: "Duyuru",
+    void: "Bu bilet artık geçerli değil.",
 };
 
 impl Words {

@@ -20,7 +20,7 @@ struct Script {
 }
 
 /// Those that run with every change.
-const SCRIPTS: [Script; 9] = [
+const SCRIPTS: [Script; 10] = [
     Script { file: "tests/clients/books.py", imports: "openpyxl, pypdf" },
     Script { file: "tests/clients/changes.py", imports: "aiosmtpd, cryptography, standardwebhooks" },
     Script { file: "tests/clients/draw.py", imports: "altcha" },
@@ -29,6 +29,10 @@ const SCRIPTS: [Script; 9] = [
     Script {
         file: "tests/clients/tickets.py",
         imports: "cryptography, icalendar, jwt, PIL, pypdf, pypdfium2, resvg_py, zxingcpp",
+    },
+    Script {
+        file: "tests/clients/wallets.py",
+        imports: "aiosmtpd, cryptography, edutap.wallet_apple, googleapiclient, h2, jwt, PIL",
     },
     Script { file: "tests/clients/oidc.py", imports: "authlib, jwt, requests" },
     Script { file: "tests/clients/letters.py", imports: "aiosmtpd, cryptography, icalendar" },

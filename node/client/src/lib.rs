@@ -28,4 +28,4 @@ pub use members::promote_when_ready;
 pub use output::{Output, Refused, complain, table};
 pub use process::{StopSignals, raise_open_files};
 pub use rest::{Failure, Rest, items, new_key, text};
-pub use stream::Stream;
+pub use stream::{Stream, trusted_roots};

@@ -47,7 +47,8 @@ impl Stream {
         }
         let untrusted = |e: &dyn fmt::Display| HttpError::Untrusted(format!("cannot trust {address}: {e}"));
         let name = ServerName::try_from(address.host.clone()).map_err(|e| untrusted(&e))?;
-        let connector = TlsConnector::from(Arc::new(trusting_the_system().map_err(|e| untrusted(&e))?));
+        let config = ClientConfig::builder().with_root_certificates(trusted_roots().map_err(|e| untrusted(&e))?);
+        let connector = TlsConnector::from(Arc::new(config.with_no_client_auth()));
         let shaken = connector.connect(name, stream).await;
         // What rustls itself refuses is the same next time.
         let stream =
@@ -56,7 +57,8 @@ impl Stream {
     }
 }
 
-fn trusting_the_system() -> Result<ClientConfig, String> {
+/// The certificate authorities that this machine trusts.
+pub fn trusted_roots() -> Result<RootCertStore, String> {
     let named = std::env::var_os("SSL_CERT_FILE").map(std::path::PathBuf::from);
     let file = named.into_iter().chain(TRUSTED.iter().map(Into::into)).find(|f| f.is_file());
     let file = file.ok_or("no file with trusted certificates found: set SSL_CERT_FILE")?;
@@ -65,7 +67,7 @@ fn trusting_the_system() -> Result<ClientConfig, String> {
         // Old roots that rustls does not take are none that we could use.
         drop(roots.add(certificate));
     }
-    Ok(ClientConfig::builder().with_root_certificates(roots).with_no_client_auth())
+    Ok(roots)
 }
 
 impl AsyncRead for Stream {

@@ -16,11 +16,13 @@
 //! | `tasks` `duties` | tasks at the payment provider; one of them, from call to report |
 //! | `letters` | letters sent, or held back for the night |
 //! | `webhooks` | changes pushed to other programs |
+//! | `passes` | passes in Apple Wallet and Google Wallet kept up to date |
 //! | `reconcile` | asking after payments that nobody told of, and ending intents that nobody knows |
 
 mod duties;
 mod letters;
 mod outbox;
+mod passes;
 mod payees;
 pub mod provider;
 mod reconcile;
@@ -34,6 +36,7 @@ use std::time::Duration;
 use booking::State;
 use booking::contacts::Way;
 use booking::letters::Mail;
+use booking::wallets::PassId;
 use booking::webhooks::deliveries::DeliveryId;
 use raft::Cluster;
 
@@ -118,6 +121,15 @@ impl Pace {
         pause_last: Duration::from_secs(30),
         ..Self::DEFAULT
     };
+    /// What is right for wallets. Each update is two calls to Google, which takes 20 a second from one issuer.
+    pub const PASSES: Self = Self {
+        calls_max: 64,
+        calls_per_destination_max: 4,
+        gap_to_destination: Duration::from_millis(125),
+        pause_first: Duration::from_secs(1),
+        pause_last: Duration::from_mins(10),
+        ..Self::DEFAULT
+    };
 }
 
 /// Carries out the tasks at the cluster's provider whenever this node leads, until it is dropped.
@@ -167,6 +179,16 @@ where
     F: Future<Output = Sent> + Send,
 {
     work_while_leading(&cluster, &webhooks::Webhooks { cluster: &cluster, send: &send, pace: &pace }, &pace).await;
+}
+
+/// Keeps passes up to date whenever this node leads, until it is dropped. `tell` tells the wallet of one, within a time of its
+/// own; [`Failure::Refused`] means that the pass is gone for good.
+pub async fn update_passes<S, F>(cluster: Cluster, tell: S, pace: Pace)
+where
+    S: Fn(PassId) -> F + Send + Sync,
+    F: Future<Output = Result<(), Failure>> + Send,
+{
+    work_while_leading(&cluster, &passes::Passes { cluster: &cluster, tell: &tell, pace: &pace }, &pace).await;
 }
 
 async fn work_while_leading(cluster: &Cluster, kind: &impl outbox::Kind, pace: &Pace) {

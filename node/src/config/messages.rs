@@ -1,4 +1,4 @@
-//! What is sent besides e-mails: `[sms]`, `[push]` and `[webhooks]`.
+//! What is sent besides e-mails: `[sms]`, `[push]`, `[webhooks]` and `[wallets]`.
 
 use std::path::PathBuf;
 
@@ -52,6 +52,30 @@ impl Webhooks {
     /// The rules have checked them.
     pub(crate) fn networks(&self) -> Vec<api::Network> {
         self.allowed_networks.iter().filter_map(|network| network.parse().ok()).collect()
+    }
+}
+
+/// `[wallets]`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct Wallets {
+    /// Whether this node updates passes while it leads.
+    pub(crate) send: bool,
+    pub(crate) apple_push_url: String,
+    pub(crate) google_api_url: String,
+    pub(crate) google_token_url: String,
+    pub(crate) google_save_url: String,
+}
+
+impl Default for Wallets {
+    fn default() -> Self {
+        Self {
+            send: true,
+            apple_push_url: "https://api.push.apple.com".to_owned(),
+            google_api_url: "https://walletobjects.googleapis.com".to_owned(),
+            google_token_url: "https://oauth2.googleapis.com/token".to_owned(),
+            google_save_url: "https://pay.google.com/gp/v/save".to_owned(),
+        }
     }
 }
 

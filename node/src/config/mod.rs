@@ -8,7 +8,7 @@ mod rules;
 mod secret;
 mod traces;
 
-pub(crate) use messages::{Push, Sms, Webhooks};
+pub(crate) use messages::{Push, Sms, Wallets, Webhooks};
 pub(crate) use read::{Mistakes, load};
 pub(crate) use secret::{FormerSecret, Secrets, read_private, read_secret, read_secrets};
 pub(crate) use traces::Traces;
@@ -54,6 +54,8 @@ pub(crate) struct Config {
     pub(crate) push: Push,
     /// Changes pushed to other programs.
     pub(crate) webhooks: Webhooks,
+    /// Apple Wallet and Google Wallet.
+    pub(crate) wallets: Wallets,
     /// People, and what is kept of what they do.
     pub(crate) accounts: Accounts,
     /// What is printed.

@@ -37,6 +37,7 @@ pub(super) fn check(config: &Config) -> Result<(), Mistakes> {
     mail(config, &mut c);
     sms(config, &mut c);
     push(config, &mut c);
+    wallets(config, &mut c);
     networks("webhooks.allowed_networks", &config.webhooks.allowed_networks, &mut c);
     let days = config.tokens.signing_key_days;
     c.rule((1..=3_650).contains(&days), "tokens.signing_key_days", days, "1 to 3650");
@@ -288,6 +289,21 @@ fn mail(config: &Config, c: &mut Checked) {
         ("mail.letters_per_second_of_one_organization", mail.letters_per_second_of_one_organization),
     ] {
         c.rule(rate <= 1_000, key, rate, "0 to 1000");
+    }
+}
+
+fn wallets(config: &Config, c: &mut Checked) {
+    let wallets = &config.wallets;
+    let is_apple = wallets.apple_push_url.parse::<client::Address>().is_ok_and(|address| address.tls);
+    c.rule(is_apple, "wallets.apple_push_url", &wallets.apple_push_url, "must be https:// and a host, without a path");
+    for (key, url) in [
+        ("wallets.google_api_url", &wallets.google_api_url),
+        ("wallets.google_token_url", &wallets.google_token_url),
+        ("wallets.google_save_url", &wallets.google_save_url),
+    ] {
+        let is_safe = client::Address::with_path(url)
+            .is_ok_and(|(to, _)| to.tls || ["localhost", "127.0.0.1", "::1"].contains(&to.host.as_str()));
+        c.rule(is_safe, key, url, "must be https://, or http:// to this machine (localhost)");
     }
 }
 

@@ -86,7 +86,10 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
     let stripe = accounts.clone().map(|accounts| -> Arc<dyn api::payments::Gateway> { accounts });
     let takers = Takers::set_up(config)?;
     let collector = crate::traces::set_up(&config.traces)?;
-    let api = Api::new(api::Config { payments, stripe, ..api_config(config, secrets) }, cluster.clone())?;
+    let wallets = crate::wallets::Wallets::set_up(&config.wallets)?;
+    let google_wallet = Some(wallets.google());
+    let api =
+        Api::new(api::Config { payments, stripe, google_wallet, ..api_config(config, secrets) }, cluster.clone())?;
     let listen = config.http.listen;
     let listener = TcpListener::bind(listen).await.with_context(|| format!("http.listen = {listen}"))?;
     tracing::info!(http = %listen, peers = %config.peers.listen, "the node is listening");
@@ -104,6 +107,9 @@ async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Resu
     }
     if config.webhooks.send {
         duties.spawn(crate::webhooks::send_all(cluster.clone(), api.clone(), config.webhooks.networks()));
+    }
+    if config.wallets.send {
+        duties.spawn(wallets.work(cluster.clone(), api.clone()));
     }
     if !config.cluster.nodes.is_empty() {
         duties.spawn(joining::work(cluster.clone(), config.cluster.clone()));

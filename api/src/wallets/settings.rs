@@ -1,0 +1,155 @@
+//! `/api/v1/wallets`: Apple Wallet and Google Wallet as an owner sets them up. Keys go in and never come out.
+
+use axum::extract::State as Shared;
+use booking::Command;
+use booking::command::{ChangeWallet, WalletChange};
+use booking::ids::OrganizationId;
+use booking::keys::Scope;
+use booking::wallets::{Platform, WalletId};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::apple::Signer;
+use super::credentials;
+use super::google::GoogleAccount;
+use crate::accounts::secret_request;
+use crate::action::Action;
+use crate::app::{App, BEHIND};
+use crate::outcome::Outcome;
+use crate::problem::Problem;
+use crate::reading::{Consistency, Reading};
+use crate::reply::Reply;
+use crate::time::Time;
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Wallet)]
+struct WalletJson {
+    /// Apple's pass type identifier, or Google's issuer ID. Absent if the cluster's secret has changed and the
+    /// credentials must be saved again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    issuer: Option<String>,
+    /// Apple's team identifier, or the address of Google's service account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    account: Option<String>,
+    /// When Apple's certificate expires. From then on, no pass is made or updated.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    expires_at: Option<Time>,
+    saved_at: Time,
+    /// Why the last update of a pass failed. It is retried.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    trouble: Option<String>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Wallets)]
+pub(crate) struct WalletsJson {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    apple: Option<WalletJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    google: Option<WalletJson>,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = AppleWalletCredentials)]
+pub(crate) struct AppleBody {
+    /// The Pass Type ID certificate, in PEM.
+    certificate: String,
+    /// Apple's WWDR certificate that issued it, in PEM.
+    intermediate: String,
+    /// The certificate's private key, in PEM and without a password.
+    private_key: String,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = GoogleWalletCredentials)]
+pub(crate) struct GoogleBody {
+    /// From the Google Pay & Wallet Console.
+    issuer_id: String,
+    /// The text of the service account's JSON key file.
+    service_account_key: String,
+}
+
+fn view(app: &App, organization: OrganizationId) -> Result<Reply, Problem> {
+    let one = |platform| {
+        let id = WalletId { organization, platform };
+        let wallet = app.cluster.state().wallet(id).cloned()?;
+        let names = match platform {
+            Platform::Apple => credentials::open(app, id).map(|signer: Signer| (signer.pass_type, signer.team)),
+            Platform::Google => {
+                credentials::open(app, id).map(|account: GoogleAccount| (account.issuer, account.email))
+            }
+        };
+        let (issuer, account) = names.unzip();
+        Some(WalletJson {
+            issuer,
+            account,
+            expires_at: wallet.expires_at_ms.map(Time),
+            saved_at: Time(wallet.saved_at_ms),
+            trouble: wallet.trouble.as_deref().map(str::to_owned),
+        })
+    };
+    let index = app.cluster.state().index();
+    Ok(Reply::ok(&WalletsJson { apple: one(Platform::Apple), google: one(Platform::Google) })?.at(index))
+}
+
+fn wallet_of(action: &Action, platform: Platform) -> Result<WalletId, Problem> {
+    Ok(WalletId { organization: action.caller.staff(Scope::Keys)?.organization, platform })
+}
+
+async fn change(app: &App, action: &Action, id: WalletId, change: WalletChange) -> Result<Reply, Problem> {
+    let command = Command::ChangeWallet(Box::new(ChangeWallet { id, change }));
+    let answer = secret_request(app, action, command)?.propose(app, id.organization.0).await?;
+    answer.accepted()?;
+    app.cluster.wait_applied(answer.index, BEHIND).await?;
+    Ok(view(app, id.organization)?.answered(&answer))
+}
+
+#[utoipa::path(get, path = "/api/v1/wallets", tag = "Organization", summary = "Get your wallet settings",
+    responses((status = 200, description = "The settings, without any key", body = WalletsJson)))]
+pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
+    let organization = reading.caller.staff(Scope::Keys)?.organization;
+    reading.fresh(&app, Consistency::Linearizable).await?;
+    view(&app, organization)
+}
+
+#[utoipa::path(put, path = "/api/v1/wallets/apple", tag = "Organization", summary = "Set up Apple Wallet",
+    description = "Also renews the certificate. Existing passes keep updating if its pass type identifier is the same.",
+    request_body = AppleBody, responses((status = 200, description = "The settings", body = WalletsJson)))]
+pub(crate) async fn save_apple(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
+    let id = wallet_of(&action, Platform::Apple)?;
+    let body: AppleBody = action.json()?;
+    let mut signer = Signer::checked(&body.certificate, &body.intermediate, body.private_key, app.wall_ms())?;
+    app.cluster.linearizable().await?;
+    if let Some(former) = credentials::open::<Signer>(&app, id) {
+        signer.seed = former.seed;
+    }
+    let credentials = credentials::seal(&app, id, &signer)?;
+    change(&app, &action, id, WalletChange::Save { credentials, expires_at_ms: Some(signer.expires_at_ms) }).await
+}
+
+#[utoipa::path(delete, path = "/api/v1/wallets/apple", tag = "Organization", summary = "Turn off Apple Wallet",
+    description = "Existing passes keep their codes, but are never updated again.",
+    responses((status = 200, description = "The settings", body = WalletsJson)))]
+pub(crate) async fn remove_apple(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
+    change(&app, &action, wallet_of(&action, Platform::Apple)?, WalletChange::Remove).await
+}
+
+#[utoipa::path(put, path = "/api/v1/wallets/google", tag = "Organization", summary = "Set up Google Wallet",
+    description = "Google is asked whether the service account may act for the issuer.",
+    request_body = GoogleBody, responses((status = 200, description = "The settings", body = WalletsJson)))]
+pub(crate) async fn save_google(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
+    let id = wallet_of(&action, Platform::Google)?;
+    let body: GoogleBody = action.json()?;
+    let account = GoogleAccount::checked(&app, body.issuer_id.trim(), &body.service_account_key).await?;
+    let credentials = credentials::seal(&app, id, &account)?;
+    change(&app, &action, id, WalletChange::Save { credentials, expires_at_ms: None }).await
+}
+
+#[utoipa::path(delete, path = "/api/v1/wallets/google", tag = "Organization", summary = "Turn off Google Wallet",
+    description = "Existing passes keep their codes, but are no longer updated.",
+    responses((status = 200, description = "The settings", body = WalletsJson)))]
+pub(crate) async fn remove_google(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
+    change(&app, &action, wallet_of(&action, Platform::Google)?, WalletChange::Remove).await
+}

@@ -1,0 +1,104 @@
+//! Push notifications for passes, through Apple's push service (APNs). The pass's certificate is the client certificate,
+//! and the notification is empty: the device then asks which of its passes have changed.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use api::ApplePush;
+use client::Address;
+use effects::Failure;
+use tokio::net::TcpStream;
+use tokio::time::Instant;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
+use tokio_rustls::rustls::ClientConfig;
+use tokio_rustls::rustls::pki_types::ServerName;
+
+use super::http2::{Connection, Response};
+
+/// Apple asks for connections to be reused. One that is idle for longer may have been dropped on the way.
+const IDLE_MAX: Duration = Duration::from_mins(1);
+
+type Idle = Vec<(Instant, Connection<TlsStream<TcpStream>>)>;
+
+pub(super) struct Apple {
+    address: Address,
+    /// By client certificate.
+    idle: Mutex<BTreeMap<Vec<u8>, Idle>>,
+}
+
+impl Apple {
+    pub(super) fn at(address: Address) -> Self {
+        Self { address, idle: Mutex::default() }
+    }
+
+    fn idle(&self) -> MutexGuard<'_, BTreeMap<Vec<u8>, Idle>> {
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) async fn close_idle(&self) {
+        loop {
+            tokio::time::sleep(IDLE_MAX).await;
+            self.idle().retain(|_, idle| {
+                idle.retain(|(since, _)| since.elapsed() < IDLE_MAX);
+                !idle.is_empty()
+            });
+        }
+    }
+
+    async fn connect(&self, push: &ApplePush) -> io::Result<Connection<TlsStream<TcpStream>>> {
+        let config = ClientConfig::builder().with_root_certificates(client::trusted_roots().map_err(io::Error::other)?);
+        let mut config =
+            config.with_client_auth_cert(push.chain.clone(), push.key.clone_key()).map_err(io::Error::other)?;
+        config.alpn_protocols = vec![b"h2".to_vec()];
+        let name = ServerName::try_from(self.address.host.clone()).map_err(io::Error::other)?;
+        let stream = TcpStream::connect((self.address.host.as_str(), self.address.port)).await?;
+        stream.set_nodelay(true)?;
+        Connection::over(TlsConnector::from(Arc::new(config)).connect(name, stream).await?).await
+    }
+
+    pub(super) async fn push(&self, push: ApplePush) -> Result<(), Failure> {
+        let failed = |error: io::Error| Failure::Busy(format!("cannot notify through {}: {error}", self.address));
+        let certificate = push.chain.first().map(|der| der.to_vec()).unwrap_or_default();
+        let path = format!("/3/device/{}", push.token);
+        let headers = [
+            (":method", "POST"),
+            (":scheme", "https"),
+            (":authority", &self.address.host),
+            (":path", &path),
+            ("apns-topic", &push.topic),
+        ];
+        let mut kept = self.idle().get_mut(&certificate).and_then(Vec::pop).map(|(_, connection)| connection);
+        loop {
+            let was_kept = kept.is_some();
+            let mut connection = match kept.take() {
+                Some(connection) => connection,
+                None => self.connect(&push).await.map_err(failed)?,
+            };
+            let response = match connection.request(&headers, b"{}").await {
+                // Apple closed it while it was idle.
+                Err(_) if was_kept => continue,
+                response => response.map_err(failed)?,
+            };
+            if connection.is_reusable() {
+                self.idle().entry(certificate).or_default().push((Instant::now(), connection));
+            }
+            return judged(&response);
+        }
+    }
+}
+
+fn judged(Response { status, body }: &Response) -> Result<(), Failure> {
+    let body: serde_json::Value = serde_json::from_slice(body).unwrap_or_default();
+    let reason = body.get("reason").and_then(serde_json::Value::as_str).unwrap_or_default();
+    let why = format!("Apple responded with {status} {reason}");
+    match (status, reason) {
+        (200, _) => Ok(()),
+        (410, _) | (400, "BadDeviceToken" | "DeviceTokenNotForTopic") => Err(Failure::Refused(why)),
+        // Too many for this one device.
+        (429, _) => Err(Failure::Passing(why)),
+        _ => Err(Failure::Busy(why)),
+    }
+}
