@@ -3376,6 +3376,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tickets/{ticket}/passes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a ticket to Apple Wallet or Google Wallet
+         * @description For whoever may see the ticket's code. An organization's `wallets` says which wallets it offers; any other gets 409 `conflict`. Apple's link works for ten minutes. 502 if Google does not take the pass in time.
+         */
+        post: operations["post_tickets_ticket_passes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets/{ticket}/scans": {
         parameters: {
             query?: never;
@@ -3804,6 +3824,172 @@ export interface paths {
          */
         post: operations["post_waitlist_entry_offer"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get your wallet settings */
+        get: operations["get_wallets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets/apple": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set up Apple Wallet
+         * @description Also renews the certificate. Existing passes keep updating if its pass type identifier is the same.
+         */
+        put: operations["put_wallets_apple"];
+        post?: never;
+        /**
+         * Turn off Apple Wallet
+         * @description Existing passes keep their codes, but are never updated again.
+         */
+        delete: operations["delete_wallets_apple"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets/apple/downloads/{serial}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a pass for Apple Wallet
+         * @description `POST /api/v1/tickets/{ticket}/passes` makes the link.
+         */
+        get: operations["get_wallets_apple_downloads_serial"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets/apple/v1/devices/{device}/registrations/{pass_type}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List an Apple device's updated passes */
+        get: operations["get_wallets_apple_v1_devices_device_registrations_pass_type"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets/apple/v1/devices/{device}/registrations/{pass_type}/{serial}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Register an Apple device for updates to a pass
+         * @description With `Authorization: ApplePass` and the pass's token.
+         */
+        post: operations["post_wallets_apple_v1_devices_device_registrations_pass_type_serial"];
+        /**
+         * Stop updating a pass on an Apple device
+         * @description With `Authorization: ApplePass` and the pass's token.
+         */
+        delete: operations["delete_wallets_apple_v1_devices_device_registrations_pass_type_serial"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets/apple/v1/log": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Receive error messages from Apple Wallet
+         * @description Anybody can send them, so they are logged at the level `debug` only.
+         */
+        post: operations["post_wallets_apple_v1_log"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets/apple/v1/passes/{pass_type}/{serial}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Send Apple Wallet the latest version of a pass
+         * @description With `Authorization: ApplePass` and the pass's token. The pass is void and has no code if its ticket was refunded, transferred or reissued.
+         */
+        get: operations["get_wallets_apple_v1_passes_pass_type_serial"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/wallets/google": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set up Google Wallet
+         * @description Google is asked whether the service account may act for the issuer.
+         */
+        put: operations["put_wallets_google"];
+        post?: never;
+        /**
+         * Turn off Google Wallet
+         * @description Existing passes keep their codes, but are no longer updated.
+         */
+        delete: operations["delete_wallets_google"];
         options?: never;
         head?: never;
         patch?: never;
@@ -4344,6 +4530,24 @@ export interface components {
             /** @description Send it as `Authorization: Bearer …`. Only returned when the key is created. */
             secret?: string | null;
         };
+        AppleLogEntries: {
+            logs: string[];
+        };
+        ApplePushToken: {
+            pushToken: string;
+        };
+        AppleSerialNumbers: {
+            lastUpdated: string;
+            serialNumbers: string[];
+        };
+        AppleWalletCredentials: {
+            /** @description The Pass Type ID certificate, in PEM. */
+            certificate: string;
+            /** @description Apple's WWDR certificate that issued it, in PEM. */
+            intermediate: string;
+            /** @description The certificate's private key, in PEM and without a password. */
+            private_key: string;
+        };
         AreaAvailability: {
             /** Format: int32 */
             free: number;
@@ -4606,6 +4810,8 @@ export interface components {
             /** @description Its gift shop is open. Read only. */
             sells_gifts?: boolean | null;
             texts?: components["schemas"]["Texts"];
+            /** @description The wallets that its tickets can be added to. Read only. */
+            wallets?: components["schemas"]["WalletName"][] | null;
         };
         BrandBody: {
             /** @description Main colour of buttons, `#rrggbb`; pages adjust its brightness to keep it readable. */
@@ -4928,7 +5134,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description Its current name; null if it no longer exists. */
@@ -5559,6 +5765,12 @@ export interface components {
              */
             ticket?: number | null;
         };
+        GoogleWalletCredentials: {
+            /** @description From the Google Pay & Wallet Console. */
+            issuer_id: string;
+            /** @description The text of the service account's JSON key file. */
+            service_account_key: string;
+        };
         Grant: {
             client: string;
             client_name: string;
@@ -6022,6 +6234,9 @@ export interface components {
             redirect_uris?: string[];
             scopes?: components["schemas"]["Scope"][];
         };
+        NewPass: {
+            wallet: components["schemas"]["WalletName"];
+        };
         NewPasskey: {
             /** @description Code from the authenticator app or a recovery code, if the account has a second factor. */
             code?: string | null;
@@ -6425,6 +6640,10 @@ export interface components {
             /** Format: int32 */
             quantity: number;
         };
+        PassLink: {
+            /** @description Open it in the holder's browser. Whoever has it can add the ticket to a wallet. */
+            url: string;
+        };
         /** @description The order, with the transferred ticket's new token. */
         PassedOn: components["schemas"]["Order"] & {
             /** @description For the new holder. */
@@ -6701,7 +6920,7 @@ export interface components {
         Problem: {
             areas?: components["schemas"]["NamedPlace"][];
             /** @enum {string} */
-            code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "changes-gone" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "queue-required" | "address-limit" | "proof-required" | "voucher-invalid" | "internal" | "provider-unreachable" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown";
+            code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "changes-gone" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "queue-required" | "address-limit" | "proof-required" | "voucher-invalid" | "internal" | "provider-unreachable" | "wallet-unreachable" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown";
             column?: string;
             detail: string;
             errors?: {
@@ -8427,6 +8646,22 @@ export interface components {
             together?: boolean;
             until?: components["schemas"]["Time"] | null;
         };
+        Wallet: {
+            /** @description Apple's team identifier, or the address of Google's service account. */
+            account?: string | null;
+            expires_at?: components["schemas"]["Time"] | null;
+            /** @description Apple's pass type identifier, or Google's issuer ID. Absent if the cluster's secret has changed and the credentials must be saved again. */
+            issuer?: string | null;
+            saved_at: components["schemas"]["Time"];
+            /** @description Why the last update of a pass failed. It is retried. */
+            trouble?: string | null;
+        };
+        /** @enum {string} */
+        WalletName: "apple" | "google";
+        Wallets: {
+            apple?: components["schemas"]["Wallet"] | null;
+            google?: components["schemas"]["Wallet"] | null;
+        };
         WantedPlace: string | components["schemas"]["PlaceAsType"];
         /**
          * @description Direction of a scan.
@@ -8787,26 +9022,53 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
+<<<<<<< HEAD
         /** @description The views */
+=======
+        /** @description The settings */
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         "200-30": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
+<<<<<<< HEAD
                 "application/json": components["schemas"]["Views"];
             };
         };
         /** @description The webhook */
+=======
+                "application/json": components["schemas"]["Wallets"];
+            };
+        };
+        /** @description The pass */
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         "200-31": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
+<<<<<<< HEAD
+=======
+                "application/vnd.apple.pkpass": string;
+            };
+        };
+        /** @description The webhook */
+        "200-32": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
                 "application/json": components["schemas"]["Webhook"];
             };
         };
         /** @description A confirmation page */
+<<<<<<< HEAD
         "200-32": {
+=======
+        "200-33": {
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
             headers: {
                 [name: string]: unknown;
             };
@@ -8815,7 +9077,11 @@ export interface components {
             };
         };
         /** @description The claims */
+<<<<<<< HEAD
         "200-33": {
+=======
+        "200-34": {
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
             headers: {
                 [name: string]: unknown;
             };
@@ -9013,7 +9279,7 @@ export interface components {
                 "application/json": components["schemas"]["TokenRefusal"];
             };
         };
-        /** @description A problem; `code` says which. 400: `malformed-request`. 401: `token-missing`, `token-invalid`, `token-expired`, `sign-in-failed`, `code-missing`. 403: `role-required`, `second-factor-required`, `cross-origin`, `proof-required`. 404: `not-found`. 405: `method-not-allowed`. 406: `not-acceptable`. 408: `request-timeout`. 409: `seats-taken`, `not-enough-places`, `seats-available`, `already-waiting`, `orphan-seat`, `not-on-sale`, `voucher-used-up`, `conflict`. 410: `changes-gone`, `hold-expired`. 412: `precondition-failed`. 413: `too-large`. 415: `unsupported-media-type`. 422: `idempotency-key-reused`, `too-many-places`, `too-many-for-buyer`, `amount-too-small`, `answer-wrong`, `invalid-plan`, `invalid-image`, `rule-violated`, `voucher-invalid`. 429: `rate-limited`, `queue-required`, `address-limit`. 500: `internal`. 502: `provider-unreachable`. 503: `no-leader`, `no-majority`, `node-behind`. 504: `outcome-unknown`. */
+        /** @description A problem; `code` says which. 400: `malformed-request`. 401: `token-missing`, `token-invalid`, `token-expired`, `sign-in-failed`, `code-missing`. 403: `role-required`, `second-factor-required`, `cross-origin`, `proof-required`. 404: `not-found`. 405: `method-not-allowed`. 406: `not-acceptable`. 408: `request-timeout`. 409: `seats-taken`, `not-enough-places`, `seats-available`, `already-waiting`, `orphan-seat`, `not-on-sale`, `voucher-used-up`, `conflict`. 410: `changes-gone`, `hold-expired`. 412: `precondition-failed`. 413: `too-large`. 415: `unsupported-media-type`. 422: `idempotency-key-reused`, `too-many-places`, `too-many-for-buyer`, `amount-too-small`, `answer-wrong`, `invalid-plan`, `invalid-image`, `rule-violated`, `voucher-invalid`. 429: `rate-limited`, `queue-required`, `address-limit`. 500: `internal`. 502: `provider-unreachable`, `wallet-unreachable`. 503: `no-leader`, `no-majority`, `node-behind`. 504: `outcome-unknown`. */
         default: {
             headers: {
                 ETag: components["headers"]["ETag"];
@@ -9056,6 +9322,8 @@ export interface components {
         consistency: "local" | "linearizable";
         /** @description `next_cursor` of the previous page */
         cursor: string;
+        /** @description ID of the device */
+        device: string;
         /** @description The buyer's whole e-mail address */
         email: string;
         /** @description ID of the entry */
@@ -9100,6 +9368,8 @@ export interface components {
         "organization-2": string;
         /** @description ID of the organization */
         "organization-3": string;
+        /** @description Pass type identifier */
+        pass_type: string;
         /** @description Only the current order of this seat; needs `showtime` */
         place: string;
         /** @description Placed at this time or later */
@@ -9110,6 +9380,8 @@ export interface components {
         plan: string;
         /** @description Check the plan without saving it */
         preview: boolean;
+        /** @description Serial number of the pass */
+        serial: string;
         /** @description Only for this showtime */
         showtime: string;
         /** @description ID of the showtime */
@@ -14927,6 +15199,36 @@ export interface operations {
             };
         };
     };
+    post_tickets_ticket_passes: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the ticket */
+                ticket: components["parameters"]["ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPass"];
+            };
+        };
+        responses: {
+            /** @description Where to get the pass */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassLink"];
+                };
+            };
+        };
+    };
     get_tickets_ticket_scans: {
         parameters: {
             query?: {
@@ -15721,6 +16023,288 @@ export interface operations {
             200: components["responses"]["201-8"];
         };
     };
+    get_wallets: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The settings, without any key */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Wallets"];
+                };
+            };
+        };
+    };
+    put_wallets_apple: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AppleWalletCredentials"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-30"];
+        };
+    };
+    delete_wallets_apple: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-30"];
+        };
+    };
+    get_wallets_apple_downloads_serial: {
+        parameters: {
+            query: {
+                /** @description Part of the link. */
+                until: number;
+                /** @description Part of the link. */
+                token: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description Serial number of the pass */
+                serial: components["parameters"]["serial"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-31"];
+        };
+    };
+    get_wallets_apple_v1_devices_device_registrations_pass_type: {
+        parameters: {
+            query?: {
+                /** @description The `lastUpdated` of an earlier response. */
+                passesUpdatedSince?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the device */
+                device: components["parameters"]["device"];
+                /** @description Pass type identifier */
+                pass_type: components["parameters"]["pass_type"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Their serial numbers */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AppleSerialNumbers"];
+                };
+            };
+            /** @description There are none */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    post_wallets_apple_v1_devices_device_registrations_pass_type_serial: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the device */
+                device: components["parameters"]["device"];
+                /** @description Pass type identifier */
+                pass_type: components["parameters"]["pass_type"];
+                /** @description Serial number of the pass */
+                serial: components["parameters"]["serial"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ApplePushToken"];
+            };
+        };
+        responses: {
+            /** @description Already registered */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+            /** @description Registered */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+        };
+    };
+    delete_wallets_apple_v1_devices_device_registrations_pass_type_serial: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the device */
+                device: components["parameters"]["device"];
+                /** @description Pass type identifier */
+                pass_type: components["parameters"]["pass_type"];
+                /** @description Serial number of the pass */
+                serial: components["parameters"]["serial"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Unregistered */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+        };
+    };
+    post_wallets_apple_v1_log: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AppleLogEntries"];
+            };
+        };
+        responses: {
+            /** @description Received */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+        };
+    };
+    get_wallets_apple_v1_passes_pass_type_serial: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description Pass type identifier */
+                pass_type: components["parameters"]["pass_type"];
+                /** @description Serial number of the pass */
+                serial: components["parameters"]["serial"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-31"];
+        };
+    };
+    put_wallets_google: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GoogleWalletCredentials"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-30"];
+        };
+    };
+    delete_wallets_google: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-30"];
+        };
+    };
     get_webhooks: {
         parameters: {
             query?: {
@@ -15796,7 +16380,11 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
+<<<<<<< HEAD
             200: components["responses"]["200-31"];
+=======
+            200: components["responses"]["200-32"];
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         };
     };
     delete_webhooks_webhook: {
@@ -15838,7 +16426,11 @@ export interface operations {
             };
         };
         responses: {
+<<<<<<< HEAD
             200: components["responses"]["200-31"];
+=======
+            200: components["responses"]["200-32"];
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -16179,7 +16771,11 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
+<<<<<<< HEAD
             200: components["responses"]["200-32"];
+=======
+            200: components["responses"]["200-33"];
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         };
     };
     post_oauth_logout: {
@@ -16195,7 +16791,11 @@ export interface operations {
             };
         };
         responses: {
+<<<<<<< HEAD
             200: components["responses"]["200-32"];
+=======
+            200: components["responses"]["200-33"];
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         };
     };
     post_oauth_revoke: {
@@ -16253,7 +16853,11 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
+<<<<<<< HEAD
             200: components["responses"]["200-33"];
+=======
+            200: components["responses"]["200-34"];
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         };
     };
     post_oauth_userinfo: {
@@ -16269,7 +16873,11 @@ export interface operations {
             };
         };
         responses: {
+<<<<<<< HEAD
             200: components["responses"]["200-33"];
+=======
+            200: components["responses"]["200-34"];
+>>>>>>> aeff1410 (Regenerate the UI's types of the API)
         };
     };
     get_problems_code: {
