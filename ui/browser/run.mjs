@@ -38,6 +38,7 @@ import { transfer } from './transfer.mjs';
 import { venues } from './venues.mjs';
 import { close, open, scene } from './visitor.mjs';
 import { waitlist } from './waitlist.mjs';
+import { wallets } from './wallets.mjs';
 import { webhooks } from './webhooks.mjs';
 import { widget } from './widget.mjs';
 
@@ -79,7 +80,7 @@ async function each(scenarios, beside) {
 
 try {
   await open();
-  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...stripeAccounts(), ...transfer(demo), ...gifts(demo), ...waitlist(demo), ...queues(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...bank(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...webhooks(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...widget(demo), ...contention(demo) });
+  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...stripeAccounts(), ...transfer(demo), ...gifts(demo), ...waitlist(demo), ...queues(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...bank(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...webhooks(demo), ...wallets(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...widget(demo), ...contention(demo) });
   const chosen = scenarios.filter(([name]) => wanted.some((words) => name.includes(words.trim())));
   await each(chosen.filter(([, run]) => !run.alone), BESIDE);
   await each(chosen.filter(([, run]) => run.alone), 1);

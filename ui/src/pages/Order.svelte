@@ -62,6 +62,7 @@
   const first = $derived(lone ? showtimes[lone.showtime] : order?.items[0] && showtimes[order.items[0].showtime]);
   const event = $derived(first && events[first.event]);
   $effect(() => void (event && wear(event.organization)));
+  const wallets = $derived(brand()?.wallets);
   printOn('whole', () => event?.images?.[0]);
   const zone = $derived(first ? (first.zone ?? 'UTC') : Intl.DateTimeFormat().resolvedOptions().timeZone);
   const link = $derived(order ? `${location.origin}/o/${order.id}${token && `#${token}`}` : '');
@@ -298,6 +299,9 @@
             {#if ticket.inside_since}<span class="tag ok"><Filled text={say('ticket.used')} time={time(ticket.inside_since, s.zone ?? 'UTC')} /></span>{/if}
             {#if ticket.holder}<p class="small">{say('ticket.passed', { name: ticket.holder.name })}</p>{/if}
             {#if !ticketId && ticket.state === 'valid'}<a class="small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>{/if}
+            {#if wallets && !keptAt && ticket.state === 'valid' && codes[ticket.id]}
+              {#await import('./wallet/AddToWallet.svelte') then { default: AddToWallet }}<AddToWallet ticket={ticket.id} {wallets} headers={lone ? bearer(ticketTokenIn(here.hash) ?? '') : holdToken(token)} />{/await}
+            {/if}
           </div>
           <div class="code">
             {#if ticket.state === 'valid' && pages[ticket.id]}<img src={pages[ticket.id]} alt={say('ticket.code', { seat: inWords([ticket.label])[0] ?? '' })} />{:else}<span><strong>{say('ticket.number')}</strong><br /><span class="num">{ticket.id}</span></span>{/if}

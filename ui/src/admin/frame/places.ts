@@ -48,6 +48,7 @@ export const pages: Record<string, () => Promise<{ default: Page }>> = {
   vouchers: () => import('../vouchers/Vouchers.svelte'),
   staff: () => import('../staff/Staff.svelte'),
   apps: () => import('../apps/Apps.svelte'),
+  wallets: () => import('../wallets/Wallets.svelte'),
   webhooks: () => import('../webhooks/Webhooks.svelte'),
   outbox: () => import('../outbox/Outbox.svelte'),
 };
@@ -96,6 +97,7 @@ export const menu: { group: FrameKey; places: Place[] }[] = [
       { word: 'widget', name: 'nav.widget', for: 'staff' },
       { word: 'payments', name: 'nav.payments', for: 'owner' },
       { word: 'staff', name: 'nav.staff', for: 'owner' },
+      { word: 'wallets', name: 'nav.wallets', for: 'owner' },
       { word: 'apps', name: 'nav.apps', for: 'owner' },
       { word: 'webhooks', name: 'nav.webhooks', for: 'owner' },
       { word: 'keys', name: 'nav.keys', for: 'owner' },

@@ -1,0 +1,43 @@
+<!-- Apple Wallet and Google Wallet: the credentials with which an organization makes passes. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { Work } from '../../parts/work.svelte';
+  import Head from '../frame/Head.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { pemOf } from './pem';
+  import Wallet from './Wallet.svelte';
+  import { word } from './words';
+
+  let { id: _ }: { id: string } = $props();
+  const work = new Work();
+  let settings: Schemas['Wallets'] | undefined = $state.raw();
+  const load = () => work.do(async () => (settings = await given(client.GET('/api/v1/wallets'))));
+  onMount(load);
+
+  const file = (form: FormData, name: string) => form.get(name) as File;
+  async function saveApple(form: FormData): Promise<void> {
+    const body = { certificate: await pemOf(file(form, 'certificate')), intermediate: await pemOf(file(form, 'intermediate')), private_key: await file(form, 'key').text() };
+    settings = await given(client.PUT('/api/v1/wallets/apple', { body }));
+  }
+  async function saveGoogle(form: FormData): Promise<void> {
+    settings = await given(client.PUT('/api/v1/wallets/google', { body: { issuer_id: form.get('issuer') as string, service_account_key: await file(form, 'key').text() } }));
+  }
+  const remove = async (wallet: Schemas['WalletName']) => void (settings = await given(client.DELETE(`/api/v1/wallets/${wallet}`)));
+</script>
+
+<Head title={word('wallets')} sub={word('wallets.more')} />
+{#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+{#if settings}
+  <div class="cols even">
+    <Wallet name="apple" wallet={settings.apple} save={saveApple} {remove}>
+      <label class="field"><span>{word('wallets.apple.certificate')}</span><input type="file" name="certificate" accept=".cer,.crt,.pem" required /></label>
+      <label class="field"><span>{word('wallets.apple.intermediate')}</span><input type="file" name="intermediate" accept=".cer,.crt,.pem" required /></label>
+      <label class="field"><span>{word('wallets.apple.key')}</span><input type="file" name="key" accept=".key,.pem" required /></label>
+    </Wallet>
+    <Wallet name="google" wallet={settings.google} save={saveGoogle} {remove}>
+      <label class="field"><span>{word('wallets.google.issuer')}</span><input name="issuer" inputmode="numeric" autocomplete="off" required /></label>
+      <label class="field"><span>{word('wallets.google.key')}</span><input type="file" name="key" accept=".json" required /></label>
+    </Wallet>
+  </div>
+{/if}

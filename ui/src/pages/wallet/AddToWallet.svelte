@@ -1,0 +1,19 @@
+<!-- Buttons that add a ticket to the wallets that its organization offers. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { tell } from './words';
+
+  let { ticket, wallets, headers }: { ticket: string; wallets: Schemas['WalletName'][]; headers: Record<string, string> } = $props();
+  const work = new Work();
+  const add = (wallet: Schemas['WalletName']) => work.do(async () => {
+    const { url } = await given(client.POST('/api/v1/tickets/{ticket}/passes', { params: { path: { ticket } }, headers, body: { wallet } }));
+    location.assign(url);
+  });
+</script>
+
+<p class="row no-print">
+  {#each wallets as wallet (wallet)}<button class="button" type="button" disabled={work.busy} onclick={() => add(wallet)}>{tell(`wallet.add.${wallet}`)}</button>{/each}
+</p>
+{#if work.problem}<ProblemBox problem={work.problem} />{/if}
