@@ -16086,9 +16086,9 @@ export interface operations {
     get_wallets_apple_downloads_serial: {
         parameters: {
             query: {
-                /** @description Part of the link. */
+                /** @description Part of the link */
                 until: number;
-                /** @description Part of the link. */
+                /** @description Part of the link */
                 token: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
@@ -16111,7 +16111,7 @@ export interface operations {
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
         parameters: {
             query?: {
-                /** @description The `lastUpdated` of an earlier response. */
+                /** @description The `lastUpdated` of an earlier response */
                 passesUpdatedSince?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
