@@ -62,14 +62,9 @@ impl Apple {
     pub(super) async fn push(&self, push: ApplePush) -> Result<(), Failure> {
         let failed = |error: io::Error| Failure::Busy(format!("cannot notify through {}: {error}", self.address));
         let certificate = push.chain.first().map(|der| der.to_vec()).unwrap_or_default();
-        let path = format!("/3/device/{}", push.token);
-        let headers = [
-            (":method", "POST"),
-            (":scheme", "https"),
-            (":authority", &self.address.host),
-            (":path", &path),
-            ("apns-topic", &push.topic),
-        ];
+        let head = http::Request::post(format!("https://{}/3/device/{}", self.address.host, push.token));
+        let head =
+            head.header("apns-topic", &*push.topic).body(()).map_err(|error| Failure::Refused(error.to_string()))?;
         let mut kept = self.idle().get_mut(&certificate).and_then(Vec::pop).map(|(_, connection)| connection);
         loop {
             let was_kept = kept.is_some();
@@ -77,7 +72,7 @@ impl Apple {
                 Some(connection) => connection,
                 None => self.connect(&push).await.map_err(failed)?,
             };
-            let response = match connection.request(&headers, b"{}").await {
+            let response = match connection.request(head.clone(), "{}".into()).await {
                 // Apple closed it while it was idle.
                 Err(_) if was_kept => continue,
                 response => response.map_err(failed)?,
