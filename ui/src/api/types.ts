@@ -9022,53 +9022,44 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
-<<<<<<< HEAD
         /** @description The views */
-=======
-        /** @description The settings */
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
         "200-30": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-<<<<<<< HEAD
                 "application/json": components["schemas"]["Views"];
             };
         };
-        /** @description The webhook */
-=======
-                "application/json": components["schemas"]["Wallets"];
-            };
-        };
-        /** @description The pass */
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+        /** @description The settings */
         "200-31": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-<<<<<<< HEAD
-=======
-                "application/vnd.apple.pkpass": string;
+                "application/json": components["schemas"]["Wallets"];
             };
         };
-        /** @description The webhook */
+        /** @description The pass */
         "200-32": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+                "application/vnd.apple.pkpass": string;
+            };
+        };
+        /** @description The webhook */
+        "200-33": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
                 "application/json": components["schemas"]["Webhook"];
             };
         };
         /** @description A confirmation page */
-<<<<<<< HEAD
-        "200-32": {
-=======
-        "200-33": {
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+        "200-34": {
             headers: {
                 [name: string]: unknown;
             };
@@ -9077,11 +9068,7 @@ export interface components {
             };
         };
         /** @description The claims */
-<<<<<<< HEAD
-        "200-33": {
-=======
-        "200-34": {
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+        "200-35": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16065,7 +16052,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     delete_wallets_apple: {
@@ -16080,7 +16067,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     get_wallets_apple_downloads_serial: {
@@ -16105,7 +16092,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
@@ -16268,7 +16255,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     put_wallets_google: {
@@ -16287,7 +16274,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     delete_wallets_google: {
@@ -16302,7 +16289,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     get_webhooks: {
@@ -16380,11 +16367,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-<<<<<<< HEAD
-            200: components["responses"]["200-31"];
-=======
-            200: components["responses"]["200-32"];
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+            200: components["responses"]["200-33"];
         };
     };
     delete_webhooks_webhook: {
@@ -16426,11 +16409,7 @@ export interface operations {
             };
         };
         responses: {
-<<<<<<< HEAD
-            200: components["responses"]["200-31"];
-=======
-            200: components["responses"]["200-32"];
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+            200: components["responses"]["200-33"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -16771,11 +16750,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-<<<<<<< HEAD
-            200: components["responses"]["200-32"];
-=======
-            200: components["responses"]["200-33"];
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+            200: components["responses"]["200-34"];
         };
     };
     post_oauth_logout: {
@@ -16791,11 +16766,7 @@ export interface operations {
             };
         };
         responses: {
-<<<<<<< HEAD
-            200: components["responses"]["200-32"];
-=======
-            200: components["responses"]["200-33"];
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+            200: components["responses"]["200-34"];
         };
     };
     post_oauth_revoke: {
@@ -16853,11 +16824,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-<<<<<<< HEAD
-            200: components["responses"]["200-33"];
-=======
-            200: components["responses"]["200-34"];
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+            200: components["responses"]["200-35"];
         };
     };
     post_oauth_userinfo: {
@@ -16873,11 +16840,7 @@ export interface operations {
             };
         };
         responses: {
-<<<<<<< HEAD
-            200: components["responses"]["200-33"];
-=======
-            200: components["responses"]["200-34"];
->>>>>>> aeff1410 (Regenerate the UI's types of the API)
+            200: components["responses"]["200-35"];
         };
     };
     get_problems_code: {
