@@ -24,8 +24,8 @@ const CHECKS: &str = "not_a_server_error,status_code_conformance,content_type_co
 /// Handing leadership on, removing nodes and ending the key that is used stop the test itself; a backup is no JSON; only the
 /// payment provider can sign what its webhook takes; and three endpoints of OAuth take what programs alone have, which
 /// `tests/clients/oidc.py` is one of. A webhook would make the node call whatever address is made up.
-const LEFT_OUT: &str =
-    "/cluster/(leader|nodes|backup|init)|/keys/|/v1/webhooks|/payments/webhook|/oauth/(userinfo|introspect|revoke)";
+/// Apple's web service takes only the tokens in passes, which `tests/clients/wallets.py` has.
+const LEFT_OUT: &str = "/cluster/(leader|nodes|backup|init)|/keys/|/v1/webhooks|/wallets/apple/v1/|/payments/webhook|/oauth/(userinfo|introspect|revoke)";
 /// What is about the one who is signed in, and what would end the session that asks.
 const SIGNED_IN: &str = "^/api/v1/(account|sessions)";
 const SIGNS_OUT: &str = "/sessions/";
