@@ -68,7 +68,7 @@ fn torture(lane: &Lane<'_>) -> Result<()> {
 /// Each package on a bare root. `USHER_STATIC` names a static program to package in place of a new one.
 fn packages(lane: &Lane<'_>) -> Result<()> {
     if let Some(tool) = ["debootstrap", "buildah"].into_iter().find(|tool| step::tool(tool).is_none()) {
-        return suite::missing(tool, "tests/deploy/packages.py");
+        anyhow::bail!("tests/deploy/packages.py needs {tool}: apt-get install {tool}");
     }
     let folder = package::build(lane, std::env::var_os("USHER_STATIC").map(PathBuf::from))?;
     let mut install = Command::new(step::tool("python3").context("python3 is not installed")?);
