@@ -8,6 +8,8 @@ import secrets
 import tempfile
 import threading
 from collections import Counter
+from pathlib import Path
+from typing import ClassVar
 
 from demo import Demo, call, expect, until
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
@@ -18,7 +20,7 @@ PARENT = "00f067aa0ba902b7"
 
 
 class Collector(http.server.BaseHTTPRequestHandler):
-    spans: list[tuple[str, Span]] = []
+    spans: ClassVar[list[tuple[str, Span]]] = []
     status = 200
 
     def do_POST(self) -> None:
@@ -78,7 +80,7 @@ def a_collector_in_trouble_is_reported(demo: Demo) -> None:
     for status, words in [(503, "does not take traces"), (200, "takes traces again")]:
         Collector.status = status
         hold(demo, demo.url, "01")
-        until(f"{words!r} in the log", lambda: words in open(demo.told["nodes"][0]["log"]).read())
+        until(f"{words!r} in the log", lambda words=words: words in Path(demo.told["nodes"][0]["log"]).read_text())
 
 
 with tempfile.TemporaryDirectory(prefix="usher-traces-") as folder, Demo(os.path.join(folder, "demo"), nodes=3) as running:
