@@ -13,7 +13,8 @@
 //! | `reads` | linearizable reads |
 //! | `machine` `replica` `feed` | applying; the state and who reads it; what changed |
 //! | `files` | files that the state names, on every node |
-//! | `log_store` `snapshot` `write_behind` | openraft's storage over ours; the copy in sled |
+//! | `log_store` `snapshot` | openraft's storage over ours |
+//! | `write_behind` `touched` | the copy in sled; what it still lacks |
 //! | `peers/` `network` | what nodes say to each other, and over what |
 //! | `membership` | joining, voting, leaving |
 //! | `clock` `rules` | clocks and cluster time; raising the rules version |
@@ -57,6 +58,7 @@ mod start;
 mod status;
 mod sync;
 mod timeline;
+mod touched;
 mod types;
 mod watched;
 mod work;

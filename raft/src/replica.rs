@@ -7,18 +7,17 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Mutex, RwLock, RwLockReadGuard};
 use std::time::Duration;
 
-use booking::{Change, Position, Proposal, RecordKey, Request, State};
+use booking::{Change, Position, Proposal, Request, State};
 use tokio::sync::oneshot;
 
 use crate::error::Error;
 use crate::feed::Feed;
 use crate::sync::{lock, read, write};
+use crate::touched::Touched;
 use crate::types::{LogId, Outcome, Outcomes, StoredMembership};
 
 /// Every so many-th index a digest is remembered.
 const DIGEST_EVERY: u64 = 1_024;
-/// Touched keys kept between two looks of the copy's thread, beyond which it has to copy everything.
-const TOUCHED_MAX: usize = 500_000;
 /// So many of them.
 const DIGESTS_KEPT: usize = 256;
 
@@ -93,14 +92,6 @@ impl Deref for StateGuard<'_> {
     }
 }
 
-/// Keys whose records changed since they were last taken.
-#[derive(Default)]
-pub(crate) struct Touched {
-    pub(crate) keys: Vec<RecordKey>,
-    /// The state was replaced: everything changed.
-    pub(crate) all: bool,
-}
-
 /// See the module.
 pub(crate) struct Replica {
     held: RwLock<Held>,
@@ -159,37 +150,26 @@ impl Replica {
     /// Applies the requests of one entry.
     pub(crate) fn apply(&self, id: LogId, at_ms: u64, requests: Vec<Request>) -> Outcomes {
         let mut list = Vec::with_capacity(requests.len());
-        let mut changes: Vec<Change> = Vec::new();
-        let mut touched = Vec::new();
+        let mut changes: Vec<Change> = Vec::with_capacity(3 * requests.len());
         let count = requests.len() as u64;
         if requests.iter().any(|request| !request.command.is_time()) {
             self.news.store(id.index, Ordering::Relaxed);
         }
         {
             let mut held = write(&self.held);
+            // Under the same lock: whoever copies the state gets the keys that belong to it.
+            let mut touched = self.copied.then(|| lock(&self.touched));
             for (offset, request) in (0_u32..).zip(requests) {
                 let position = Position { index: id.index, offset };
                 let applied = held.state.apply(position, &Proposal { at_ms, request });
                 list.push(Outcome { replayed: applied.replayed, reply: applied.reply });
-                if changes.is_empty() {
-                    changes = applied.changes;
-                } else {
-                    changes.extend(applied.changes);
-                }
-                if self.copied {
-                    touched.extend(applied.touched);
+                changes.extend(applied.changes);
+                if let Some(touched) = &mut touched {
+                    touched.note(&applied.touched);
                 }
             }
             held.applied = Some(id);
             self.remember(&held);
-            // Under the same lock: whoever copies the state gets the keys that belong to it.
-            if !touched.is_empty() {
-                let mut kept = lock(&self.touched);
-                if kept.keys.len() > TOUCHED_MAX {
-                    *kept = Touched { keys: Vec::new(), all: true };
-                }
-                kept.keys.append(&mut touched);
-            }
         }
         self.entries.fetch_add(1, Ordering::Relaxed);
         self.requests.fetch_add(count, Ordering::Relaxed);
@@ -218,7 +198,7 @@ impl Replica {
         {
             let mut held = write(&self.held);
             *held = new;
-            *lock(&self.touched) = Touched { keys: Vec::new(), all: !copied };
+            *lock(&self.touched) = Touched { all: !copied, ..Touched::default() };
         }
         lock(&self.digests).clear();
         // Whether anything in it is new is not known.
@@ -286,6 +266,15 @@ impl Replica {
             Some(index) if index == applied => Some((applied, held.state.digest())),
             Some(index) => lock(&self.digests).iter().find(|(at, _)| *at == index).copied(),
         }
+    }
+
+    /// How many changes there were since the last call, and whether everything has to be copied. `give_up`: it has to.
+    pub(crate) fn count_touched(&self, give_up: bool) -> (usize, bool) {
+        let mut touched = lock(&self.touched);
+        if give_up {
+            touched.give_up();
+        }
+        (std::mem::take(&mut touched.count), touched.all)
     }
 
     /// A cheap copy of the state, and the keys touched since the last one.

@@ -134,26 +134,16 @@ impl Copier {
     }
 
     fn drain(&mut self, stopped: &Receiver<()>, last: bool) -> Result<(), storage::Error> {
-        let (held, touched) = self.replica.take_touched();
+        let (changes, all) = self.replica.count_touched(self.all);
+        self.all = all;
         let passed = self.drained_at.elapsed().as_secs_f64().max(0.001);
         self.drained_at = Instant::now();
-        let rate = f64::from(u32::try_from(touched.keys.len()).unwrap_or(u32::MAX)) / passed;
-        let quiet = !touched.all && rate < QUIET_KEYS_PER_S;
-        self.keys.extend(touched.keys);
-        self.all |= touched.all || self.keys.len() > KEYS_MAX;
-        if self.all {
-            self.keys.clear();
-        }
-        if let Some(applied) = held.applied.map(to_storage)
-            && (self.written != Some(applied) || self.all)
-            // Making it anew takes long: not under load, and not while stopping.
-            && (!self.all || (quiet && !last))
-        {
-            wait_durable(&self.log, applied.index)?;
-            let written = if self.all { self.fill(stopped, &held, applied) } else { self.write(&held, applied) };
-            written?;
-            self.written = Some(applied);
-            self.progress.copied.store(applied.index, Ordering::Relaxed);
+        let rate = f64::from(u32::try_from(changes).unwrap_or(u32::MAX)) / passed;
+        // Making it anew takes long: not under load, and not while stopping.
+        let may_fill = rate < QUIET_KEYS_PER_S && !last;
+        // Otherwise the state is not even cloned: for as long as a clone lives, every change copies a chunk.
+        if !self.all || may_fill {
+            self.catch_up(stopped, may_fill)?;
         }
         if last || Instant::now() >= self.checkpoint_at {
             self.store.checkpoint()?;
@@ -165,10 +155,29 @@ impl Copier {
         Ok(())
     }
 
+    fn catch_up(&mut self, stopped: &Receiver<()>, may_fill: bool) -> Result<(), storage::Error> {
+        let (held, touched) = self.replica.take_touched();
+        self.keys.extend(touched.keys);
+        self.all |= touched.all || self.keys.len() > KEYS_MAX;
+        if self.all {
+            self.keys.clear();
+        }
+        if let Some(applied) = held.applied.map(to_storage)
+            && if self.all { may_fill } else { self.written != Some(applied) }
+        {
+            wait_durable(&self.log, applied.index)?;
+            let written = if self.all { self.fill(stopped, &held, applied) } else { self.write(&held, applied) };
+            written?;
+            self.written = Some(applied);
+            self.progress.copied.store(applied.index, Ordering::Relaxed);
+        }
+        Ok(())
+    }
+
     fn write(&mut self, held: &Held, applied: storage::LogId) -> Result<(), storage::Error> {
         let keys = std::mem::take(&mut self.keys);
         // Time and counters change with every entry and are no key of their own.
-        let keys = keys.iter().filter(|key| **key != RecordKey::Meta).chain([&RecordKey::Meta]);
+        let keys = keys.iter().chain([&RecordKey::Meta]);
         let changes: Vec<_> = keys
             .map(|key| (codec::encode_key(key), held.state.record(key).as_ref().map(codec::encode_value)))
             .collect();
