@@ -1,6 +1,7 @@
 //! The handle that the rest of the program has of consensus. Only the interface: what happens is told in the modules
 //! that it calls.
 
+use std::borrow::Borrow;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
@@ -84,9 +85,9 @@ impl Cluster {
     ///
     /// Ends within the request deadline: [`Error::NoLeader`] if nothing was logged, [`Error::Unknown`] if it may have
     /// been, [`Error::Busy`] if too many come or wait, [`Error::TooLarge`] above 8 MiB.
-    pub async fn propose(&self, lane: u128, request: booking::Request) -> Result<Answer, Error> {
+    pub async fn propose(&self, lane: u128, request: impl Borrow<booking::Request>) -> Result<Answer, Error> {
         let began = self.0.timeline.now();
-        let answered = self.0.propose(lane, &request).await;
+        let answered = self.0.propose(lane, request.borrow()).await;
         if let Some(took) = began.zip(self.0.timeline.now()) {
             let index = answered.as_ref().ok().map(|answer| answer.index);
             timeline::note_proposal(|| Proposed { took, index, leader: self.0.leadership.borrow().leader });
@@ -118,12 +119,13 @@ impl Cluster {
     /// Waits until this node's state reflects everything that was answered before the call, by any node; returns the
     /// index. [`Error::NoLeader`] or [`Error::Behind`] after the request deadline.
     pub async fn linearizable(&self) -> Result<u64, Error> {
-        self.0.linearizable().await
+        // Boxed, like other waits that most requests never reach: it would make the future of every one of them larger.
+        Box::pin(self.0.linearizable()).await
     }
 
     /// Waits until an index is applied here, or fails with [`Error::Behind`].
     pub async fn wait_applied(&self, index: u64, within: Duration) -> Result<(), Error> {
-        self.0.replica.wait(index, within).await
+        if self.applied() >= index { Ok(()) } else { Box::pin(self.0.replica.wait(index, within)).await }
     }
 
     /// The applied index.

@@ -80,6 +80,11 @@ pub(crate) fn encode<T: Serialize>(value: &T) -> Vec<u8> {
     options().serialize(value).unwrap_or_default()
 }
 
+/// The same at the end of a buffer.
+pub(crate) fn put<T: Serialize>(buffer: &mut BytesMut, value: &T) {
+    drop(options().serialize_into(buffer.writer(), value));
+}
+
 /// A value from its plain bytes.
 pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Unreadable> {
     options()

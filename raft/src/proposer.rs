@@ -271,7 +271,7 @@ impl Proposer {
             let proposer = Arc::clone(self);
             let finish = Finish::new(move |result| proposer.finished(replies, result));
             // Only fails once openraft has ended; then `finish` was dropped and has told everybody.
-            drop(raft.client_write_ff(batch, Some(finish)).await);
+            drop(Box::pin(raft.client_write_ff(batch, Some(finish))).await);
         }
     }
 

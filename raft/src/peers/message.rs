@@ -94,7 +94,7 @@ pub(crate) fn push_answer(outbox: &Outbox, id: u64, ended: &Ended) {
     // A closed stream: the peer finds out by itself that the outcome is unknown.
     outbox.push(kind::ANSWER, |frame| {
         frame.put_u64_le(id);
-        frame.put_slice(&codec::encode(ended));
+        codec::put(frame, ended);
     });
 }
 
