@@ -16,6 +16,9 @@ pub(crate) const FOLDER: &str = "log";
 const SPARES_MAX: usize = 2;
 /// A spare is filled in pieces of this many bytes, each synced, so that the log's own syncs never wait for long.
 const FILL_BYTES: usize = 1 << 20;
+/// Each piece takes several writes of this size. Linux caches a file in folios as large as the writes that filled it, and
+/// ext4 walks a whole folio for every later write to it.
+const FILL_WRITE_BYTES: usize = 32 << 10;
 
 /// The path of a segment.
 pub(crate) fn segment_path(number: u64) -> String {
@@ -247,13 +250,15 @@ impl Shelf {
 
     fn fill(&self, disk: &dyn Disk, path: &str) -> io::Result<()> {
         let file = disk.open(path, true)?;
-        let zeros = vec![0; FILL_BYTES];
+        let zeros = vec![0; FILL_WRITE_BYTES];
         let mut offset = 0;
         while offset < self.segment_bytes && !self.lock().closed {
             let len = (self.segment_bytes - offset).min(zeros.len() as u64);
             file.write_at(offset, zeros.get(..len as usize).unwrap_or_default())?;
-            file.sync_data()?;
             offset += len;
+            if offset.is_multiple_of(FILL_BYTES as u64) || offset == self.segment_bytes {
+                file.sync_data()?;
+            }
         }
         file.sync_all()
     }
