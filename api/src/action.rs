@@ -16,7 +16,6 @@ use serde_json::Value;
 
 use crate::app::App;
 use crate::caller::Caller;
-use crate::edge::RequestId;
 use crate::idempotency::{self, Marked};
 use crate::mismatch::plainly;
 use crate::peer::{Peer, site};
@@ -116,7 +115,8 @@ impl Action {
         mark: impl Fn(&[u8]) -> Result<Idempotency, Problem>,
     ) -> Result<Marked, Problem> {
         let (body, other) = idempotency::forms(app, self.headers(), &self.body);
-        Ok(Marked { request: self.request(mark(&body)?, command), other: other.as_deref().map(mark).transpose()? })
+        let request = Box::new(self.request(mark(&body)?, command));
+        Ok(Marked { request, other: other.as_deref().map(mark).transpose()? })
     }
 
     /// What to propose for whoever calls. From where is told of those whose deeds the audit log has, and of nobody else.
@@ -185,8 +185,9 @@ impl Action {
 
 /// From where a request came.
 pub(crate) fn origin(parts: &Parts) -> Origin {
-    let request = parts.extensions.get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default();
-    let peer = Visit::of(parts).and_then(|visit| visit.peer);
+    let visit = Visit::of(parts);
+    let request = visit.map(|visit| visit.id.as_str().into()).unwrap_or_default();
+    let peer = visit.and_then(|visit| visit.peer);
     Origin { address: peer.map(|peer| peer.address), request }
 }
 

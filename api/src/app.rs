@@ -368,8 +368,15 @@ impl App {
     }
 
     /// Has a command carried out. `lane` is the organization whose turn it takes.
-    pub(crate) async fn propose(&self, action: &Action, lane: u128, command: Command) -> Result<Answer, Problem> {
-        action.marked(self, command, |body| action.mark_of(body))?.propose(self, lane).await
+    pub(crate) fn propose(
+        &self,
+        action: &Action,
+        lane: u128,
+        command: Command,
+    ) -> impl Future<Output = Result<Answer, Problem>> {
+        // Outside the future, which would otherwise keep room for the command until the answer comes.
+        let marked = action.marked(self, command, |body| action.mark_of(body));
+        async move { marked?.propose(self, lane).await }
     }
 
     /// Looks something up; if this node does not know it, makes sure that it is not just behind and looks again.

@@ -396,7 +396,7 @@ pub(crate) async fn init(Shared(app): Shared<App>, action: Action) -> Result<Rep
     // One mark for all attempts: two at the same time found one organization.
     let mark = Idempotency { key: 0x666f_756e_6465_6400, fingerprint: 0, minted: false };
     let command = organizations::command(&app, name);
-    let request = Request { actor: Actor::Node, idempotency: Some(mark), command, origin: None };
+    let request = Box::new(Request { actor: Actor::Node, idempotency: Some(mark), command, origin: None });
     let scopes = Scope::NAMES.map(|(scope, _)| scope).to_vec();
     let (answer, organization, key) = organizations::found(&app, Marked { request, other: None }, scopes).await?;
     let cluster = format!("{:032x}", app.cluster.status().cluster_id);

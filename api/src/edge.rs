@@ -8,7 +8,6 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use axum::Router;
 use axum::body::{Body, HttpBody};
 use axum::extract::Request;
 use axum::http::request::Parts;
@@ -16,7 +15,6 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header}
 use axum::response::{IntoResponse, Response};
 use futures_util::FutureExt;
 use tokio::time::Instant;
-use tower::Service;
 
 use crate::app::{App, BEHIND};
 use crate::metrics::Class;
@@ -26,7 +24,7 @@ use crate::routes::Target;
 use crate::unread::{self, Unread};
 use crate::visit::{REQUESTS, Visit};
 use crate::widget::access::Asked;
-use crate::{compression, conditional, tickets};
+use crate::{compression, conditional, dispatch, tickets};
 
 /// Which log index an answer reflects.
 pub(crate) const LOG_INDEX: HeaderName = HeaderName::from_static("x-log-index");
@@ -34,10 +32,6 @@ pub(crate) const LOG_INDEX: HeaderName = HeaderName::from_static("x-log-index");
 pub(crate) const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
 pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 const MIN_LOG_INDEX: HeaderName = HeaderName::from_static("x-min-log-index");
-
-/// A request's id, for what it asks to be done.
-#[derive(Debug, Clone)]
-pub(crate) struct RequestId(pub(crate) Box<str>);
 
 /// What a browser may do with an answer that says nothing of it: show it, alone.
 const POLICY: HeaderValue = HeaderValue::from_static("default-src 'none'; frame-ancestors 'none'");
@@ -47,12 +41,12 @@ const POLICY_OF_PDF: HeaderValue = HeaderValue::from_static("frame-ancestors 'no
 const TLS_ONLY: HeaderValue = HeaderValue::from_static("max-age=63072000");
 
 /// Answers a request that came from the other end of a connection, if there is one.
-pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, from: Option<IpAddr>) -> Response {
+pub(crate) async fn answer(app: &App, request: Request, from: Option<IpAddr>) -> Response {
     let started = Instant::now();
     let target = Target::of(request.method(), request.uri().path());
     let class = target.class();
     let visit = Visit::from(app, from, request.headers(), target);
-    let id = request_id(app, request.headers());
+    let id = &*visit.id;
     let reads = matches!(*request.method(), Method::GET | Method::HEAD);
     let tags = reads.then(|| request.headers().get_all(header::IF_NONE_MATCH).iter().cloned());
     let tags: HeaderMap = tags.into_iter().flatten().map(|tag| (header::IF_NONE_MATCH, tag)).collect();
@@ -71,12 +65,9 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
     let takes_gzip = compression::takes(request.headers(), "gzip");
     let logged = tracing::enabled!(target: REQUESTS, tracing::Level::INFO).then(|| request.method().clone());
 
-    let (mut request, unread) = lent(request);
-    if !reads {
-        request.extensions_mut().insert(RequestId(id.as_str().into()));
-    }
+    let (request, unread) = lent(request);
     let within = if class == Class::Cluster { Duration::MAX } else { app.config.request_timeout };
-    let handled = tokio::time::timeout(within, handle(app, router, request, &visit, preflight));
+    let handled = tokio::time::timeout(within, handle(app, request, &visit, preflight));
     let handled = AssertUnwindSafe(handled).catch_unwind().await;
     let handled = handled.map(|in_time| in_time.unwrap_or_else(|_| Kind::OutcomeUnknown.problem().into_response()));
     let mut response = handled.unwrap_or_else(|_| {
@@ -88,7 +79,7 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
     if let Some(problem) = problem_of(&mut response) {
         app.metrics.refusal(problem.kind());
         let allow = response.headers_mut().remove(header::ALLOW);
-        response = problem.write(&id);
+        response = problem.write(id);
         if let Some(allow) = allow {
             response.headers_mut().insert(header::ALLOW, allow);
         }
@@ -101,7 +92,7 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
         not_modified(&mut response);
     }
     // Decided now: the node may have caught up with what the request is about.
-    finish(app, &mut response, &id, origin.as_ref().filter(|_| reader().is_some()));
+    finish(app, &mut response, id, origin.as_ref().filter(|_| reader().is_some()));
     if let Some(standing) = visit.standing().filter(|_| response.status() != StatusCode::TOO_MANY_REQUESTS) {
         standing.tell(response.headers_mut());
     }
@@ -112,7 +103,7 @@ pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, fro
     app.metrics.request(class, response.status().as_u16(), took);
     if let Some(method) = logged.filter(|_| !(target.polls_queue() && response.status().is_success())) {
         let bytes = response.body().size_hint().lower();
-        visit.log(&method, (response.status().as_u16(), bytes), took.as_micros(), &id);
+        visit.log(&method, (response.status().as_u16(), bytes), took.as_micros());
     }
     response
 }
@@ -124,13 +115,7 @@ fn lent(request: Request) -> (Request, Unread) {
     (Request::from_parts(parts, body), unread)
 }
 
-async fn handle(
-    app: &App,
-    router: &mut Router,
-    request: Request,
-    visit: &Arc<Visit>,
-    preflight: Option<Reader>,
-) -> Response {
+async fn handle(app: &App, request: Request, visit: &Arc<Visit>, preflight: Option<Reader>) -> Response {
     let (mut parts, body) = request.into_parts();
     match before(app, &parts, visit, preflight).await {
         Ok(None) => {}
@@ -138,11 +123,10 @@ async fn handle(
         Err(problem) => return problem.into_response(),
     }
     parts.extensions.insert(visit.clone());
-    let Ok(response) = router.call(Request::from_parts(parts, body)).await;
-    response
+    dispatch::answer(app, visit.target, parts, body).await
 }
 
-/// What is settled before a route is looked for.
+/// What is settled before its route runs.
 async fn before(
     app: &App,
     parts: &Parts,
@@ -180,16 +164,7 @@ pub(crate) fn min_index(headers: &HeaderMap) -> Result<Option<u64>, Problem> {
     index.map(Some).ok_or_else(|| Problem::malformed("header", "X-Min-Log-Index", "expected a log index"))
 }
 
-/// The caller's request id if it is a decent one, else one of ours.
-fn request_id(app: &App, headers: &HeaderMap) -> String {
-    let given = headers.get(REQUEST_ID).and_then(|v| v.to_str().ok());
-    let decent = |id: &&str| {
-        (8..=64).contains(&id.len()) && id.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
-    };
-    given.filter(decent).map_or_else(|| format!("{:016x}", app.request_id()), str::to_owned)
-}
-
-/// The problem that the answer stands for, if any: one of ours, or a refusal by the router.
+/// The problem that the answer stands for, if any: one of ours, or a method that its path does not take.
 fn problem_of(response: &mut Response) -> Option<Problem> {
     if let Some(problem) = response.extensions_mut().remove::<Problem>() {
         return Some(problem);

@@ -89,22 +89,20 @@ fn normal_form(body: &[u8]) -> Option<Vec<u8>> {
 
 /// A request with its mark, and the mark of its body's other form (see [`forms`]).
 pub(crate) struct Marked {
-    pub(crate) request: Request,
+    pub(crate) request: Box<Request>,
     pub(crate) other: Option<Idempotency>,
 }
 
 impl Marked {
     /// Has it carried out. If its key is taken, that may be by this very request in its other form: then it gets that
     /// answer. Only such a repeat, or a key that really was reused, costs a second entry in the log.
-    pub(crate) async fn propose(self, app: &App, lane: u128) -> Result<Answer, Problem> {
-        let Self { mut request, mut other } = self;
+    pub(crate) async fn propose(mut self, app: &App, lane: u128) -> Result<Answer, Problem> {
         loop {
-            let again = other.take().map(|mark| Request { idempotency: Some(mark), ..request.clone() });
-            let answer = app.cluster.propose(lane, request).await?;
-            match again {
-                Some(again) if matches!(answer.outcome, Err(Rejection::IdempotencyKeyReused)) => request = again,
-                Some(_) | None => return Ok(answer),
+            let answer = app.cluster.propose(lane, &*self.request).await?;
+            if self.other.is_none() || !matches!(answer.outcome, Err(Rejection::IdempotencyKeyReused)) {
+                return Ok(answer);
             }
+            self.request.idempotency = self.other.take();
         }
     }
 }

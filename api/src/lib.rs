@@ -3,7 +3,8 @@
 //!
 //! | file | what |
 //! |---|---|
-//! | `routes` `app` `serve` `edge` | the route table; what requests share; connections; what surrounds each request |
+//! | `routes` `dispatch` | the route table; from a route to its handler |
+//! | `app` `serve` `edge` | what requests share; connections; what surrounds each request |
 //! | `certificate` `peer` `rates` `visit` | TLS; where a request comes from; how much is taken of whom; what is noted of a request |
 //! | `action` `reading` `outcome` `reply` `unread` | requests that change something; requests that read; what a command came to; responses; unread bodies |
 //! | `problem` `reasons` `mismatch` | errors, and the words of their reasons |
@@ -56,6 +57,7 @@ mod cluster;
 mod compression;
 mod conditional;
 mod contacts;
+mod dispatch;
 mod docs;
 mod door;
 mod edge;
@@ -131,7 +133,6 @@ mod widget;
 
 use std::sync::atomic::Ordering;
 
-use axum::Router;
 use axum::body::Body;
 use axum::http::{Request, Response};
 use tokio::net::TcpListener;
@@ -161,22 +162,21 @@ use app::App;
 #[derive(Clone)]
 pub struct Api {
     app: App,
-    router: Router,
 }
 
 impl Api {
     /// Sets the interface up over a cluster. Fails if the secret is too short.
     pub fn new(config: Config, cluster: raft::Cluster) -> Result<Self, Error> {
         let app = App::new(config, cluster)?;
-        let router = routes::router(&app).fallback(ui::answer).with_state(app.clone());
-        Ok(Self { app, router })
+        routes::prepare();
+        Ok(Self { app })
     }
 
     /// Serves until `shutdown` is done; then no connection is taken, sockets close with a hint to reconnect, and
     /// requests in flight have [`Config::drain_timeout`] to end. Fails if the listening socket does.
     pub async fn serve(&self, listener: TcpListener, shutdown: impl Future<Output = ()>) -> Result<(), Error> {
         tokio::select! {
-            served = serve::serve(self.app.clone(), self.router.clone(), listener, shutdown) => served,
+            served = serve::serve(self.app.clone(), listener, shutdown) => served,
             never = issuer::ring::keep(&self.app) => match never {},
             never = Box::pin(sealing::keep(&self.app)) => match never {},
             never = Box::pin(queues::pacing::keep(&self.app)) => match never {},
@@ -260,7 +260,7 @@ impl Api {
 
     /// Answers one request without a connection, for tests.
     pub async fn answer(&self, request: Request<Body>) -> Response<Body> {
-        traces::answer(&self.app, &mut self.router.clone(), request, None).await
+        traces::answer(&self.app, request, None).await
     }
 }
 

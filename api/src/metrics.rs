@@ -93,7 +93,7 @@ pub(crate) struct Metrics {
     pub(crate) connections_refused: AtomicU64,
     /// Requests that panicked.
     pub(crate) panics: AtomicU64,
-    /// Requests for a place in a queue that were answered before the router.
+    /// Requests for a place in a queue that were answered without their handler.
     pub(crate) queue_shortcuts: AtomicU64,
 }
 

@@ -4,7 +4,7 @@
 use std::error::Error as _;
 use std::str::FromStr;
 
-use axum::extract::{FromRequestParts, Query, RawPathParams};
+use axum::extract::{FromRequestParts, Query};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Uri, header};
 use serde::Deserialize;
@@ -13,6 +13,7 @@ use serde::de::DeserializeOwned;
 use crate::app::App;
 use crate::caller::Caller;
 use crate::problem::{Kind, Problem};
+use crate::routes;
 
 /// How fresh a read must be.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -192,8 +193,8 @@ impl<A: FromStr, B: FromStr, C: FromStr> FromPath for (A, B, C) {
 
 impl<T: FromPath> FromRequestParts<App> for Id<T> {
     type Rejection = Problem;
-    async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, Problem> {
-        let values = RawPathParams::from_request_parts(parts, app).await.map_err(|_| Kind::NotFound.problem())?;
-        T::read(values.iter().map(|(_, value)| value)).map(Self).ok_or_else(|| Kind::NotFound.problem())
+    async fn from_request_parts(parts: &mut Parts, _: &App) -> Result<Self, Problem> {
+        let values = routes::parameters(parts.uri.path()).unwrap_or_default();
+        T::read(values.iter().map(|value| &**value)).map(Self).ok_or_else(|| Kind::NotFound.problem())
     }
 }

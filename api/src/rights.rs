@@ -2,10 +2,7 @@
 //! before a body is read. Which role has which scope is defined only in `booking::accounts::roles`. Deliberately not
 //! here: who owns a thing. Each route checks that itself, and answers others with 404.
 
-use axum::extract::{Request, State as Shared};
-use axum::middleware::Next;
-use axum::response::Response;
-use axum::routing::MethodRouter;
+use axum::http::request::Parts;
 use booking::keys::Scope;
 
 use crate::app::App;
@@ -66,13 +63,17 @@ impl Needs {
         }
     }
 
-    /// The route with this asked before it. Routes that ask nothing read their caller themselves, if they need one.
-    pub(crate) fn guard(self, app: &App, route: MethodRouter<App>) -> MethodRouter<App> {
+    /// Checks a request's caller before its route runs. Routes that ask nothing read their caller themselves, if they
+    /// need one.
+    pub(crate) async fn admit(self, app: &App, parts: &mut Parts) -> Result<(), Problem> {
         if matches!(self, Self::Nothing | Self::Secret) {
-            return route;
+            return Ok(());
         }
-        // Of the methods that the route has: another is 405 to everybody.
-        route.route_layer(axum::middleware::from_fn_with_state((app.clone(), self), admit))
+        let caller = Caller::of(app, parts).await?;
+        self.check(&caller)?;
+        // Whoever was admitted is who acts: nobody is looked up twice.
+        parts.extensions.insert(caller);
+        Ok(())
     }
 
     /// The names of the scopes of which one is needed.
@@ -80,13 +81,4 @@ impl Needs {
         let Self::One(scopes) = self else { return Vec::new() };
         Scope::NAMES.iter().filter(|(scope, _)| scopes.contains(scope)).map(|(_, name)| *name).collect()
     }
-}
-
-async fn admit(Shared((app, needs)): Shared<(App, Needs)>, request: Request, next: Next) -> Result<Response, Problem> {
-    let (mut parts, body) = request.into_parts();
-    let caller = Caller::of(&app, &mut parts).await?;
-    needs.check(&caller)?;
-    // Whoever was admitted is who acts: nobody is looked up twice.
-    parts.extensions.insert(caller);
-    Ok(next.run(Request::from_parts(parts, body)).await)
 }

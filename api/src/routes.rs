@@ -1,20 +1,21 @@
 //! THE ROUTE TABLE: a row for each handler, with what it asks of its caller and the class that limits and metrics know it
 //! by. All else is said once, in the `#[utoipa::path]` attribute of the handler: method, path, what it takes and answers,
-//! its description. The router, the edge, the log, the metrics and the OpenAPI document read both from here.
+//! its description. `dispatch`, the edge, the log, the metrics and the OpenAPI document read both from here.
 //!
 //! A handler without a row is reported as never used, a row without a handler or a column does not compile.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use axum::Router;
+use axum::handler::Handler as _;
 use axum::http::{HeaderMap, Method};
-use axum::routing::{MethodFilter, MethodRouter, on};
+use percent_encoding::percent_decode_str;
 use utoipa::OpenApi;
 use utoipa::openapi::path::{Operation, PathItem};
 use utoipa::openapi::{OpenApi as Document, RefOr, Response};
 
-use crate::app::App;
+use crate::dispatch::Handler;
 use crate::metrics::Class;
 use crate::reading::accepts;
 use crate::rights::Needs::{self, Nothing, Secret, SignedIn, Token};
@@ -25,7 +26,7 @@ struct Row {
     described: fn() -> Document,
     needs: Needs,
     class: Class,
-    handler: fn(MethodFilter) -> MethodRouter<App>,
+    handler: Handler,
 }
 
 macro_rules! rows {
@@ -39,7 +40,7 @@ macro_rules! rows {
                 described: Alone::openapi,
                 needs: $needs,
                 class: Class::$class,
-                handler: |method| on(method, crate::$($handler)::+),
+                handler: |request, app| crate::$($handler)::+.call(request, app),
             }
         },)*];
     };
@@ -365,7 +366,6 @@ rows! {
 pub(crate) struct Route {
     row: &'static Row,
     pub(crate) method: Method,
-    filter: MethodFilter,
     pub(crate) path: String,
     /// Media types that `Accept` must have one of; none if the answer has one form, which everybody gets.
     forms: Vec<String>,
@@ -382,27 +382,33 @@ static PATHS: LazyLock<matchit::Router<Vec<&'static Route>>> = LazyLock::new(|| 
     }
     let mut paths = matchit::Router::new();
     for (path, routes) in by_path {
-        // Paths that contradict each other end the start of the program: axum's router does not take them either.
+        // A path that contradicts another is left out, which a test below notices.
         drop(paths.insert(path, routes));
     }
     paths
 });
 
-/// The router of all routes.
-pub(crate) fn router(app: &App) -> Router<App> {
-    let add = |router: Router<App>, route: &Route| {
-        let Row { needs, handler, .. } = route.row;
-        router.route(&route.path, needs.guard(app, handler(route.filter)))
-    };
-    ROUTES.iter().fold(Router::new(), add)
+/// Builds the table, so that the first request does not have to.
+pub(crate) fn prepare() {
+    LazyLock::force(&PATHS);
+}
+
+/// The parameters in a request's path, decoded; none if one of them is not UTF-8.
+pub(crate) fn parameters(address: &str) -> Option<Vec<Cow<'_, str>>> {
+    let found = PATHS.at(address).ok()?;
+    found.params.iter().map(|(_, value)| percent_decode_str(value).decode_utf8().ok()).collect()
 }
 
 impl Route {
     fn of(row: &'static Row) -> Option<Self> {
         let (path, item) = (row.described)().paths.paths.into_iter().next()?;
         let (method, operation) = operation(item)?;
-        let filter = MethodFilter::try_from(method.clone()).ok()?;
-        Some(Self { row, method, filter, path, forms: forms(operation) })
+        Some(Self { row, method, path, forms: forms(operation) })
+    }
+
+    /// What answers its requests.
+    pub(crate) fn handler(&self) -> Handler {
+        self.row.handler
     }
 
     /// What it asks of its caller.
@@ -448,8 +454,10 @@ fn forms(operation: Operation) -> Vec<String> {
 pub(crate) struct Target {
     /// The path as the table has it; `-` for files, pages of the web UI, and what is not there.
     pub(crate) path: &'static str,
-    /// None also where the path does not take the method.
-    route: Option<&'static Route>,
+    /// All routes at that path.
+    pub(crate) routes: &'static [&'static Route],
+    /// The one of them for the request's method.
+    pub(crate) route: Option<&'static Route>,
 }
 
 impl Target {
@@ -459,6 +467,7 @@ impl Target {
         let method = if method == Method::HEAD { &Method::GET } else { method };
         Self {
             path: routes.first().map_or("-", |route| &route.path),
+            routes,
             // A path has four methods at most.
             route: routes.iter().copied().find(|route| route.method == method),
         }
@@ -498,6 +507,12 @@ mod tests {
             let target = Target::of(&route.method, &path.replace(['{', '}'], ""));
             assert!(target.route.is_some_and(|found| std::ptr::eq(found, route)), "{path}");
         }
+    }
+
+    #[test]
+    fn parameters_are_decoded() {
+        assert_eq!(parameters("/api/v1/orders/a%20b%2F%C3%BC+"), Some(vec!["a b/ü+".into()]));
+        assert_eq!(parameters("/api/v1/orders/%FF"), None);
     }
 
     #[test]

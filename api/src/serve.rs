@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use axum::Router;
 use axum::body::Body;
+use futures_util::FutureExt;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
@@ -32,12 +32,7 @@ const HEAD_BYTES_MAX: usize = 32 * 1024;
 const PAUSE: Duration = Duration::from_millis(20);
 
 /// Serves until `shutdown` is done, then lets requests in flight end and closes sockets with a hint to reconnect.
-pub(crate) async fn serve(
-    app: App,
-    router: Router,
-    listener: TcpListener,
-    shutdown: impl Future<Output = ()>,
-) -> Result<(), Error> {
+pub(crate) async fn serve(app: App, listener: TcpListener, shutdown: impl Future<Output = ()>) -> Result<(), Error> {
     let places = Arc::new(Semaphore::new(app.config.connections_max));
     let (stop, stopping) = watch::channel(false);
     let mut connections = JoinSet::new();
@@ -58,10 +53,10 @@ pub(crate) async fn serve(
                     app.metrics.connections_refused.fetch_add(1, Ordering::Relaxed);
                     continue;
                 };
-                let (app, router, stopping) = (app.clone(), router.clone(), stopping.clone());
+                let (app, stopping) = (app.clone(), stopping.clone());
                 connections.spawn(async move {
                     app.metrics.connections.fetch_add(1, Ordering::Relaxed);
-                    if let Err(error) = connection(&app, router, (stream, peer.ip()), stopping).await {
+                    if let Err(error) = connection(&app, (stream, peer.ip()), stopping).await {
                         tracing::debug!(%error, "a connection ended with an error");
                     }
                     app.metrics.connections.fetch_sub(1, Ordering::Relaxed);
@@ -92,7 +87,6 @@ pub(crate) async fn serve(
 
 async fn connection(
     app: &App,
-    router: Router,
     (stream, from): (TcpStream, IpAddr),
     stopping: watch::Receiver<bool>,
 ) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
@@ -101,10 +95,10 @@ async fn connection(
     // Whoever takes nothing of an answer is let go by the system.
     SockRef::from(&stream).set_tcp_user_timeout(Some(app.config.header_timeout))?;
     match &app.certificate {
-        None => talk(app, router, (stream, from), stopping).await?,
+        None => talk(app, (stream, from), stopping).await?,
         Some(certificate) => {
             let stream = tokio::time::timeout(HANDSHAKE_WITHIN, certificate.acceptor().accept(stream)).await??;
-            talk(app, router, (stream, from), stopping).await?;
+            talk(app, (stream, from), stopping).await?;
         }
     }
     Ok(())
@@ -112,13 +106,11 @@ async fn connection(
 
 async fn talk(
     app: &App,
-    router: Router,
     (stream, from): (impl AsyncRead + AsyncWrite + Unpin + Send + 'static, IpAddr),
     mut stopping: watch::Receiver<bool>,
 ) -> hyper::Result<()> {
     let service = service_fn(|request: hyper::Request<Incoming>| {
-        let mut router = router.clone();
-        async move { Ok::<_, Infallible>(traces::answer(app, &mut router, request.map(Body::new), Some(from)).await) }
+        traces::answer(app, request.map(Body::new), Some(from)).map(Ok::<_, Infallible>)
     });
     let serving = http1::Builder::new()
         .timer(TokioTimer::new())

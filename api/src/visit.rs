@@ -12,6 +12,8 @@ use booking::ids::OrganizationId;
 
 use crate::app::App;
 use crate::caller::Caller;
+use crate::edge::REQUEST_ID;
+use crate::hex::hex;
 use crate::peer::Peer;
 use crate::problem::Problem;
 use crate::rates::Standing;
@@ -26,6 +28,8 @@ pub(crate) struct Visit {
     pub(crate) peer: Option<Peer>,
     /// Where it leads.
     pub(crate) target: Target,
+    /// Its id in the response, the log and the audit log.
+    pub(crate) id: String,
     who: OnceLock<Who>,
 }
 
@@ -44,7 +48,7 @@ impl Visit {
             app.hint_at_proxy(peer, headers);
         }
         let peer = connected.map(|peer| peer.behind(&app.config, headers));
-        Arc::new(Self { peer, target, who: OnceLock::new() })
+        Arc::new(Self { peer, target, id: request_id(app, headers), who: OnceLock::new() })
     }
 
     /// That of a request on its way.
@@ -77,7 +81,7 @@ impl Visit {
     }
 
     /// Writes the line.
-    pub(crate) fn log(&self, method: &Method, (status, bytes): (u16, u64), us: u128, id: &str) {
+    pub(crate) fn log(&self, method: &Method, (status, bytes): (u16, u64), us: u128) {
         let who = self.who.get();
         let caller = match who.map(|who| who.actor) {
             Some(Actor::Key(id)) => id.to_string(),
@@ -86,6 +90,15 @@ impl Visit {
             Some(Actor::Buyer | Actor::Node) | None => "-".to_owned(),
         };
         let organization = who.and_then(|who| who.organization).map_or_else(|| "-".to_owned(), |id| id.to_string());
-        tracing::info!(target: REQUESTS, %method, route = self.target.path, status, bytes, us, request_id = id, caller, organization);
+        tracing::info!(target: REQUESTS, %method, route = self.target.path, status, bytes, us, request_id = self.id, caller, organization);
     }
+}
+
+/// The caller's request id if it is a decent one, else one of ours.
+fn request_id(app: &App, headers: &HeaderMap) -> String {
+    let given = headers.get(REQUEST_ID).and_then(|v| v.to_str().ok());
+    let decent = |id: &&str| {
+        (8..=64).contains(&id.len()) && id.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
+    };
+    given.filter(decent).map_or_else(|| hex(&app.request_id().to_be_bytes()), str::to_owned)
 }

@@ -30,6 +30,9 @@ const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 /// A name, or another short text, as its writer sees it: without characters that nobody sees, with one space between words and none
 /// around them, in composed letters.
 pub fn tidy(typed: &str) -> String {
+    if typed.split(' ').all(|word| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_graphic())) {
+        return typed.to_owned();
+    }
     let mut seen = String::with_capacity(typed.len());
     for c in typed.chars() {
         let shapes = is_shaping(c) && seen.ends_with(|before: char| before >= SHAPED_FROM && !is_shaping(before));

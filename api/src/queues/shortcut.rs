@@ -1,5 +1,5 @@
 //! The answer to the request that a full waiting room makes thousands of times a second: somebody far back in the line
-//! asks how things stand. It skips the router, and writes what is the same for everybody only once for each log entry.
+//! asks how things stand. It skips the handler, and writes what is the same for everybody only once for each log entry.
 //! Anything unusual is left to the route, which gives the same answer.
 
 use std::sync::atomic::Ordering;

@@ -3,11 +3,17 @@
 use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
+use futures_util::FutureExt;
 use raft::Cluster;
 use search::Search;
+use tokio::task::coop::unconstrained;
 
 use crate::live::Hub;
+
+/// After reading the feed, so that a busy node does not wake another thread for every entry.
+const PAUSE: Duration = Duration::from_millis(10);
 
 /// Starts the index over the cluster's state, in a folder or in memory, and follows the feed for as long as the hub lives.
 pub(crate) fn start(cluster: &Cluster, hub: &Hub, folder: Option<PathBuf>) -> io::Result<Arc<Search>> {
@@ -24,12 +30,16 @@ pub(crate) fn start(cluster: &Cluster, hub: &Hub, folder: Option<PathBuf>) -> io
     let weak = Arc::downgrade(&search);
     hub.run(async move {
         loop {
-            let item = feed.recv().await;
-            let Some(search) = weak.upgrade() else { return };
-            match item {
-                Ok(item) => search.changed(item.index, &item.changes),
-                Err(raft::Lagged) => search.missed(),
+            let mut next = Some(feed.recv().await);
+            while let Some(item) = next {
+                let Some(search) = weak.upgrade() else { return };
+                match item {
+                    Ok(item) => search.changed(item.index, &item.changes),
+                    Err(raft::Lagged) => search.missed(),
+                }
+                next = unconstrained(feed.recv()).now_or_never();
             }
+            tokio::time::sleep(PAUSE).await;
         }
     });
     Ok(search)

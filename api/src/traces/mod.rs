@@ -7,7 +7,6 @@ pub(crate) mod spans;
 use std::net::IpAddr;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use axum::Router;
 use axum::extract::Request;
 use axum::http::Method;
 use axum::response::Response;
@@ -55,11 +54,11 @@ fn sample(app: &App, request: &Request) -> Option<(u128, Option<u64>)> {
 }
 
 /// [`edge::answer`], traced if the request is sampled.
-pub(crate) async fn answer(app: &App, router: &mut Router, request: Request, from: Option<IpAddr>) -> Response {
-    let Some((trace, parent)) = sample(app, &request) else { return edge::answer(app, router, request, from).await };
+pub(crate) async fn answer(app: &App, request: Request, from: Option<IpAddr>) -> Response {
+    let Some((trace, parent)) = sample(app, &request) else { return edge::answer(app, request, from).await };
     let (began, method) = (Instant::now(), request.method().clone());
     let route = Target::of(&method, request.uri().path()).path;
-    let (response, proposed) = raft::with_proposals(Box::pin(edge::answer(app, router, request, from))).await;
+    let (response, proposed) = raft::with_proposals(Box::pin(edge::answer(app, request, from))).await;
     let request_id =
         response.headers().get(edge::REQUEST_ID).and_then(|id| id.to_str().ok()).unwrap_or_default().to_owned();
     let (status, took) = (response.status().as_u16(), (began, Instant::now()));
