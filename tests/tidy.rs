@@ -147,7 +147,7 @@ fn crates_import_only_what_the_layout_allows() {
         }
     }
     let of_rules: Vec<String> = names(&manifest("booking"), "dependencies").into_iter().collect();
-    assert_eq!(of_rules, ["serde", "thiserror"], "the rules need nothing else");
+    assert_eq!(of_rules, ["serde", "sha2", "thiserror"], "the rules need nothing else");
     all_good(&wrong);
 }
 

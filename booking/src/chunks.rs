@@ -1,6 +1,7 @@
 //! An ordered map in copy-on-write chunks: cloning it costs one count per chunk, and the first write after that
 //! copies one chunk, never the map. Deliberately not here: digests and journals (see `table`).
 
+use std::cmp::Ordering;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
@@ -9,8 +10,53 @@ use crate::table::CowMap;
 /// Most bytes of one chunk (entries only, not what they point to): what the first write after a clone copies.
 const CHUNK_BYTES: usize = 16 * 1024;
 
-/// A chunk under its first key.
-type Chunk<K, V> = (K, Arc<Vec<(K, V)>>);
+/// Entries that are next to one another; at least one.
+#[derive(Debug, Clone)]
+struct Chunk<K, V> {
+    first: K,
+    /// Just behind the entry that was inserted last. Most keys have a time in them, so this is where the next one goes,
+    /// and near here are those that are looked up most. Only a hint: any number gives the same results.
+    next: usize,
+    entries: Arc<Vec<(K, V)>>,
+}
+
+impl<K: Ord + Copy, V: Clone> Chunk<K, V> {
+    fn with(key: K, value: V, capacity: usize) -> Self {
+        let mut entries = Vec::with_capacity(capacity);
+        entries.push((key, value));
+        Self { first: key, next: 1, entries: Arc::new(entries) }
+    }
+
+    /// Where the key is, or where it belongs. Starts at the hint, because that memory is in the processor's cache.
+    fn find(&self, key: &K) -> Result<usize, usize> {
+        let (mut low, mut high) = (0, self.entries.len());
+        for at in [0, 1, 4, 16, 64].into_iter().filter_map(|back| self.next.checked_sub(back)) {
+            match self.entries.get(at).map(|(there, _)| there.cmp(key)) {
+                Some(Ordering::Equal) => return Ok(at),
+                Some(Ordering::Less) => {
+                    low = at + 1;
+                    break;
+                }
+                Some(Ordering::Greater) => high = at,
+                None => {}
+            }
+        }
+        let found = self.entries.get(low..high).unwrap_or_default().binary_search_by(|(there, _)| there.cmp(key));
+        found.map(|at| low + at).map_err(|at| low + at)
+    }
+
+    fn insert(&mut self, at: usize, key: K, value: V) {
+        Arc::make_mut(&mut self.entries).insert(at, (key, value));
+        self.first = self.first.min(key);
+        self.next = at + 1;
+    }
+
+    /// Takes the entries from a position on out, as a chunk of their own.
+    fn split_off(&mut self, at: usize) -> Option<Self> {
+        let entries = Arc::make_mut(&mut self.entries).split_off(at);
+        Some(Self { first: entries.first()?.0, next: 0, entries: Arc::new(entries) })
+    }
+}
 
 /// An ordered map whose clone is cheap. See the module's page.
 #[derive(Debug, Clone)]
@@ -91,14 +137,17 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
 
     /// The chunk that holds the key if any does: the last whose first key is not above it.
     fn chunk_of(&self, key: &K) -> Option<usize> {
-        self.chunks.partition_point(|(first, _)| first <= key).checked_sub(1)
+        let (last, others) = self.chunks.split_last()?;
+        if last.first <= *key {
+            return Some(others.len());
+        }
+        others.partition_point(|chunk| chunk.first <= *key).checked_sub(1)
     }
 
     /// The value under the key.
     pub fn get(&self, key: &K) -> Option<&V> {
-        let (_, chunk) = self.chunks.get(self.chunk_of(key)?)?;
-        let at = chunk.binary_search_by(|(k, _)| k.cmp(key)).ok()?;
-        chunk.get(at).map(|(_, value)| value)
+        let chunk = self.chunks.get(self.chunk_of(key)?)?;
+        chunk.entries.get(chunk.find(key).ok()?).map(|(_, value)| value)
     }
 
     /// Whether the key is there.
@@ -109,49 +158,50 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
     /// The value under the key, to change; copies its chunk if a clone shares it.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         let at = self.chunk_of(key)?;
-        let (_, chunk) = self.chunks.get_mut(at)?;
-        let within = chunk.binary_search_by(|(k, _)| k.cmp(key)).ok()?;
-        Arc::make_mut(chunk).get_mut(within).map(|(_, value)| value)
+        let chunk = self.chunks.get_mut(at)?;
+        let within = chunk.find(key).ok()?;
+        Arc::make_mut(&mut chunk.entries).get_mut(within).map(|(_, value)| value)
     }
 
     /// Puts a value under the key; returns what was there.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        let Some(at) = self.chunk_of(&key) else {
-            // Below all others: it goes to the front of the first chunk, if there is one.
-            match self.chunks.first_mut() {
-                Some((first, chunk)) if chunk.len() < Self::CAPACITY => {
-                    *first = key;
-                    Arc::make_mut(chunk).insert(0, (key, value));
-                }
-                _ => self.chunks.insert(0, (key, Self::chunk_with(key, value))),
-            }
-            self.len += 1;
-            return None;
-        };
-        let last_chunk = at + 1 == self.chunks.len();
-        let (_, chunk) = self.chunks.get_mut(at)?;
-        match chunk.binary_search_by(|(k, _)| k.cmp(&key)) {
-            Ok(within) => {
-                let (_, slot) = Arc::make_mut(chunk).get_mut(within)?;
+        // A key below all others goes to the front of the first chunk.
+        let at = self.chunk_of(&key).unwrap_or(0);
+        match self.chunks.get_mut(at).map(|chunk| (chunk.find(&key), chunk)) {
+            Some((Ok(within), chunk)) => {
+                let (_, slot) = Arc::make_mut(&mut chunk.entries).get_mut(within)?;
                 return Some(std::mem::replace(slot, value));
             }
-            Err(within) if chunk.len() < Self::CAPACITY => Arc::make_mut(chunk).insert(within, (key, value)),
-            // Keys that only grow (ids are time-ordered) leave full chunks behind them, not half-empty ones.
-            Err(within) if last_chunk && within == chunk.len() => {
-                self.chunks.push((key, Self::chunk_with(key, value)));
-            }
-            Err(within) => {
-                let upper = Arc::make_mut(chunk).split_off(Self::CAPACITY / 2);
-                let first_of_upper = upper.first().map_or(key, |(k, _)| *k);
-                self.chunks.insert(at + 1, (first_of_upper, Arc::new(upper)));
-                let (target, within) =
-                    if within > Self::CAPACITY / 2 { (at + 1, within - Self::CAPACITY / 2) } else { (at, within) };
-                let (_, chunk) = self.chunks.get_mut(target)?;
-                Arc::make_mut(chunk).insert(within, (key, value));
-            }
+            Some((Err(within), chunk)) if chunk.entries.len() < Self::CAPACITY => chunk.insert(within, key, value),
+            Some((Err(within), _)) => self.insert_into_full((at, within), key, value),
+            None => self.chunks.push(Chunk::with(key, value, Self::CAPACITY.min(16))),
         }
         self.len += 1;
         None
+    }
+
+    /// Keys that keep growing leave full chunks behind them, also in the middle of the map, such as one organization's
+    /// orders in front of another's. For any other key the chunk is halved.
+    #[cold]
+    fn insert_into_full(&mut self, (at, within): (usize, usize), key: K, value: V) {
+        let is_last = at + 1 == self.chunks.len();
+        let Some(chunk) = self.chunks.get_mut(at) else { return };
+        let half = Self::CAPACITY / 2;
+        let keeps_growing = std::mem::take(&mut chunk.next) == within && within >= half;
+        if within == 0 {
+            return self.chunks.insert(at, Chunk::with(key, value, Self::CAPACITY.min(16)));
+        }
+        if within == Self::CAPACITY && (keeps_growing || is_last) {
+            return self.chunks.insert(at + 1, Chunk::with(key, value, Self::CAPACITY));
+        }
+        let cut = if keeps_growing { within } else { half };
+        let Some(mut upper) = chunk.split_off(cut) else { return };
+        if within > cut {
+            upper.insert(within - cut, key, value);
+        } else {
+            chunk.insert(within, key, value);
+        }
+        self.chunks.insert(at + 1, upper);
     }
 
     /// Puts a value under the key, or takes the key out.
@@ -177,18 +227,13 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
         }
     }
 
-    fn chunk_with(key: K, value: V) -> Arc<Vec<(K, V)>> {
-        let mut entries = Vec::with_capacity(Self::CAPACITY.min(16));
-        entries.push((key, value));
-        Arc::new(entries)
-    }
-
     /// Takes the key out; returns what was there.
     pub fn remove(&mut self, key: &K) -> Option<V> {
         let at = self.chunk_of(key)?;
-        let (first, chunk) = self.chunks.get_mut(at)?;
-        let within = chunk.binary_search_by(|(k, _)| k.cmp(key)).ok()?;
-        let entries = Arc::make_mut(chunk);
+        let chunk = self.chunks.get_mut(at)?;
+        let within = chunk.find(key).ok()?;
+        chunk.next -= usize::from(within < chunk.next);
+        let entries = Arc::make_mut(&mut chunk.entries);
         let (_, value) = entries.remove(within);
         self.len -= 1;
         match entries.first() {
@@ -196,7 +241,7 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
                 self.chunks.remove(at);
             }
             Some((k, _)) => {
-                *first = *k;
+                chunk.first = *k;
                 if entries.len() < Self::CAPACITY / 4 {
                     self.join_with_next(at);
                 }
@@ -208,24 +253,24 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
     /// Joins a small chunk with the one after it when both fit in half a chunk: keeps the number of chunks in line
     /// with the number of entries.
     fn join_with_next(&mut self, at: usize) {
-        let small = |i: usize| self.chunks.get(i).map_or(usize::MAX, |(_, c)| c.len());
+        let small = |i: usize| self.chunks.get(i).map_or(usize::MAX, |chunk| chunk.entries.len());
         if small(at).saturating_add(small(at + 1)) > Self::CAPACITY / 2 {
             return;
         }
-        let (_, next) = self.chunks.remove(at + 1);
-        if let Some((_, chunk)) = self.chunks.get_mut(at) {
-            Arc::make_mut(chunk).extend(Arc::unwrap_or_clone(next));
+        let next = self.chunks.remove(at + 1);
+        if let Some(chunk) = self.chunks.get_mut(at) {
+            Arc::make_mut(&mut chunk.entries).extend(Arc::unwrap_or_clone(next.entries));
         }
     }
 
     /// The entry with the smallest key.
     pub fn first(&self) -> Option<(&K, &V)> {
-        self.chunks.first().and_then(|(_, c)| c.first()).map(|(k, v)| (k, v))
+        self.chunks.first().and_then(|chunk| chunk.entries.first()).map(|(k, v)| (k, v))
     }
 
     /// All entries in the order of their keys.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> {
-        self.chunks.iter().flat_map(|(_, chunk)| chunk.iter().map(|(k, v)| (k, v)))
+        self.chunks.iter().flat_map(|chunk| chunk.entries.iter().map(|(k, v)| (k, v)))
     }
 
     /// The entries whose keys lie in the range, in order.
@@ -235,25 +280,27 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
             Bound::Unbounded => 0,
         };
         let upto = match range.end_bound() {
-            Bound::Included(k) | Bound::Excluded(k) => self.chunks.partition_point(|(first, _)| first <= k),
+            Bound::Included(k) | Bound::Excluded(k) => self.chunk_of(k).map_or(0, |at| at + 1),
             Bound::Unbounded => self.chunks.len(),
         };
         self.chunks
             .get(from..upto.max(from))
             .unwrap_or_default()
             .iter()
-            .flat_map(move |(_, chunk)| {
+            .flat_map(move |chunk| {
+                let before = |key| chunk.find(key).unwrap_or_else(|at| at);
+                let behind = |key| chunk.find(key).map_or_else(|at| at, |at| at + 1);
                 let low = match range.start_bound() {
-                    Bound::Included(k) => chunk.partition_point(|(x, _)| x < k),
-                    Bound::Excluded(k) => chunk.partition_point(|(x, _)| x <= k),
+                    Bound::Included(key) => before(key),
+                    Bound::Excluded(key) => behind(key),
                     Bound::Unbounded => 0,
                 };
                 let high = match range.end_bound() {
-                    Bound::Included(k) => chunk.partition_point(|(x, _)| x <= k),
-                    Bound::Excluded(k) => chunk.partition_point(|(x, _)| x < k),
-                    Bound::Unbounded => chunk.len(),
+                    Bound::Included(key) => behind(key),
+                    Bound::Excluded(key) => before(key),
+                    Bound::Unbounded => chunk.entries.len(),
                 };
-                chunk.get(low..high).unwrap_or_default().iter()
+                chunk.entries.get(low..high).unwrap_or_default().iter()
             })
             .map(|(k, v)| (k, v))
     }
@@ -262,7 +309,6 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
 #[cfg(test)]
 mod tests {
     use std::cell::Cell;
-    use std::cmp::Ordering;
     use std::collections::BTreeMap;
 
     use super::*;
@@ -344,6 +390,32 @@ mod tests {
         assert_eq!(map.chunks.len(), 100_000_usize.div_ceil(ChunkMap::<u64, u64>::CAPACITY));
     }
 
+    /// Runs of keys in front of other keys, as the orders of several organizations are.
+    #[test]
+    fn no_order_of_keys_leaves_chunks_mostly_empty() {
+        const KEYS: u64 = 60_000;
+        type Run = fn(u64) -> u64;
+        let runs: [(&str, Run, usize); 5] = [
+            ("growing", |n| n, 90),
+            ("nearly growing", |n| n ^ 3, 45),
+            ("falling", |n| KEYS - n, 45),
+            ("falling in pairs", |n| (KEYS - n) ^ 1, 45),
+            ("scattered", |n| n * 7_919 % KEYS, 45),
+        ];
+        for (name, run, least_percent) in runs {
+            let mut map: ChunkMap<(u64, u64), ()> = ChunkMap::default();
+            for n in 0..KEYS {
+                for owner in 0..3 {
+                    assert_eq!(map.insert((owner, run(n)), ()), None);
+                }
+            }
+            assert!(map.iter().is_sorted() && map.iter().count() == 3 * KEYS as usize, "{name}");
+            assert!((0..KEYS).all(|n| map.contains(&(1, run(n)))), "{name}");
+            let percent = 100 * map.len() / (map.chunks.len() * ChunkMap::<(u64, u64), ()>::CAPACITY);
+            assert!(percent >= least_percent, "{name}: {percent} % full");
+        }
+    }
+
     #[test]
     fn a_write_after_a_clone_copies_one_chunk() {
         let mut map: ChunkMap<u64, u64> = ChunkMap::default();
@@ -352,7 +424,7 @@ mod tests {
         }
         let clone = map.clone();
         map.insert(50_000, 1);
-        let copied = map.chunks.iter().zip(&clone.chunks).filter(|((_, a), (_, b))| !Arc::ptr_eq(a, b)).count();
+        let copied = map.chunks.iter().zip(&clone.chunks).filter(|(a, b)| !Arc::ptr_eq(&a.entries, &b.entries)).count();
         assert_eq!(copied, 1);
     }
 }

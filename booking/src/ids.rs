@@ -47,7 +47,7 @@ fn read_digits(text: &str) -> Option<u128> {
         return None;
     }
     text.bytes().try_fold(0_u128, |value, c| {
-        let digit = ALPHABET.iter().position(|a| *a == c)?;
+        let digit = ALPHABET.binary_search(&c).ok()?;
         Some((value << 5) | digit as u128)
     })
 }

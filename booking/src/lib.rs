@@ -3,7 +3,7 @@
 //! [`State::apply`] is the only way the state changes; everything else here is a value or reads one.
 //! *Why apart from everything else*: every node applies the same log and must come to the same state, on any machine,
 //! at any time, in simulation too. So nothing here reads a clock, draws a random number, does I/O or iterates in an
-//! order that differs between nodes; the manifest (serde and thiserror only) and `clippy.toml` hold that.
+//! order that differs between nodes; the manifest (only serde, sha2 and thiserror) and `clippy.toml` hold that.
 //!
 //! | file | what |
 //! |---|---|

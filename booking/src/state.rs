@@ -161,12 +161,15 @@ impl State {
         let request = &proposal.request;
         // Invariant: cluster time never decreases along the log, whatever a leader stamped.
         self.meta.now_ms = self.meta.now_ms.max(proposal.at_ms);
+        // Room for what a sale needs, so that the lists do not grow step by step.
+        let mut touched = Vec::with_capacity(16);
+        touched.push(RecordKey::Meta);
         let mut cx = Context {
             now_ms: self.meta.now_ms,
             at,
             answer_key: request.idempotency.map(|mark| mark.key),
-            changes: Vec::new(),
-            journal: Journal { digest: self.digest, touched: vec![RecordKey::Meta], replaced: Vec::new() },
+            changes: Vec::with_capacity(8),
+            journal: Journal { digest: self.digest, touched, replaced: Vec::new() },
             tasks_made: 0,
             refunds_made: 0,
             mails_made: 0,

@@ -10,6 +10,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
 use crate::change::Reply;
 use crate::chunks::ChunkMap;
@@ -23,7 +24,6 @@ use crate::text;
 
 mod action;
 pub(crate) mod drafts;
-mod sha256;
 
 pub use action::Action;
 use drafts::Draft;
@@ -76,22 +76,18 @@ impl Deed {
     /// SHA-256 of its lines, which the next deed has: previous hash, organization, number, time in ms, actor, action,
     /// object, count, address, request, name. None but the last can have an end of a line in it.
     pub fn hash(&self) -> [u8; 32] {
-        let previous = self.previous.iter().fold(String::new(), |mut text, byte| {
-            // Writing to a text cannot fail.
-            let _ = write!(text, "{byte:02x}");
-            text
-        });
-        let origin = self.origin.as_deref();
-        let address = origin.and_then(|origin| origin.address).map(|address| address.to_string()).unwrap_or_default();
-        let request = origin.map(|origin| &*origin.request).unwrap_or_default();
-        let Self { id, at_ms, actor, action, object, name, count, origin: _, previous: _ } = self;
-        let lines = format!(
-            "{previous}\n{}\n{}\n{at_ms}\n{actor}\n{}\n{object}\n{count}\n{address}\n{request}\n{name}",
-            id.organization,
-            id.number,
-            action.name()
-        );
-        sha256::sha256(lines.as_bytes())
+        let Self { id: DeedId { organization, number }, at_ms, actor, action, object, name, count, origin, previous } =
+            self;
+        let mut lines = String::with_capacity(384);
+        let digits = previous.iter().flat_map(|byte| [byte >> 4, byte & 15]);
+        lines.extend(digits.filter_map(|digit| char::from_digit(digit.into(), 16)));
+        // Writing to a text cannot fail.
+        let _ = write!(lines, "\n{organization}\n{number}\n{at_ms}\n{actor}\n{}\n{object}\n{count}\n", action.name());
+        if let Some(address) = origin.as_ref().and_then(|origin| origin.address) {
+            let _ = write!(lines, "{address}");
+        }
+        lines.extend(["\n", origin.as_ref().map_or("", |origin| &origin.request), "\n", name]);
+        Sha256::digest(lines).into()
     }
 }
 
@@ -209,5 +205,33 @@ impl State {
             }
             from = DeedId { organization: id.organization, number: u64::MAX };
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::KeyId;
+
+    /// Stored chains depend on it. The expected values are from another program, given the lines that the manual lists.
+    #[test]
+    fn a_deed_keeps_its_hash() {
+        let first_half = |origin: Option<Origin>| {
+            let deed = Deed {
+                id: DeedId { organization: OrganizationId(7), number: 2 },
+                at_ms: 1_000,
+                actor: Actor::Key(KeyId(5)),
+                action: Action::OrderSold,
+                object: "ord".into(),
+                name: "Zoë".into(),
+                count: 3,
+                origin: origin.map(Box::new),
+                previous: std::array::from_fn(|n| 8 * n as u8),
+            };
+            u128::from_be_bytes(*deed.hash().first_chunk().unwrap())
+        };
+        let origin = Origin { address: Some([192, 0, 2, 1].into()), request: "abc".into() };
+        assert_eq!(first_half(Some(origin)), 0xface_5e2b_33da_9cad_8c3d_add6_b94a_2be8);
+        assert_eq!(first_half(None), 0x486d_0b39_142c_ec34_96e4_e5dd_be61_f8aa);
     }
 }

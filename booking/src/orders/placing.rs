@@ -77,6 +77,8 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
             order.parts.iter_mut().for_each(|part| part.from_block = None);
         }
         order.tickets = tickets::issue(cx, &order.parts);
+        // Most orders never get another step.
+        order.history.reserve_exact(1);
         order.history.push((cx.now_ms, actor, OrderStep::Paid));
     }
     Ok(keep(state, cx, order))

@@ -85,7 +85,7 @@ pub(crate) fn nth(now_ms: u64, at: Position, nth: usize) -> u128 {
 }
 
 pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Box<[Ticket]> {
-    let mut tickets = Vec::new();
+    let mut tickets = Vec::with_capacity(parts.iter().map(|part| part.places.count() as usize).sum());
     for (part, of) in (0_u16..).zip(parts) {
         for Unit { place, line, .. } in of.places.units() {
             let id = TicketId(nth(cx.now_ms, cx.at, cx.tickets_made));
