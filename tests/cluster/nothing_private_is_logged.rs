@@ -165,7 +165,11 @@ async fn whatever_people_do() {
 
     let mut requests = Vec::new();
     for node in &cluster.nodes {
-        let log = node.log_text();
+        // Lines of requests are written a moment later, in their order.
+        let last = Call::get("/api/v1/venues").header("x-request-id", "the-last-request");
+        cluster.call(node.number, &last).await.unwrap();
+        let whole = async || Some(node.log_text()).filter(|log| log.contains("request_id=\"the-last-request\""));
+        let log = until("the last line of the log", PATIENCE, whole).await;
         for secret in &secrets {
             let found = log.lines().find(|line| line.contains(secret.as_str()));
             assert!(found.is_none(), "node {}: {secret} is in {found:?}", node.number);

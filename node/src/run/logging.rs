@@ -2,14 +2,20 @@
 //! configured. Deliberately no rotation: that is journald's, the container's or logrotate's work.
 
 use std::fs::File;
-use std::io::{self, Write};
+use std::io;
+use std::sync::OnceLock;
 
 use anyhow::Context;
 use tracing::Metadata;
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::fmt::MakeWriter;
+use tracing_subscriber::fmt::writer::EitherWriter;
 
+use super::batched::Batched;
 use crate::config::{Log, LogFormat};
+
+/// Where the lines of requests go.
+static REQUESTS: OnceLock<Batched> = OnceLock::new();
 
 /// Sets the process's log up, once.
 /// One filter stands before all: with one per layer, tracing now and then loses a line (tokio-rs/tracing#2519).
@@ -23,11 +29,14 @@ pub(crate) fn start(log: &Log) -> anyhow::Result<()> {
         quiet.iter().filter(|d| !named(d)).filter_map(|d| d.parse().ok()).fold(filter, EnvFilter::add_directive);
     let file = &log.requests_file;
     let requests = if file.as_os_str().is_empty() {
-        None
+        Batched::start(io::stderr())?
     } else {
         filter = filter.add_directive(format!("{}=info", api::REQUESTS).parse()?);
-        Some(File::options().create(true).append(true).open(file).with_context(|| file.display().to_string())?)
+        Batched::start(
+            File::options().create(true).append(true).open(file).with_context(|| file.display().to_string())?,
+        )?
     };
+    let requests = REQUESTS.get_or_init(|| requests);
     let lines = tracing_subscriber::fmt().with_env_filter(filter).with_writer(Places { requests }).with_ansi(false);
     let set = match log.format {
         LogFormat::Text => lines.compact().try_init(),
@@ -36,23 +45,28 @@ pub(crate) fn start(log: &Log) -> anyhow::Result<()> {
     set.map_err(anyhow::Error::from_boxed)
 }
 
-/// Where lines go.
-struct Places {
-    /// Those of requests, if not where all others do.
-    requests: Option<File>,
+/// Writes the lines that are still waiting. Call it before the process ends.
+pub(crate) fn flush() {
+    if let Some(requests) = REQUESTS.get() {
+        requests.write_now();
+    }
 }
 
-impl<'a> MakeWriter<'a> for Places {
-    type Writer = Box<dyn Write + 'a>;
+/// Where lines go.
+struct Places {
+    requests: &'static Batched,
+}
 
-    fn make_writer(&'a self) -> Self::Writer {
-        Box::new(io::stderr())
+impl MakeWriter<'_> for Places {
+    type Writer = EitherWriter<&'static Batched, io::Stderr>;
+
+    /// Any other line is written at once, after the requests that came before it.
+    fn make_writer(&self) -> Self::Writer {
+        self.requests.write_now();
+        EitherWriter::B(io::stderr())
     }
 
-    fn make_writer_for(&'a self, line: &Metadata<'_>) -> Self::Writer {
-        match &self.requests {
-            Some(file) if line.target() == api::REQUESTS => Box::new(file),
-            Some(_) | None => self.make_writer(),
-        }
+    fn make_writer_for(&self, line: &Metadata<'_>) -> Self::Writer {
+        if line.target() == api::REQUESTS { EitherWriter::A(self.requests) } else { self.make_writer() }
     }
 }

@@ -4,6 +4,7 @@
 //! is stored, HTTP. Stop, when asked: refuse new connections and say so at `readyz`, tell viewers to move on, answer
 //! what is in flight, hand leadership over, write the state down. Asked twice: at once; nothing acknowledged is lost.
 
+mod batched;
 mod joining;
 mod logging;
 mod memory;
@@ -21,6 +22,7 @@ use raft::{Cluster, Options, Parts, Secret, SystemClock, Tasks, TcpNetwork, Thre
 use rustix::fs::Mode;
 use storage::OsDisk;
 use tokio::net::TcpListener;
+use tokio::runtime::{Builder, Runtime};
 use tokio::sync::oneshot;
 
 use crate::cli::NodeArgs;
@@ -54,14 +56,20 @@ pub(crate) fn run(config: &Config, how: NodeArgs) -> anyhow::Result<()> {
     // Buyers' names are in these files: nobody else's business.
     rustix::process::umask(Mode::RWXG | Mode::RWXO);
     let secrets = read_secrets(&config.cluster)?;
-    let runtime = tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(config.worker_threads())
-        .thread_name("serve")
-        .enable_all()
-        .build()?;
+    let runtime = runtime(config.worker_threads())?;
     let ended = runtime.block_on(live(config, &secrets, how));
     runtime.shutdown_timeout(THREADS_END_WITHIN);
+    logging::flush();
     ended
+}
+
+fn runtime(threads: usize) -> std::io::Result<Runtime> {
+    // This scheduler runs tasks in the order in which they became ready. The other one runs a task that was just woken
+    // first, which breaks batches up, and with one thread it has nothing to offer in return.
+    if threads == 1 {
+        return Builder::new_current_thread().enable_all().build();
+    }
+    Builder::new_multi_thread().worker_threads(threads).thread_name("serve").enable_all().build()
 }
 
 async fn live(config: &Config, secrets: &Secrets, how: NodeArgs) -> anyhow::Result<()> {
