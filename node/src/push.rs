@@ -7,8 +7,6 @@ use api::Notification;
 use client::{Address, Connection};
 use effects::Failure;
 
-use crate::sms::plainly;
-
 /// Time for an answer.
 const ANSWERED_WITHIN: Duration = Duration::from_secs(10);
 /// Bytes of an answer.
@@ -30,7 +28,7 @@ pub(crate) async fn send(notification: &Notification) -> Result<Sent, Failure> {
     let mut connection = Connection::bounded(address.clone(), ANSWER_BYTES_MAX);
     let (headers, body) = (&notification.headers, &notification.body);
     let answer = connection.call("POST", &endpoint.path, headers, body, ANSWERED_WITHIN).await;
-    let answer = answer.map_err(|error| Failure::Passing(plainly(&error, &address)))?;
+    let answer = answer.map_err(|error| Failure::Passing(error.plainly(&address)))?;
     judged(answer.status)
 }
 

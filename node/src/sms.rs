@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use client::{Address, Connection, HttpError};
+use client::{Address, Connection};
 use effects::{Failure, Pace};
 use serde_json::Value;
 
@@ -116,7 +116,7 @@ impl Gateway {
         let body = self.fill(&self.body, message, if self.is_form { percent } else { escaped });
         let mut connection = Connection::bounded(self.address.clone(), ANSWER_BYTES_MAX);
         let answer = connection.call(&self.method, &path, &headers, body.as_bytes(), ANSWERED_WITHIN).await;
-        let answer = answer.map_err(|error| Failure::Passing(plainly(&error, &self.address)))?;
+        let answer = answer.map_err(|error| Failure::Passing(error.plainly(&self.address)))?;
         self.judged(answer.status, &String::from_utf8_lossy(answer.body))
     }
 
@@ -131,18 +131,6 @@ impl Gateway {
         } else {
             Err(Failure::Passing(why()))
         }
-    }
-}
-
-/// Why there was no answer, without advice for the command line.
-pub(crate) fn plainly(error: &HttpError, address: &Address) -> String {
-    match error {
-        HttpError::Connect(_) => format!("cannot connect to {address}"),
-        HttpError::Untrusted(_)
-        | HttpError::Unsendable(_)
-        | HttpError::Lost(_)
-        | HttpError::TimedOut
-        | HttpError::Malformed(_) => error.to_string(),
     }
 }
 

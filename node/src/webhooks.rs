@@ -15,7 +15,6 @@ use raft::Cluster;
 use tokio::time::Instant;
 
 use crate::payments::signature::WebhookSecret;
-use crate::sms::plainly;
 
 /// Time for the whole request, from looking the host up to the response.
 const ANSWERED_WITHIN: Duration = Duration::from_secs(20);
@@ -101,7 +100,7 @@ impl Courier {
             let sent = match connection.notify(&target.path, &headers, &parcel.body).await {
                 // The server closed it while it was idle.
                 Err(HttpError::Lost(_)) if was_kept => continue,
-                Err(error) => return Err(plainly(&error, &to)),
+                Err(error) => return Err(error.plainly(&to)),
                 Ok(response) => Sent {
                     outcome: Outcome::Status(response.status),
                     retry_after: response.header("retry-after").and_then(|s| s.parse().ok()).map(Duration::from_secs),

@@ -41,6 +41,13 @@ pub enum HttpError {
     Malformed(&'static str),
 }
 
+impl HttpError {
+    /// Why there was no answer from an address, without advice for the command line.
+    pub fn plainly(&self, address: &Address) -> String {
+        if matches!(self, Self::Connect(_)) { format!("cannot connect to {address}") } else { self.to_string() }
+    }
+}
+
 impl fmt::Display for HttpError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

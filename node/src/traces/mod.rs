@@ -9,7 +9,6 @@ use api::Api;
 use client::{Address, Connection, HttpError};
 
 use crate::config::{self, Mistakes, read_private};
-use crate::sms::plainly;
 
 const EVERY: Duration = Duration::from_millis(500);
 const ANSWERED_WITHIN: Duration = Duration::from_secs(10);
@@ -70,7 +69,7 @@ impl Collector {
             match connection.call("POST", &self.path, &self.headers, body, ANSWERED_WITHIN).await {
                 // The collector closed the connection while it was idle.
                 Err(HttpError::Lost(_)) if was_open => {}
-                Err(error) => return Err(plainly(&error, &self.address)),
+                Err(error) => return Err(error.plainly(&self.address)),
                 Ok(response) if (200..300).contains(&response.status) => return Ok(()),
                 Ok(response) => return Err(format!("it responded with {}", response.status)),
             }

@@ -14,7 +14,6 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::config;
-use crate::sms::plainly;
 
 /// Time for a response.
 const ANSWERED_WITHIN: Duration = Duration::from_secs(10);
@@ -56,7 +55,7 @@ async fn call(
     (method, path, headers, body): Call<'_>,
 ) -> Result<Value, Fault> {
     let response = connection.call(method, path, headers, body.as_bytes(), ANSWERED_WITHIN).await;
-    let response = response.map_err(|error| Fault { status: None, why: plainly(&error, to) })?;
+    let response = response.map_err(|error| Fault { status: None, why: error.plainly(to) })?;
     let (status, json) = (response.status, serde_json::from_slice::<Value>(response.body).unwrap_or_default());
     if status == 200 {
         return Ok(json);
