@@ -1,7 +1,9 @@
 //! `cargo xtask package`: a Debian package, an archive and a container image definition in `target/package`, all with the same
-//! static program and the same files. `program`: building it and finding out what it is; `licences`: the list of licences.
+//! static program and the same files. `program`: building it and finding out what it is; `guided`: building it with a
+//! profile; `licences`: the list of licences.
 //! Deliberately not here: installing them (`tests/deploy/packages.py`).
 
+mod guided;
 mod licences;
 mod program;
 

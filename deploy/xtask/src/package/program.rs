@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use super::output;
+use super::{guided, output};
 use crate::lane::Lane;
 use crate::{step, ui};
 
@@ -36,10 +36,18 @@ pub(super) fn build(lane: &Lane<'_>) -> Result<PathBuf> {
     ensure!(is_new_enough, "packages are built with glibc {major}.{minor} or later, not {}", glibc.trim());
     ensure!(step::tool("npm").is_some(), "packages contain the web UI, which needs Node to be built");
     ui::build(lane)?;
-    let mut cargo = step::cargo();
-    cargo.args(["rustc", "--locked", "--profile", "dist", "--package", "node", "--bin", "usher"]);
-    lane.run("build a static usher", cargo.args(["--", "-C", "target-feature=+crt-static"]), BUILD_LIMIT)?;
-    Ok(step::target().join("dist/usher"))
+    let build = |name: &str, mut cargo: Command| {
+        cargo.args(["rustc", "--locked", "--profile", "dist", "--package", "node", "--bin", "usher"]);
+        lane.run(name, cargo.args(["--", "-C", "target-feature=+crt-static"]), BUILD_LIMIT)?;
+        Ok(step::target().join("dist/usher"))
+    };
+    if let Some(profdata) = guided::profdata() {
+        return guided::build(lane, &profdata, build);
+    }
+    println!(
+        "\n!!! llvm-profdata is missing, so the program will be slower. Install it: rustup component add llvm-tools"
+    );
+    build("build a static usher", step::cargo())
 }
 
 impl Program {

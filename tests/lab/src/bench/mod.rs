@@ -57,6 +57,9 @@ pub struct BenchArgs {
     /// Where the started cluster keeps its data. Choose a folder on the disk you want to measure.
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
+    /// Let the started nodes log every request, as nodes do by default.
+    #[arg(long, conflicts_with = "servers")]
+    log_requests: bool,
     /// Measure failover: kill the leader this many times under 64 connections, and time the next new hold.
     #[arg(long, value_name = "ROUNDS", conflicts_with_all = ["memory", "live", "servers"])]
     kill_leader: Option<usize>,
@@ -154,7 +157,8 @@ impl Bench {
         }
         let ports = local::free_ports(OWN_NODES)?;
         let limit = if args.overload.is_some() && !args.no_limit { args.writes_per_second } else { 0 };
-        let mut config = format!("[log]\nlevel = \"warn\"\n[limits]\nwrites_per_second = {limit}\n");
+        let level = if args.log_requests { "info" } else { "warn" };
+        let mut config = format!("[log]\nlevel = \"{level}\"\n[limits]\nwrites_per_second = {limit}\n");
         if args.attack.is_some() {
             // Its buyers say which address they stand for.
             config.push_str("[http]\ntrusted_proxies = [\"127.0.0.1\"]\n");
