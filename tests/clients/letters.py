@@ -98,7 +98,7 @@ class Run:
         """Staff send it again; the buyer has the way to it sent."""
         self.settled()
         self.demo.staff("POST", f"/api/v1/orders/{order}/letters")
-        second = until("the tickets sent anew", lambda: self.post.to("zoe@example.org")[1:])[0]
+        until("the tickets sent anew", lambda: self.post.to("zoe@example.org")[1:])
         for address in ["nobody@example.org", "ZOE@example.org"]:
             status, _ = call("POST", f"{self.demo.url}/api/v1/orders/find", {"email": address})
             expect(202, status, "asking for one's orders")

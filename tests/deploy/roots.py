@@ -10,7 +10,7 @@ from typing import Any
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(REPOSITORY / "tests/clients"))
-from demo import call, expect, raw, until
+from demo import call, expect, raw, until  # noqa: E402
 
 __all__ = ["REPOSITORY", "Shop", "expect", "isolate", "raw", "run", "status", "until", "within"]
 

@@ -26,7 +26,7 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
-cargo xtask test [STEP…]   every check and test, or only: fmt deny ui unit cluster schema clients
+cargo xtask test [STEP…]   every check and test, or only: fmt deny python ui unit cluster schema clients
                            browser pods raft rules types clippy
 cargo xtask nightly [STEP…] what is random or takes long, or only: seeds commands schema torture upgrade packages
 cargo xtask package        a Debian package, an archive and an image definition in target/package;

@@ -23,7 +23,7 @@ const fn step(name: &'static str, run: fn(&Lane<'_>) -> Result<()>) -> Step {
 }
 
 /// What is over in a minute and fails most often: before anything is built.
-const QUICK: &[Step] = &[step("fmt", fmt), step("deny", deny), step("ui", ui::check)];
+const QUICK: &[Step] = &[step("fmt", fmt), step("deny", deny), step("python", python), step("ui", ui::check)];
 /// What waits for clocks and networks half of the time, so that two go side by side. But for those with real clusters, which measure
 /// how long sales are interrupted.
 const ROUNDS: [[&[Step]; 2]; 3] = [
@@ -110,6 +110,13 @@ pub(crate) fn missing(tool: &str, what: &str) -> Result<()> {
 
 fn fmt(lane: &Lane<'_>) -> Result<()> {
     lane.run("format", step::cargo().args(["fmt", "--all", "--", "--check"]), MINUTE)
+}
+
+fn python(lane: &Lane<'_>) -> Result<()> {
+    let Some(ruff) = step::tool("ruff") else { return missing("ruff", "the Python scripts") };
+    let mut command = std::process::Command::new(ruff);
+    command.current_dir(step::root()).args(["check", "--quiet", "--no-cache", "--config", "tests/ruff.toml"]);
+    lane.run("lints of Python", &mut command, MINUTE)
 }
 
 fn clippy(lane: &Lane<'_>) -> Result<()> {
