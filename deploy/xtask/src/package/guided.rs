@@ -24,11 +24,22 @@ const TRAINING: [&str; 3] = [
 ];
 const TRAINING_LIMIT: Duration = Duration::from_mins(10);
 
-/// `llvm-profdata`. Its LLVM must be the compiler's, so rustup's copy comes first.
+/// An `llvm-profdata` of the compiler's LLVM version. Another would refuse the counts, but only after a long build.
 pub(super) fn profdata() -> Option<PathBuf> {
-    let libraries = output(Command::new("rustc").current_dir(step::root()).args(["--print", "target-libdir"])).ok()?;
-    let of_rustup = Path::new(libraries.trim()).with_file_name("bin").join("llvm-profdata");
-    Some(of_rustup).filter(|file| file.is_file()).or_else(|| step::tool("llvm-profdata"))
+    let rustc = |argument| output(Command::new("rustc").current_dir(step::root()).arg(argument)).ok();
+    let wanted = llvm_version(&rustc("-vV")?)?;
+    let of_rustup = Path::new(rustc("--print=target-libdir")?.trim()).with_file_name("bin").join("llvm-profdata");
+    let fits = |file: &PathBuf| {
+        let said = Command::new(file).arg("--version").output();
+        said.is_ok_and(|said| llvm_version(&String::from_utf8_lossy(&said.stdout)) == Some(wanted))
+    };
+    let found = [Some(of_rustup), step::tool(&format!("llvm-profdata-{wanted}")), step::tool("llvm-profdata")];
+    found.into_iter().flatten().find(fits)
+}
+
+/// The major version of LLVM in what a tool says about itself.
+fn llvm_version(said: &str) -> Option<u32> {
+    said.split_once("LLVM version")?.1.trim_start_matches([':', ' ']).split('.').next()?.parse().ok()
 }
 
 /// `build` runs the given cargo as a step with the given name, and returns the program.
@@ -72,4 +83,16 @@ fn cargo_with(folder: &Path, flags: &str) -> Result<Command> {
     let mut cargo = step::cargo();
     cargo.env("RUSTC_WORKSPACE_WRAPPER", wrapper);
     Ok(cargo)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_version_of_llvm_is_read_from_the_compiler_and_from_its_tools() {
+        assert_eq!(llvm_version("release: 1.95.0\nLLVM version: 22.1.2\n"), Some(22));
+        assert_eq!(llvm_version("LLVM (http://llvm.org/):\n  LLVM version 21.1.8\n  Optimized build.\n"), Some(21));
+        assert_eq!(llvm_version("USAGE: llvm-profdata <merge|show|overlap> [args...]\n"), None);
+    }
 }

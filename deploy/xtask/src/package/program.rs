@@ -44,9 +44,7 @@ pub(super) fn build(lane: &Lane<'_>) -> Result<PathBuf> {
     if let Some(profdata) = guided::profdata() {
         return guided::build(lane, &profdata, build);
     }
-    println!(
-        "\n!!! llvm-profdata is missing, so the program will be slower. Install it: rustup component add llvm-tools"
-    );
+    println!("\n!!! No llvm-profdata fits the compiler, so the build is not guided: rustup component add llvm-tools");
     build("build a static usher", step::cargo())
 }
 
