@@ -32,6 +32,11 @@ pub const fn time_of(id: u128) -> u64 {
     (id >> RANDOM_BITS) as u64
 }
 
+/// The time in the text of an id of any kind, in ms; none if the text is not an id.
+pub fn time_in(text: &str) -> Option<u64> {
+    read_digits(text.split_once('_')?.1).map(time_of)
+}
+
 fn write_digits(value: u128, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let mut text = [0_u8; DIGITS];
     for (i, slot) in text.iter_mut().enumerate() {
@@ -202,6 +207,7 @@ mod tests {
 
     #[test]
     fn later_ids_sort_after_earlier_ones() {
+        assert_eq!([&OrderId::mint(2, 7).to_string(), "ord_2", "orders"].map(time_in), [Some(2), None, None]);
         assert!(OrderId::mint(2, 0) > OrderId::mint(1, u128::MAX));
         assert!(OrderId::mint(2, 0).to_string() > OrderId::mint(1, u128::MAX).to_string());
     }

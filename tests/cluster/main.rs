@@ -12,6 +12,7 @@ mod a_hold_ends_at_its_deadline;
 mod a_lost_folder_cannot_vote_under_its_old_id;
 mod a_majority_is_lost_for_good;
 mod a_node_away_returns_by_snapshot;
+mod a_node_behind_denies_nothing;
 mod a_node_is_missed;
 mod accounts_survive_the_leader;
 mod acknowledged_is_durable;

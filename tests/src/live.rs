@@ -65,8 +65,21 @@ pub struct Closed {
 impl Viewer {
     /// Connects, subscribes, and takes the first snapshot.
     pub async fn open(cluster: &Cluster, node: usize, showtime: &str, form: Form) -> Self {
+        let mut viewer = Self::connected(cluster, node, showtime, form).await;
+        viewer.subscribe(cluster, None).await;
+        viewer
+    }
+
+    /// Connects and subscribes, at a node that must close the connection instead of answering.
+    pub async fn turned_away(cluster: &Cluster, node: usize, showtime: &str) -> Closed {
+        let mut viewer = Self::connected(cluster, node, showtime, Form::Json).await;
+        viewer.ask(None).await;
+        viewer.take(cluster, PATIENCE).await.expect_err("the node closes the connection")
+    }
+
+    async fn connected(cluster: &Cluster, node: usize, showtime: &str, form: Form) -> Self {
         let socket = connect(cluster, node, form).await;
-        let mut viewer = Self {
+        Self {
             node,
             form,
             showtime: showtime.to_owned(),
@@ -78,9 +91,7 @@ impl Viewer {
             last_to: None,
             resyncs: 0,
             frames: 0,
-        };
-        viewer.subscribe(cluster, None).await;
-        viewer
+        }
     }
 
     /// Leaves and goes on at another node from where it was.
@@ -92,13 +103,17 @@ impl Viewer {
     }
 
     async fn subscribe(&mut self, cluster: &Cluster, from: Option<u64>) {
+        self.ask(from).await;
+        self.subscribed(cluster).await;
+    }
+
+    async fn ask(&mut self, from: Option<u64>) {
         let mut wanted = json!({ "showtime": self.showtime });
         if let Some(from) = from {
             wanted["from_index"] = from.into();
         }
         let text = json!({ "subscribe": wanted }).to_string();
         self.socket.send(Message::text(text)).await.expect("the socket takes a subscription");
-        self.subscribed(cluster).await;
     }
 
     /// Waits for `subscribed`, and takes a snapshot if the map does not reach as far.

@@ -73,8 +73,7 @@ pub(super) async fn run<S: AsyncRead + AsyncWrite + Unpin>(
         tokio::select! {
             biased;
             () = is_true(&mut closing) => {
-                let hint = CloseFrame { code: CloseCode::Restart, reason: "reconnect to another node".into() };
-                part(&mut stream, Some(hint)).await;
+                part(&mut stream, Some(elsewhere(CloseCode::Restart))).await;
                 break;
             }
             message = queue.recv() => {
@@ -89,7 +88,12 @@ pub(super) async fn run<S: AsyncRead + AsyncWrite + Unpin>(
                 }
             }
             asked = stream.next() => match asked {
-                Some(Ok(Message::Text(text))) => session.ask(&text).await,
+                Some(Ok(Message::Text(text))) => {
+                    if session.ask(&text).await.is_err() {
+                        part(&mut stream, Some(elsewhere(CloseCode::Again))).await;
+                        break;
+                    }
+                }
                 Some(Ok(Message::Binary(_))) => {
                     let error = frames::error(None, "malformed-request", "expected text");
                     hub.hand(&session.viewer, error);
@@ -132,14 +136,19 @@ async fn send<S: AsyncRead + AsyncWrite + Unpin>(stream: &mut WebSocketStream<S>
     matches!(tokio::time::timeout(STALLED, stream.send(message)).await, Ok(Ok(())))
 }
 
+fn elsewhere(code: CloseCode) -> CloseFrame {
+    CloseFrame { code, reason: "reconnect to another node".into() }
+}
+
 fn missing(showtime: &str) -> Message {
     frames::error(Some(showtime), "not-found", "there is no such showtime")
 }
 
 impl Session {
-    async fn ask(&mut self, text: &Utf8Bytes) {
+    /// Fails if this node cannot tell whether a showtime exists, because it has lost the others.
+    async fn ask(&mut self, text: &Utf8Bytes) -> Result<(), raft::Error> {
         match serde_json::from_str::<Asked>(text) {
-            Ok(Asked::Subscribe(asked)) => self.subscribe(&asked).await,
+            Ok(Asked::Subscribe(asked)) => self.subscribe(&asked).await?,
             Ok(Asked::Unsubscribe(asked)) => {
                 if let Ok(showtime) = asked.showtime.parse()
                     && self.showtimes.remove(&showtime)
@@ -149,6 +158,7 @@ impl Session {
             }
             Err(error) => self.say(frames::error(None, "malformed-request", &error.to_string())),
         }
+        Ok(())
     }
 
     fn say(&self, message: Message) {
@@ -161,12 +171,16 @@ impl Session {
             .is_some_and(|found| site.as_ref().is_none_or(|site| access::lists(&state, found.organization, site)))
     }
 
-    async fn subscribe(&mut self, asked: &Subscribe) {
+    async fn subscribe(&mut self, asked: &Subscribe) -> Result<(), raft::Error> {
         let missing = || missing(&asked.showtime);
-        let Ok(showtime) = asked.showtime.parse::<ShowtimeId>() else { return self.say(missing()) };
+        let Ok(showtime) = asked.showtime.parse::<ShowtimeId>() else {
+            self.say(missing());
+            return Ok(());
+        };
         if self.showtimes.len() >= SUBSCRIPTIONS_MAX && !self.showtimes.contains(&showtime) {
             let error = frames::error(Some(&asked.showtime), "too-many-places", "at most 64 showtimes at a time");
-            return self.say(error);
+            self.say(error);
+            return Ok(());
         }
         // A viewer that comes from another node may know more than this one does yet.
         let mut from_index = asked.from_index;
@@ -176,8 +190,12 @@ impl Session {
             }
             _ => false,
         };
-        if !self.sees(showtime) && (self.app.cluster.linearizable().await.is_err() || !self.sees(showtime)) {
-            return self.say(missing());
+        if !self.sees(showtime) {
+            self.app.cluster.linearizable().await?;
+            if !self.sees(showtime) {
+                self.say(missing());
+                return Ok(());
+            }
         }
         if behind {
             self.app.hub.resyncs.fetch_add(1, Ordering::Relaxed);
@@ -186,6 +204,7 @@ impl Session {
         }
         self.showtimes.insert(showtime);
         self.app.hub.subscribe(&self.viewer, showtime, from_index);
+        Ok(())
     }
 
     /// A viewer that lost frames starts over with each of its showtimes, now that its queue is empty.
