@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use axum::http::HeaderMap;
 use booking::contacts::Way;
-use booking::{Actor, Command, Request, State};
+use booking::{Command, Request, State};
 use raft::{Answer, Clock, Cluster, FormerSecret, SystemClock};
 
 use crate::accounts::attempts::Attempts;
@@ -428,5 +428,5 @@ pub(crate) fn draw() -> u128 {
 
 /// A request from the node itself. It takes effect once, however often it is forwarded.
 pub(crate) fn own_request(command: Command) -> Request {
-    Request { actor: Actor::Node, idempotency: Some(idempotency::minted()), command, origin: None }
+    Request { idempotency: Some(idempotency::minted()), ..Request::of_node(command) }
 }

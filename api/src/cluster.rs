@@ -390,9 +390,7 @@ pub(crate) async fn init(Shared(app): Shared<App>, action: Action) -> Result<Rep
         Err(error) => return Err(error.into()),
     }
     // Ids carry the time, which begins with the first entry.
-    app.cluster
-        .propose(0, Request { actor: Actor::Node, idempotency: None, command: Command::Tick, origin: None })
-        .await?;
+    app.cluster.propose(0, Request::of_node(Command::Tick)).await?;
     // One mark for all attempts: two at the same time found one organization.
     let mark = Idempotency { key: 0x666f_756e_6465_6400, fingerprint: 0, minted: false };
     let command = organizations::command(&app, name);

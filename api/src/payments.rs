@@ -7,7 +7,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State as Shared;
-use booking::command::Actor;
 use booking::ids::{OrderId, OrganizationId};
 use booking::merchants::AccountId;
 use booking::money::Money;
@@ -139,7 +138,7 @@ pub(crate) async fn take(app: &App, from: Option<AccountId>, heard: Heard) -> Re
     if is_old(app, &command).await {
         return Reply::ok(&TakenJson { known: true });
     }
-    let request = Request { actor: Actor::Node, idempotency: None, command: *command, origin: None };
+    let request = Request::of_node(*command);
     let answer = app.cluster.propose(lane.0, request).await?;
     let known = match &answer.outcome {
         Ok(_) => true,

@@ -125,7 +125,7 @@ impl Cluster {
 
     /// Waits until an index is applied here, or fails with [`Error::Behind`].
     pub async fn wait_applied(&self, index: u64, within: Duration) -> Result<(), Error> {
-        if self.applied() >= index { Ok(()) } else { Box::pin(self.0.replica.wait(index, within)).await }
+        self.0.replica.wait(index, within).await
     }
 
     /// The applied index.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use booking::{Actor, Command, Reply, Request};
+use booking::{Command, Reply, Request};
 use openraft::ServerState;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::time::Duration;
@@ -95,7 +95,7 @@ async fn tick(node: Arc<Node>) {
             tokio::time::sleep(Duration::from_millis(wait_ms)).await;
             continue;
         }
-        let request = Request { actor: Actor::Node, idempotency: None, command: Command::Tick, origin: None };
+        let request = Request::of_node(Command::Tick);
         let answer = node.propose(0, &request).await;
         if answer.is_ok() {
             ticked_term = term;

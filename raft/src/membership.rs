@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
 use openraft::{ChangeMembers, Precondition, ServerState};
@@ -121,7 +121,7 @@ impl Node {
     /// Whether a learner takes what is logged now. One that has no room, or is gone, would count against the majority, and two
     /// such in a young cluster would keep it from deciding anything.
     async fn takes_entries(self: &Arc<Self>, node: u64) -> Result<bool, Error> {
-        let request = Request { actor: Actor::Node, idempotency: None, command: Command::Tick, origin: None };
+        let request = Request::of_node(Command::Tick);
         let index = self.propose(0, &request).await?.index;
         let taken = self.core()?.raft.wait(Some(TAKEN_WITHIN));
         let has_it = |m: &openraft::RaftMetrics<Types>| {

@@ -235,9 +235,11 @@ impl Replica {
 
     /// Waits until an index is applied here.
     pub(crate) async fn wait(&self, index: u64, within: Duration) -> Result<(), Error> {
-        if self.applied() >= index {
-            return Ok(());
-        }
+        // Boxed, so that callers' futures have no room for a wait that is seldom needed.
+        if self.applied() >= index { Ok(()) } else { Box::pin(self.register_and_wait(index, within)).await }
+    }
+
+    async fn register_and_wait(&self, index: u64, within: Duration) -> Result<(), Error> {
         let (sender, reached) = oneshot::channel();
         let key = (index, self.next_waiter.fetch_add(1, Ordering::Relaxed));
         {

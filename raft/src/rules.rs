@@ -4,7 +4,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 
 use crate::node::Node;
 use crate::peers::{Ask, Reply};
@@ -68,12 +68,7 @@ pub(crate) async fn raise(node: Arc<Node>) {
             && known > now
         {
             tracing::info!(from = now, to = known, "all members support newer rules: they now take effect");
-            let request = Request {
-                actor: Actor::Node,
-                idempotency: None,
-                command: Command::RaiseRulesVersion(known),
-                origin: None,
-            };
+            let request = Request::of_node(Command::RaiseRulesVersion(known));
             if let Err(error) = node.propose(0, &request).await {
                 tracing::warn!(%error, "cannot switch to newer rules yet; will retry");
             }

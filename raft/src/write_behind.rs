@@ -1,7 +1,7 @@
 //! The copy of the state in sled, written behind on a thread of its own: never ahead of the durable log, never waited
-//! for, with at most a twentieth of a core. Not a source of truth: any doubt about it and it is made anew.
+//! for, with at most a twentieth of a core. Not a source of truth: any doubt about it and it is rebuilt.
 //!
-//! Under a load that a twentieth of a core cannot follow it stays behind, valid but old, and is made anew when it is
+//! Under a load that a twentieth of a core cannot follow it stays behind, valid but old, and is rebuilt when it is
 //! quieter: a start then takes the newest snapshot and a longer log instead.
 
 use std::collections::BTreeSet;
@@ -22,18 +22,18 @@ use crate::types::to_storage;
 
 /// Shortest rest between two writes.
 const REST_MIN: Duration = Duration::from_millis(500);
-/// A write, or a piece of one that makes the copy anew, is followed by a rest of so many times what it took.
+/// A write, or a piece of one that rebuilds the copy, is followed by a rest of so many times what it took.
 const REST_TIMES: u32 = 20;
 /// What was written is made durable so often.
 const CHECKPOINT_EVERY: Duration = Duration::from_secs(15);
-/// Changed keys written at a time, beyond which the copy is made anew when it is quieter. Bounds the memory of one
+/// Changed keys written at a time, beyond which the copy is rebuilt when it is quieter. Bounds the memory of one
 /// transaction (measured: several kB a key in sled) and the time it takes (measured: some 5 µs a key, so 0.1 s).
 const KEYS_MAX: usize = 20_000;
 /// The thread gives way to all others: whoever waits for a seat comes first.
 const NICE: i32 = 19;
 /// It is quiet when fewer keys a second change.
 const QUIET_KEYS_PER_S: f64 = 2_000.0;
-/// Records filled in at a time when the copy is made anew.
+/// Records filled in at a time when the copy is rebuilt.
 const FILL_RECORDS: usize = 2_000;
 
 /// What the rest of the node sees of it.
@@ -139,7 +139,7 @@ impl Copier {
         let passed = self.drained_at.elapsed().as_secs_f64().max(0.001);
         self.drained_at = Instant::now();
         let rate = f64::from(u32::try_from(changes).unwrap_or(u32::MAX)) / passed;
-        // Making it anew takes long: not under load, and not while stopping.
+        // Rebuilding takes long: not under load, and not while stopping.
         let may_fill = rate < QUIET_KEYS_PER_S && !last;
         // Otherwise the state is not even cloned: for as long as a clone lives, every change copies a chunk.
         if !self.all || may_fill {
@@ -184,7 +184,7 @@ impl Copier {
         self.store.write(&changes, &mark(held, applied))
     }
 
-    /// Makes the copy anew. Until the last piece is in, it counts as none.
+    /// Rebuilds the copy. Until the last piece is in, it counts as none.
     fn fill(&mut self, stopped: &Receiver<()>, held: &Held, applied: storage::LogId) -> Result<(), storage::Error> {
         self.store.clear()?;
         let mut piece = Vec::with_capacity(FILL_RECORDS);

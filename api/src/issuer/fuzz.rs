@@ -30,7 +30,7 @@ const CLIENT: ClientId = ClientId(1);
 const USER: UserId = UserId(1);
 
 async fn must(app: &App, command: Command) -> Reply {
-    let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+    let request = Request::of_node(command);
     match app.cluster.propose(0, request).await.map(|answer| answer.outcome) {
         Ok(Ok(reply)) => reply,
         other => panic!("{other:?}"),

@@ -2,7 +2,7 @@
 //! which account is speaking, and `payments` lets it speak only about the orders that are paid to it.
 
 use axum::extract::State as Shared;
-use booking::command::{Actor, ChangeMerchant, MerchantChange};
+use booking::command::{ChangeMerchant, MerchantChange};
 use booking::ids::OrganizationId;
 use booking::merchants::{Account, AccountId, Merchant};
 use booking::{Command, Request};
@@ -32,7 +32,7 @@ pub(crate) async fn receive(
     if account.heard_at_ms.is_none() {
         let change = MerchantChange::Heard { webhook_secret: account.webhook_secret.clone() };
         let command = Command::ChangeMerchant(Box::new(ChangeMerchant { organization, change }));
-        let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+        let request = Request::of_node(command);
         app.cluster.propose(organization.0, request).await?;
     }
     payments::take(&app, Some(AccountId { organization, number }), heard).await

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use booking::command::UpdateVenue;
 use booking::ids::VenueId;
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use raft::ManualClock;
 use serde_json::{Value, json};
 
@@ -67,8 +67,7 @@ async fn a_time_zone_is_a_places_unless_it_is_there_already() {
     let stored = node.cluster.state().venue(id).unwrap().clone();
     let details = booking::catalogue::VenueDetails { zone: "Factory".into(), ..stored.details.clone() };
     let update = UpdateVenue { organization: stored.organization, id, expected: stored.version, details };
-    let request =
-        Request { actor: Actor::Node, idempotency: None, command: Command::UpdateVenue(update), origin: None };
+    let request = Request::of_node(Command::UpdateVenue(update));
     node.cluster.propose(stored.organization.0, request).await.unwrap().outcome.unwrap();
     node.staff("PATCH", &venue, &json!({"city": "Ulm"})).await.expect(200);
     let mut another = crate::support::showtime(&house.plan);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::http::Request;
-use booking::command::{Actor, AddImage, Command, Request as Asked};
+use booking::command::{AddImage, Command, Request as Asked};
 use booking::ids::ImageId;
 use futures_util::future::join_all;
 use image::{DynamicImage, ImageFormat, Rgb, RgbImage};
@@ -198,7 +198,7 @@ async fn the_colours_of_older_pictures_are_found_in_the_background() {
     let same = node.cluster.state().image(id(&made.expect(201)).parse().unwrap()).unwrap().clone();
     let older =
         AddImage { id: ImageId(7), organization: same.organization, files: same.files.clone(), color: same.color };
-    let request = Asked { actor: Actor::Node, idempotency: None, command: Command::AddImage(older), origin: None };
+    let request = Asked::of_node(Command::AddImage(older));
     node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
     let path = format!("/api/v1/images/{}", ImageId(7));
     assert_eq!(node.staff("GET", &path, &Value::Null).await.expect(200).get("colors"), None);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use booking::command::ReportLetter;
 use booking::ids::MailId;
 use booking::letters::Mail;
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use serde_json::{Value, json};
 
 use raft::SystemClock;
@@ -27,7 +27,7 @@ fn newest(node: &Node) -> Arc<Mail> {
 /// What the leader says once the mail server took it.
 async fn sent(node: &Node, id: MailId) {
     let command = Command::ReportLetter(ReportLetter { id, failed: None });
-    node.cluster.propose(0, Request { actor: Actor::Node, idempotency: None, command, origin: None }).await.unwrap();
+    node.cluster.propose(0, Request::of_node(command)).await.unwrap();
 }
 
 /// The token behind the link of a letter.

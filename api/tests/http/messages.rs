@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use booking::ids::MailId;
 use booking::letters::Mail;
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use raft::{Clock, ManualClock, SystemClock};
 use serde_json::{Value, json};
 
@@ -28,7 +28,7 @@ pub(crate) async fn sell(node: &Node, house: &House, places: &[&str], name: &str
 /// Lets time pass, as the leader does, until nothing is due.
 pub(crate) async fn tick(node: &Node) {
     loop {
-        let request = Request { actor: Actor::Node, idempotency: None, command: Command::Tick, origin: None };
+        let request = Request::of_node(Command::Tick);
         node.cluster.propose(0, request).await.unwrap();
         let state = node.cluster.state();
         if state.next_due_ms().is_none_or(|due_ms| due_ms > state.now_ms()) {

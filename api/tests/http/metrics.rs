@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use booking::command::{ReportLetter, ReportTrouble};
 use booking::ids::{MailId, TaskId};
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use raft::{ManualClock, SystemClock};
 use serde_json::{Value, json};
 use tokio::time::{Instant, interval};
@@ -32,7 +32,7 @@ async fn shows(node: &Node, lines: &[&str]) {
 }
 
 async fn report(node: &Node, command: Command) {
-    let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+    let request = Request::of_node(command);
     node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
 }
 

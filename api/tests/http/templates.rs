@@ -7,7 +7,7 @@ use booking::command::{SaveTemplate, UseTemplate};
 use booking::ids::MailId;
 use booking::letters::Mail;
 use booking::letters::templates::{Language, Occasion, TemplateId, Wording};
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use serde_json::{Value, json};
 
 use crate::accounts::invited;
@@ -118,7 +118,7 @@ async fn words_that_do_not_work_are_replaced_and_marked() {
         Command::UseTemplate(UseTemplate { id: template, expected: None }),
     ];
     for command in commands {
-        let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+        let request = Request::of_node(command);
         node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
     }
     sell(&node, &house, "1-1", "Ada").await;

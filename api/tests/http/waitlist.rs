@@ -5,7 +5,7 @@ use std::sync::Arc;
 use booking::command::DelayOffer;
 use booking::ids::MailId;
 use booking::letters::Letter;
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use raft::ManualClock;
 use serde_json::{Value, json};
 
@@ -174,7 +174,7 @@ async fn an_offer_made_at_night_lasts_from_the_morning_on() {
     assert_eq!(Some(held_until), api::moment_ms("2026-12-22T07:00:00Z"));
     let Letter::Waitlist(entry, _) = mail.letter else { panic!("{mail:?}") };
     let command = Command::DelayOffer(DelayOffer { entry, told_at_ms: held_until });
-    let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+    let request = Request::of_node(command);
     node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
     assert_eq!(offer().await["offer"]["expires_at"], "2026-12-22T09:00:00.000Z");
     clock.pass(9 * 3_600_000);

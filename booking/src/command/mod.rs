@@ -129,6 +129,13 @@ pub struct Request {
     pub origin: Option<Box<Origin>>,
 }
 
+impl Request {
+    /// A node's own request, without an idempotency key: its command must be safe to apply twice.
+    pub fn of_node(command: Command) -> Self {
+        Self { actor: Actor::Node, idempotency: None, command, origin: None }
+    }
+}
+
 /// A request with the leader's time: what `State::apply` takes.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Proposal {

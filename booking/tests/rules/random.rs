@@ -450,7 +450,7 @@ fn furnish(state: &mut State, observer: &mut Observer) -> u64 {
     let mut index = 0;
     for command in commands {
         index += 1;
-        let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+        let request = Request::of_node(command);
         let proposal = Proposal { at_ms: MIDNIGHT_MS, request };
         let applied = state.apply(Position { index, offset: 0 }, &proposal);
         assert!(applied.reply.is_ok(), "{applied:?}");
@@ -524,7 +524,7 @@ fn run(seed: u64, crowd: bool) -> Tally {
         // The newest rules come into force on the way, as they do when a cluster is upgraded.
         let request = if step == STEPS / 4 {
             let command = Command::RaiseRulesVersion(booking::RULES_VERSION);
-            Request { actor: Actor::Node, idempotency: None, command, origin: None }
+            Request::of_node(command)
         } else {
             asker.next(&first)
         };

@@ -8,7 +8,7 @@ use booking::money::Money;
 use booking::orders::Order;
 use booking::payments::Online;
 use booking::tasks::{Duty, Task};
-use booking::{Command, Rejection};
+use booking::{Command, Rejection, Request};
 use raft::Cluster;
 
 use crate::provider::{Failure, Intent, IntentStatus, NewIntent, NewRefund, Provider, RefundStatus, Refunded};
@@ -185,7 +185,7 @@ pub(crate) async fn report(cluster: &Cluster, order: &Arc<Order>, intent: Option
 
 async fn propose(cluster: &Cluster, order: &Order, command: Command) -> Result<Result<(), Rejection>, String> {
     // Said twice it changes nothing the second time: no mark is needed.
-    let request = crate::own_request(command);
+    let request = Request::of_node(command);
     let answer = cluster.propose(order.organization.0, request).await.map_err(|error| error.to_string())?;
     Ok(answer.outcome.map(drop))
 }

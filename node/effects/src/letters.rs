@@ -14,7 +14,7 @@ use booking::ids::{MailId, OrganizationId};
 use booking::letters::{Letter, Mail};
 use booking::limits::MAIL_TRIED_MS;
 use booking::waitlist::Told;
-use booking::{Change, Command, State};
+use booking::{Change, Command, Request, State};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -54,7 +54,7 @@ impl<S> Letters<'_, S> {
     }
 
     async fn propose(&self, command: Command) -> Result<(), raft::Error> {
-        let request = crate::own_request(command);
+        let request = Request::of_node(command);
         self.cluster.propose(0, request).await.map(drop)
     }
 

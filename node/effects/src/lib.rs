@@ -33,21 +33,16 @@ mod webhooks;
 use std::sync::Arc;
 use std::time::Duration;
 
+use booking::State;
 use booking::contacts::Way;
 use booking::letters::Mail;
 use booking::wallets::PassId;
 use booking::webhooks::deliveries::DeliveryId;
-use booking::{Actor, Command, Request, State};
 use raft::Cluster;
 
 pub use payees::Payees;
 pub use provider::{Failure, Intent, IntentStatus, NewIntent, NewRefund, Provider, RefundStatus, Refunded};
 pub use webhooks::Sent;
-
-/// A report by the leader, without an idempotency key.
-fn own_request(command: Command) -> Request {
-    Request { actor: Actor::Node, idempotency: None, command, origin: None }
-}
 
 /// How eager it is. Everything has a bound here.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 use booking::command::{ChangePass, PassChange};
 use booking::ids::OrganizationId;
 use booking::wallets::{PassId, WalletId};
-use booking::{Change, Command, State};
+use booking::{Change, Command, Request, State};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -79,7 +79,7 @@ where
             tracing::warn!(%organization, wallet = id.platform.name(), %why, "cannot update a pass yet");
         }
         let command = Command::ChangePass(Box::new(ChangePass { id, change }));
-        let request = crate::own_request(command);
+        let request = Request::of_node(command);
         match self.cluster.propose(organization.0, request).await {
             Ok(_) => left,
             Err(_) => Left::Again(rest),

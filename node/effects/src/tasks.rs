@@ -4,7 +4,7 @@
 use booking::command::ReportTrouble;
 use booking::ids::{OrganizationId, TaskId};
 use booking::tasks::Task;
-use booking::{Change, Command, State};
+use booking::{Change, Command, Request, State};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -89,7 +89,7 @@ impl<P: Provider> Kind for Tasks<'_, P> {
 
 async fn tell(cluster: &Cluster, pace: &Pace, task: &Task, why: String, for_good: bool) {
     let command = Command::ReportTrouble(ReportTrouble { id: task.id, why: why.into(), for_good });
-    let request = crate::own_request(command);
+    let request = Request::of_node(command);
     while let Err(error) = cluster.propose(task.organization.0, request.clone()).await {
         tracing::warn!(task = %task.id, %error, "cannot record yet that a task keeps failing");
         tokio::time::sleep(pace.pause_last).await;

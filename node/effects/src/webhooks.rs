@@ -7,7 +7,7 @@ use std::time::Duration;
 use booking::command::ReportDelivery;
 use booking::ids::{OrganizationId, WebhookId};
 use booking::webhooks::deliveries::{DeliveryId, DeliveryState, Outcome};
-use booking::{Change, Command, State};
+use booking::{Change, Command, Request, State};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -80,7 +80,7 @@ where
         let is_struggling = matches!(outcome, Outcome::Error(_) | Outcome::Status(429 | 502..=504));
         let command =
             Command::ReportDelivery(ReportDelivery { id, took_ms: began.elapsed().as_millis() as u32, outcome });
-        let request = crate::own_request(command);
+        let request = Request::of_node(command);
         while let Err(error) = self.cluster.propose(organization.0, request.clone()).await {
             tracing::debug!(webhook = %id.webhook, %error, "the outcome of a delivery has not been recorded yet");
             tokio::time::sleep(self.pace.pause_first).await;

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use booking::audit::Action;
 use booking::command::ReportAction;
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use raft::{Cluster, Error};
 
 use crate::config::ClusterSection;
@@ -59,7 +59,7 @@ pub(super) async fn work(cluster: Cluster, config: ClusterSection) {
 /// Writes it to the audit log, like the same change by an operator.
 async fn report(cluster: &Cluster, action: Action, node: u64) {
     let command = Command::ReportAction(ReportAction { action, object: node.to_string().into(), user: None });
-    let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+    let request = Request::of_node(command);
     if let Err(error) = cluster.propose(0, request).await {
         tracing::error!(action = action.name(), %error, "an action could not be written to the audit log");
     }

@@ -106,7 +106,7 @@ pub(super) fn all() -> Vec<(&'static str, Vec<u8>)> {
     for (number, ask) in (0_u64..).zip(asks()) {
         put_frame(&mut frames, kind::ASK, |frame| {
             frame.put_u64_le(number);
-            frame.put_slice(&codec::encode(&ask));
+            codec::put(frame, &ask);
         });
     }
     // Part and bound come first.

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
-use bytes::{BufMut, BytesMut};
+use bytes::BytesMut;
 use futures_util::{FutureExt, Stream, StreamExt};
 use openraft::raft::{AppendEntriesRequest, StreamAppendResult};
 use serde::{Deserialize, Serialize};
@@ -218,7 +218,7 @@ pub(crate) async fn serve(node: &Arc<Node>, raft: Raft, caller: u64, stream: Byt
         let mut next = Some(result);
         while let Some(result) = next.take() {
             let appended = Appended { result, time: node.time.note() };
-            put_frame(&mut buffer, kind::APPENDED, |frame| frame.put_slice(&codec::encode(&appended)));
+            put_frame(&mut buffer, kind::APPENDED, |frame| codec::put(frame, &appended));
             if let Some(Some(Ok(more))) = results.next().now_or_never() {
                 next = Some(more);
             }

@@ -231,7 +231,7 @@ fn asked(asks: &[Ask]) -> BytesMut {
     for (number, ask) in (0_u64..).zip(asks) {
         put_frame(&mut frames, kind::ASK, |frame| {
             frame.put_u64_le(number);
-            frame.put_slice(&codec::encode(ask));
+            codec::put(frame, ask);
         });
     }
     frames
@@ -312,7 +312,7 @@ async fn a_removed_node_is_out_although_it_has_the_secret_and_its_disk() {
     }
     let out = rig.nodes.pop().unwrap();
     let before = rig.standing().await;
-    let request = Request { actor: Actor::Node, idempotency: None, command: Command::Tick, origin: None };
+    let request = Request::of_node(Command::Tick);
     assert!(out.propose(1, request).await.is_err(), "a node that was removed still sells");
     rig.unmoved_since(&before).await;
     out.shutdown().await;
@@ -501,7 +501,7 @@ async fn appends_that_cannot_be_end_the_stream() {
 async fn offer(rig: &Rig, offer: &Offer, file: &[u8]) -> Vec<u8> {
     let mut stream = rig.pose(2, 1, Purpose::Snapshot).await;
     let mut frames = BytesMut::new();
-    put_frame(&mut frames, kind::SNAPSHOT_OFFER, |out| out.put_slice(&codec::encode(offer)));
+    put_frame(&mut frames, kind::SNAPSHOT_OFFER, |out| codec::put(out, offer));
     for part in file.chunks(1_000) {
         put_frame(&mut frames, kind::SNAPSHOT_BYTES, |out| out.put_slice(part));
     }

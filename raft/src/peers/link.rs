@@ -165,7 +165,7 @@ impl Link {
 
     /// Asks a control question.
     pub(crate) async fn ask(self: &Arc<Self>, node: &Arc<Node>, ask: &Ask) -> io::Result<Reply> {
-        let answer = self.ask_bytes(node, |frame| frame.put_slice(&codec::encode(ask))).await;
+        let answer = self.ask_bytes(node, |frame| codec::put(frame, ask)).await;
         let answer = answer.map_err(|_| io::Error::from(io::ErrorKind::NotConnected))?;
         Ok(codec::decode(&answer)?)
     }
@@ -234,7 +234,7 @@ pub(crate) async fn dial_to_join(node: &Node, address: &str, cluster_id: u128) -
     let mut frame = BytesMut::new();
     super::frame::put_frame(&mut frame, kind::ASK, |body| {
         body.put_u64_le(0);
-        body.put_slice(&codec::encode(&Ask::Join { cluster_id }));
+        codec::put(body, &Ask::Join { cluster_id });
     });
     tokio::io::AsyncWriteExt::write_all(&mut writer, &frame).await?;
     tokio::io::AsyncWriteExt::flush(&mut writer).await?;

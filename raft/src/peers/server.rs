@@ -224,7 +224,7 @@ async fn control(node: &Arc<Node>, stream: Stream, caller: u64, joining: bool) -
             let reply = answer(&node, ask).await.unwrap_or_else(Reply::Refused);
             outbox.push(kind::ANSWER, |frame| {
                 frame.put_u64_le(id);
-                frame.put_slice(&codec::encode(&reply));
+                codec::put(frame, &reply);
             });
             open.fetch_sub(1, Ordering::Relaxed);
         });

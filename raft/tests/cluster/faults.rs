@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use booking::ids::OrganizationId;
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use raft::Error;
 use storage::Keep;
 use tokio::task::JoinSet;
@@ -140,7 +140,7 @@ async fn shutting_the_leader_down_hands_over() {
 }
 
 async fn stamp(h: &Harness, through: usize) -> u64 {
-    let tick = Request { actor: Actor::Node, idempotency: None, command: Command::Tick, origin: None };
+    let tick = Request::of_node(Command::Tick);
     h.node(through).propose(0, tick).await.unwrap().at_ms
 }
 

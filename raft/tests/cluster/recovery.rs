@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use booking::{Actor, Command, Request};
+use booking::{Command, Request};
 use raft::{Cluster, Error, Parts, Role};
 use storage::{Keep, MemDisk, OsDisk};
 
@@ -84,7 +84,7 @@ async fn a_snapshot_is_made_every_day_on_which_something_happened() {
     let made = |h: &Harness| h.running().map(|(_, node)| node.metrics().snapshots_made).sum::<u64>();
     assert_eq!(made(&h), 3);
     a_day_passes(&h);
-    let tick = Request { actor: Actor::Node, idempotency: None, command: Command::Tick, origin: None };
+    let tick = Request::of_node(Command::Tick);
     h.node(0).propose(0, tick).await.unwrap();
     let another = until("another", || (made(&h) > 3).then_some(()));
     assert!(tokio::time::timeout(Duration::from_secs(3), another).await.is_err());

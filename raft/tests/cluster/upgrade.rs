@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use booking::command::{Actor, Command, Request};
+use booking::command::{Command, Request};
 use raft::{Cluster, OnFatal};
 use storage::{Disk, Entry, Identity, Log, LogId, LogOptions};
 use tokio::time::Instant;
@@ -93,8 +93,7 @@ async fn a_node_stops_before_rules_that_it_does_not_know() {
     let leader = h.leader(&[0, 1, 2]).await;
     let before = h.settled().await;
     // Nobody would log this while a member does not know them; a node replaced by an older program looks the same.
-    let raise =
-        Request { actor: Actor::Node, idempotency: None, command: Command::RaiseRulesVersion(NEXT), origin: None };
+    let raise = Request::of_node(Command::RaiseRulesVersion(NEXT));
     h.node(if leader == 2 { 0 } else { leader }).propose(0, raise).await.ok();
     until("it to stop", || told.lock().unwrap().first().cloned()).await;
     assert!(told.lock().unwrap()[0].contains("upgrade this node"), "{told:?}");

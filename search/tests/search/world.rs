@@ -8,8 +8,8 @@ use booking::catalogue::{
     EventDetails, EventState, OrphanRule, ShowtimeDetails, ShowtimeState, VenueDetails, Visibility,
 };
 use booking::command::{
-    Actor, AreaQuantity, BlockPlaces, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue, DeleteEvent,
-    UpdateEvent, UpdateShowtime, UpdateVenue,
+    AreaQuantity, BlockPlaces, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue, DeleteEvent, UpdateEvent,
+    UpdateShowtime, UpdateVenue,
 };
 use booking::ids::{BlockId, EventId, OrganizationId, PlanId, ShowtimeId, VenueId};
 use booking::money::Currency;
@@ -53,7 +53,7 @@ impl World {
     pub(crate) fn apply(&self, command: Command) -> (u64, Vec<Change>) {
         let mut held = self.held.write().unwrap();
         held.0 += 1;
-        let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+        let request = Request::of_node(command);
         let at = Position { index: held.0, offset: 0 };
         let applied = held.1.apply(at, &Proposal { at_ms: NOW_MS, request });
         assert!(applied.reply.is_ok(), "{:?}", applied.reply);

@@ -4,7 +4,7 @@
 use std::sync::{Arc, OnceLock};
 
 use booking::catalogue::EventState;
-use booking::command::{Actor, CreateEvent, CreateOrganization};
+use booking::command::{CreateEvent, CreateOrganization};
 use booking::ids::{EventId, OrganizationId};
 use booking::{Command, Position, Proposal, Request, State};
 use search::{Query, Search, Typed};
@@ -44,7 +44,7 @@ fn state() -> State {
         commands.push(Command::CreateEvent(CreateEvent { id: EventId(n), organization, details }));
     }
     for (index, command) in (1..).zip(commands) {
-        let request = Request { actor: Actor::Node, idempotency: None, command, origin: None };
+        let request = Request::of_node(command);
         let applied = state.apply(Position { index, offset: 0 }, &Proposal { at_ms: 1, request });
         assert!(applied.reply.is_ok(), "{:?}", applied.reply);
     }

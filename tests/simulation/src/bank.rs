@@ -16,7 +16,7 @@ use booking::orders::OrderState;
 use booking::payments::Online;
 use booking::refunds::RefundState;
 use booking::tasks::Duty;
-use booking::{Actor, Command, Request, State};
+use booking::{Command, Request, State};
 use effects::{Failure, Intent, IntentStatus, NewIntent, NewRefund, Pace, Provider, RefundStatus, Refunded};
 use futures_util::FutureExt;
 use raft::Cluster;
@@ -281,8 +281,7 @@ impl Bank {
                     let chosen = bank.draw().index(up.len());
                     let running = up.get(chosen).and_then(|i| machines.running(*i));
                     if let Some(running) = running {
-                        let request =
-                            Request { actor: Actor::Node, idempotency: None, command: command.clone(), origin: None };
+                        let request = Request::of_node(command.clone());
                         let taken = tokio::select! {
                             biased;
                             _ = running.life.over() => false,
