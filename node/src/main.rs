@@ -7,6 +7,7 @@
 //! | `payments/` `mail/` `effects/` | the payment provider over HTTP; letters by SMTP; what the leader does in the outside world (a crate) |
 //! | `sms` `push` `webhooks` | text messages through a gateway; notifications for browsers; changes for other programs |
 //! | `wallets/` | updates for passes in Apple Wallet and Google Wallet |
+//! | `pool` | idle connections to webhooks and to Apple |
 //! | `traces/` | traces for an OpenTelemetry collector |
 //! | `client/` | asking a cluster over HTTP, and telling what came of it (a crate) |
 //! | `watch/` `doctor/` | what `usher watch` and `doctor` do; `demo`, `bench` and `mock-psp` are in `tests/lab` (a crate) |
@@ -20,6 +21,7 @@ mod doctor;
 mod host_names;
 mod mail;
 mod payments;
+mod pool;
 mod push;
 mod run;
 mod sms;

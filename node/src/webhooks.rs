@@ -1,9 +1,8 @@
 //! Requests to webhooks, signed as Standard Webhooks describes. A host is looked up once for each connection, and the
 //! connection goes to the very addresses that were checked. No redirect is followed, and of a response only the head counts.
 
-use std::collections::BTreeMap;
 use std::net::SocketAddr;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use api::{Api, Network, Parcel, Target};
@@ -12,9 +11,9 @@ use booking::webhooks::deliveries::{DeliveryId, Outcome};
 use client::{Address, Connection, HttpError};
 use effects::{Pace, Sent};
 use raft::Cluster;
-use tokio::time::Instant;
 
 use crate::payments::signature::WebhookSecret;
+use crate::pool::Pool;
 
 /// Time for the whole request, from looking the host up to the response.
 const ANSWERED_WITHIN: Duration = Duration::from_secs(20);
@@ -25,21 +24,15 @@ const IDLE_MAX: Duration = Duration::from_secs(4);
 /// Addresses of one host that are tried.
 const ADDRESSES_MAX: usize = 8;
 
-/// A connection that can take another request.
-struct Idle {
-    to: Address,
-    since: Instant,
-    connection: Connection,
-}
-
 struct Courier {
     allowed: Vec<Network>,
-    idle: Mutex<BTreeMap<WebhookId, Vec<Idle>>>,
+    /// With where each leads: a webhook's URL can change.
+    idle: Pool<WebhookId, (Address, Connection)>,
 }
 
 /// Sends deliveries while this node leads.
 pub(crate) async fn send_all(cluster: Cluster, api: Api, allowed: Vec<Network>) {
-    let courier = Arc::new(Courier { allowed, idle: Mutex::default() });
+    let courier = Arc::new(Courier { allowed, idle: Pool::new(IDLE_MAX) });
     let sweeping = Arc::clone(&courier);
     let send = move |id: DeliveryId| {
         let (api, courier) = (api.clone(), Arc::clone(&courier));
@@ -50,7 +43,7 @@ pub(crate) async fn send_all(cluster: Cluster, api: Api, allowed: Vec<Network>) 
             sent.unwrap_or_else(|why| Sent { outcome: Outcome::Error(why.into()), retry_after: None })
         }
     };
-    tokio::join!(effects::send_webhooks(cluster, send, Pace::WEBHOOKS), sweeping.close_idle());
+    tokio::join!(effects::send_webhooks(cluster, send, Pace::WEBHOOKS), sweeping.idle.close_idle());
 }
 
 fn headers(id: DeliveryId, parcel: &Parcel) -> String {
@@ -64,20 +57,6 @@ fn headers(id: DeliveryId, parcel: &Parcel) -> String {
 }
 
 impl Courier {
-    fn idle(&self) -> MutexGuard<'_, BTreeMap<WebhookId, Vec<Idle>>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    async fn close_idle(&self) {
-        loop {
-            tokio::time::sleep(IDLE_MAX).await;
-            self.idle().retain(|_, idle| {
-                idle.retain(|one| one.since.elapsed() < IDLE_MAX);
-                !idle.is_empty()
-            });
-        }
-    }
-
     /// The addresses of a host, if all of them may be called.
     async fn resolve(&self, target: &Target) -> Result<Vec<SocketAddr>, String> {
         let found = tokio::net::lookup_host((target.host.as_str(), target.port)).await;
@@ -89,8 +68,7 @@ impl Courier {
     async fn send(&self, id: DeliveryId, parcel: &Parcel) -> Result<Sent, String> {
         let (target, headers) = (&parcel.target, headers(id, parcel));
         let to = Address { tls: target.tls, host: target.host.clone(), port: target.port };
-        let kept = self.idle().get_mut(&id.webhook).and_then(Vec::pop);
-        let mut kept = kept.filter(|kept| kept.to == to && kept.since.elapsed() < IDLE_MAX).map(|kept| kept.connection);
+        let mut kept = self.idle.take(&id.webhook).and_then(|(at, connection)| (at == to).then_some(connection));
         loop {
             let was_kept = kept.is_some();
             let mut connection = match kept.take() {
@@ -107,7 +85,7 @@ impl Courier {
                 },
             };
             if connection.is_open() {
-                self.idle().entry(id.webhook).or_default().push(Idle { to, since: Instant::now(), connection });
+                self.idle.put(id.webhook, (to, connection));
             }
             return Ok(sent);
         }

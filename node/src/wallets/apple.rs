@@ -1,51 +1,38 @@
 //! Push notifications for passes, through Apple's push service (APNs). The pass's certificate is the client certificate,
 //! and the notification is empty: the device then asks which of its passes have changed.
 
-use std::collections::BTreeMap;
 use std::io;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use api::ApplePush;
 use client::Address;
 use effects::Failure;
 use tokio::net::TcpStream;
-use tokio::time::Instant;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
 
 use super::http2::{Connection, Response};
+use crate::pool::Pool;
 
 /// Apple asks for connections to be reused. One that is idle for longer may have been dropped on the way.
 const IDLE_MAX: Duration = Duration::from_mins(1);
 
-type Idle = Vec<(Instant, Connection<TlsStream<TcpStream>>)>;
-
 pub(super) struct Apple {
     address: Address,
     /// By client certificate.
-    idle: Mutex<BTreeMap<Vec<u8>, Idle>>,
+    idle: Pool<Vec<u8>, Connection<TlsStream<TcpStream>>>,
 }
 
 impl Apple {
     pub(super) fn at(address: Address) -> Self {
-        Self { address, idle: Mutex::default() }
-    }
-
-    fn idle(&self) -> MutexGuard<'_, BTreeMap<Vec<u8>, Idle>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+        Self { address, idle: Pool::new(IDLE_MAX) }
     }
 
     pub(super) async fn close_idle(&self) {
-        loop {
-            tokio::time::sleep(IDLE_MAX).await;
-            self.idle().retain(|_, idle| {
-                idle.retain(|(since, _)| since.elapsed() < IDLE_MAX);
-                !idle.is_empty()
-            });
-        }
+        self.idle.close_idle().await;
     }
 
     async fn connect(&self, push: &ApplePush) -> io::Result<Connection<TlsStream<TcpStream>>> {
@@ -65,7 +52,7 @@ impl Apple {
         let head = http::Request::post(format!("https://{}/3/device/{}", self.address.host, push.token));
         let head =
             head.header("apns-topic", &*push.topic).body(()).map_err(|error| Failure::Refused(error.to_string()))?;
-        let mut kept = self.idle().get_mut(&certificate).and_then(Vec::pop).map(|(_, connection)| connection);
+        let mut kept = self.idle.take(&certificate);
         loop {
             let was_kept = kept.is_some();
             let mut connection = match kept.take() {
@@ -78,7 +65,7 @@ impl Apple {
                 response => response.map_err(failed)?,
             };
             if connection.is_reusable() {
-                self.idle().entry(certificate).or_default().push((Instant::now(), connection));
+                self.idle.put(certificate, connection);
             }
             return judged(&response);
         }
