@@ -19,7 +19,8 @@ from pathlib import Path
 from roots import REPOSITORY, Shop, expect, isolate, raw, run, status, until, within
 
 PACKAGES = Path(sys.argv[1]).resolve()
-BARE = PACKAGES.with_name("bare-debian")
+ARCHITECTURE = next(PACKAGES.glob("*.deb")).stem.rpartition("_")[2]
+BARE = PACKAGES.with_name(f"bare-debian-{ARCHITECTURE}")
 # A name, so that the program has to look one up.
 URL = "http://localhost:8080"
 HOSTS = "127.0.0.1 localhost\n"
@@ -30,8 +31,8 @@ def make_bare() -> None:
     """With a module for host names that a static program of another glibc must not load."""
     if not BARE.exists():
         with tempfile.TemporaryDirectory(dir=BARE.parent) as folder:
-            include = "--include=ca-certificates,libnss-myhostname"
-            subprocess.run(["debootstrap", "--variant=minbase", include, "bullseye", f"{folder}/root"], check=True)
+            options = ["--variant=minbase", f"--arch={ARCHITECTURE}", "--include=ca-certificates,libnss-myhostname"]
+            subprocess.run(["debootstrap", *options, "bullseye", f"{folder}/root"], check=True)
             os.rename(f"{folder}/root", BARE)
 
 
@@ -128,9 +129,9 @@ def archive(root: Path) -> None:
 
 def image(folder: Path) -> None:
     buildah = ["buildah", f"--root={folder}/images", f"--runroot={folder}/run", "--storage-driver=vfs"]
-    run(*buildah, "bud", "--isolation=chroot", "--format=docker", "--tag=usher", PACKAGES / "image")
+    run(*buildah, "bud", "--isolation=chroot", "--format=docker", f"--arch={ARCHITECTURE}", "--tag=usher", PACKAGES / "image")
     config = json.loads(run(*buildah, "inspect", "--type=image", "usher"))["Docker"]["config"]
-    root = Path(run(*buildah, "mount", run(*buildah, "from", "--pull-never", "usher").strip()).strip())
+    root = Path(run(*buildah, "mount", run(*buildah, "from", "--pull-never", f"--arch={ARCHITECTURE}", "usher").strip()).strip())
     is_complete(root)
     uid, gid = map(int, config["User"].split(":"))
     # What a container engine and the operator add.

@@ -30,7 +30,7 @@ cargo xtask test [STEP…]   every check and test, or only: fmt deny python ui u
                            browser pods raft rules types clippy
 cargo xtask nightly [STEP…] what is random or takes long, or only: seeds commands schema torture upgrade packages
 cargo xtask package        a Debian package, an archive and an image definition in target/package;
-                           --program FILE: of a static program that is already built
+                           --arch amd64|arm64: for that processor; --program FILE: of a static program that is already built
 cargo xtask faults         the long fault runs: ten times longer, and many random seeds; up to two hours
 cargo xtask fuzz [TARGET…] --seconds N --runs N --keep: every decoder under libFuzzer; --keep makes the corpora anew
 cargo xtask simulate       --seeds N --minutes M: a cluster in one thread on simulated time, for each of many seeds

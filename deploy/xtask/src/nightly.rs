@@ -70,7 +70,9 @@ fn packages(lane: &Lane<'_>) -> Result<()> {
     if let Some(tool) = ["debootstrap", "buildah"].into_iter().find(|tool| step::tool(tool).is_none()) {
         anyhow::bail!("tests/deploy/packages.py needs {tool}: apt-get install {tool}");
     }
-    let folder = package::build(lane, std::env::var_os("USHER_STATIC").map(PathBuf::from))?;
+    let source =
+        std::env::var_os("USHER_STATIC").map_or(package::Source::Native, |file| package::Source::File(file.into()));
+    let folder = package::build(lane, source)?;
     let mut install = Command::new(step::tool("python3").context("python3 is not installed")?);
     install.current_dir(step::root()).arg("tests/deploy/packages.py").arg(folder);
     lane.run("install the packages", &mut install, 20 * MINUTE)

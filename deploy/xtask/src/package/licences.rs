@@ -9,7 +9,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::{entries, output};
+use super::{Architecture, entries, output};
 use crate::step;
 
 /// The npm packages whose code is in the web UI. The others only build and test it.
@@ -24,9 +24,10 @@ struct Part {
     texts: Vec<PathBuf>,
 }
 
-/// The whole list for a program of this target: a line for each part, then each different text once.
-pub(super) fn list(target: &str) -> Result<String> {
-    let parts: Vec<Part> = [system()?, crates(target)?, ui()?].into_iter().flatten().collect();
+/// The whole list for a program of this architecture: a line for each part, then each different text once.
+pub(super) fn list(architecture: Architecture) -> Result<String> {
+    let parts: Vec<Part> =
+        [system(&architecture.glibc())?, crates(&architecture.target())?, ui()?].into_iter().flatten().collect();
     let mut list = String::from("Usher is under the MIT licence. It contains the following work of others.\n\n");
     let mut texts: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for Part { name, licence, texts: files } in &parts {
@@ -43,16 +44,17 @@ pub(super) fn list(target: &str) -> Result<String> {
     Ok(list)
 }
 
-/// What no package manager of ours lists.
-fn system() -> Result<Vec<Part>> {
+/// What no package manager of ours lists. `libc` is the Debian package of the C library.
+fn system(libc: &str) -> Result<Vec<Part>> {
     let part = |name: &str, licence: &str, texts: &[PathBuf]| Part {
         name: name.to_owned(),
         licence: licence.to_owned(),
         texts: texts.to_vec(),
     };
-    let glibc = output(Command::new("dpkg-query").args(["--show", "--showformat=${Version}\n", "libc6"]))?;
+    let glibc = output(Command::new("dpkg-query").args(["--show", "--showformat=${Version}\n", libc]))?;
     let glibc = format!("GNU C Library {}", glibc.lines().next().unwrap_or_default());
-    let of_glibc = ["/usr/share/doc/libc6/copyright", "/usr/share/common-licenses/LGPL-2.1"].map(PathBuf::from);
+    let of_glibc =
+        [&format!("/usr/share/doc/{libc}/copyright"), "/usr/share/common-licenses/LGPL-2.1"].map(PathBuf::from);
     Ok(vec![
         part(&glibc, "LGPL-2.1-or-later", &of_glibc),
         part("Rust standard library", "MIT OR Apache-2.0", &["/usr/share/common-licenses/Apache-2.0".into()]),

@@ -1,8 +1,9 @@
-//! `cargo xtask package`: a Debian package, an archive and a container image definition in `target/package`, all with the same
-//! static program and the same files. `program`: building it and finding out what it is; `guided`: building it with a
-//! profile; `licences`: the list of licences.
+//! `cargo xtask package`: a Debian package, an archive and a container image definition in `target/package`, all with
+//! the same static program and the same files. `program`: building it and finding out what it is; `guided`: building it with a
+//! profile; `architecture`: building it for another processor; `licences`: the list of licences.
 //! Deliberately not here: installing them (`tests/deploy/packages.py`).
 
+mod architecture;
 mod guided;
 mod licences;
 mod program;
@@ -16,6 +17,7 @@ use anyhow::{Context, Result, bail, ensure};
 
 use crate::lane::{Lane, Run};
 use crate::step;
+use architecture::Architecture;
 use program::Program;
 
 /// The image's user and group, as in its Dockerfile.
@@ -23,20 +25,37 @@ const IMAGE_USER: u32 = 10_001;
 /// The public authorities. The machine's own bundle may also have private ones, which must not end up in the image.
 const AUTHORITIES: &str = "/usr/share/ca-certificates/mozilla";
 
-/// Reads the arguments and builds the packages.
-pub(crate) fn run(args: &[String]) -> Result<()> {
-    let built = match args {
-        [] => None,
-        [option, file] if option == "--program" => Some(PathBuf::from(file)),
-        _ => bail!("usage: cargo xtask package [--program FILE]"),
-    };
-    build(&Run::new().front(), built).map(drop)
+/// Where the program comes from.
+pub(crate) enum Source {
+    /// It is built for this machine.
+    Native,
+    /// It is built for an architecture.
+    For(Architecture),
+    /// It was built before.
+    File(PathBuf),
 }
 
-/// Packages this program, or one that it builds. Returns the folder with the packages.
-pub(crate) fn build(lane: &Lane<'_>, built: Option<PathBuf>) -> Result<PathBuf> {
-    let program = Program::examine(&built.map_or_else(|| program::build(lane), Ok)?)?;
-    let out = std::path::absolute(step::target().join("package"))?;
+/// Reads the arguments and builds the packages.
+pub(crate) fn run(args: &[String]) -> Result<()> {
+    let source = match args {
+        [] => Source::Native,
+        [option, name] if option == "--arch" => Source::For(Architecture::named(name)?),
+        [option, file] if option == "--program" => Source::File(file.into()),
+        _ => bail!("usage: cargo xtask package [--arch amd64|arm64 | --program FILE]"),
+    };
+    build(&Run::new().front(), source).map(drop)
+}
+
+/// Returns the folder with the packages.
+pub(crate) fn build(lane: &Lane<'_>, source: Source) -> Result<PathBuf> {
+    let program = Program::examine(&match source {
+        Source::Native => program::build(lane, Architecture::native()?)?,
+        Source::For(architecture) => program::build(lane, architecture)?,
+        Source::File(file) => file,
+    })?;
+    let architecture = program.architecture;
+    let folder = if architecture.is_native() { "package".to_owned() } else { format!("package-{}", architecture.name) };
+    let out = std::path::absolute(step::target().join(folder))?;
     if out.exists() {
         fs::remove_dir_all(&out)?;
     }
@@ -73,12 +92,12 @@ fn gather(program: &Program, usr: &Path) -> Result<()> {
     copy(&deploy.join("config.toml"), &doc.join("config.toml"))?;
     copy(&root.join("CHANGELOG.md"), &doc.join("CHANGELOG.md"))?;
     copy(&root.join("LICENSE"), &doc.join("copyright"))?;
-    write(&doc.join("licences.txt"), licences::list(program.target)?)
+    write(&doc.join("licences.txt"), licences::list(program.architecture)?)
 }
 
 /// One folder, whose contents belong into `/usr`.
 fn archive(program: &Program, usr: &Path, out: &Path) -> Result<String> {
-    let name = format!("usher-{}-linux-{}", program.version, program.architecture);
+    let name = format!("usher-{}-linux-{}", program.version, program.architecture.name);
     let (file, root) = (format!("{name}.tar.gz"), usr.with_file_name("archive"));
     link_all(usr, &root.join(&name))?;
     output(tar(program, &root, 0).args(["--create", "--gzip", "--file"]).arg(out.join(&file)).arg(name))?;
@@ -107,7 +126,7 @@ fn image(program: &Program, usr: &Path, out: &Path) -> Result<String> {
 }
 
 fn debian(program: &Program, usr: &Path, out: &Path) -> Result<String> {
-    let Program { version, architecture, .. } = program;
+    let (version, architecture) = (&program.version, program.architecture.name);
     let (file, root) = (format!("usher_{version}_{architecture}.deb"), usr.with_file_name("debian"));
     link_all(usr, &root.join("usr"))?;
     // Debian's zsh looks elsewhere than all others.

@@ -4,9 +4,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 
-use super::{guided, output};
+use super::{Architecture, guided, output};
 use crate::lane::Lane;
 use crate::{step, ui};
 
@@ -21,14 +21,12 @@ pub(super) struct Program {
     pub(super) version: String,
     /// The time of its commit in seconds since 1970, if git knows it.
     pub(super) committed: Option<u64>,
-    /// As Debian and container registries call it.
-    pub(super) architecture: &'static str,
-    /// As Rust calls it.
-    pub(super) target: &'static str,
+    pub(super) architecture: Architecture,
 }
 
-/// Builds it for this machine's architecture.
-pub(super) fn build(lane: &Lane<'_>) -> Result<PathBuf> {
+/// Builds it. Only a program for this machine is guided: an emulated one would not show what is hot.
+pub(super) fn build(lane: &Lane<'_>, architecture: Architecture) -> Result<PathBuf> {
+    let cross = (!architecture.is_native()).then(|| architecture.cross_cargo()).transpose()?;
     let glibc = output(Command::new("getconf").arg("GNU_LIBC_VERSION"))?;
     let mut numbers = glibc.trim().split([' ', '.']).filter_map(|part| part.parse::<u32>().ok());
     let (major, minor) = GLIBC_MIN;
@@ -36,11 +34,15 @@ pub(super) fn build(lane: &Lane<'_>) -> Result<PathBuf> {
     ensure!(is_new_enough, "packages are built with glibc {major}.{minor} or later, not {}", glibc.trim());
     ensure!(step::tool("npm").is_some(), "packages contain the web UI, which needs Node to be built");
     ui::build(lane)?;
+    let folder = if cross.is_some() { step::target().join(architecture.target()) } else { step::target() };
     let build = |name: &str, mut cargo: Command| {
         cargo.args(["rustc", "--locked", "--profile", "dist", "--package", "node", "--bin", "usher"]);
         lane.run(name, cargo.args(["--", "-C", "target-feature=+crt-static"]), BUILD_LIMIT)?;
-        Ok(step::target().join("dist/usher"))
+        Ok(folder.join("dist/usher"))
     };
+    if let Some(cargo) = cross {
+        return build(&format!("build a static usher for {}", architecture.name), cargo);
+    }
     if let Some(profdata) = guided::profdata() {
         return guided::build(lane, &profdata, build);
     }
@@ -49,17 +51,15 @@ pub(super) fn build(lane: &Lane<'_>) -> Result<PathBuf> {
 }
 
 impl Program {
-    /// Fails if the file is not fit for packages. It must run on this machine.
+    /// Fails if the file is not fit for packages.
     pub(super) fn examine(file: &Path) -> Result<Self> {
         let name = file.display();
         let file = file.canonicalize().with_context(|| name.to_string())?;
         let elf = output(Command::new("readelf").env("LC_ALL", "C").args(["--file-header", "--segments"]).arg(&file))?;
         ensure!(!elf.contains("INTERP"), "{name} is not linked statically; deploy/packages.md says how to build it");
-        let (architecture, target) = match elf.lines().find_map(|line| line.trim().strip_prefix("Machine:")) {
-            Some(machine) if machine.ends_with("X86-64") => ("amd64", "x86_64-unknown-linux-gnu"),
-            Some(machine) if machine.ends_with("AArch64") => ("arm64", "aarch64-unknown-linux-gnu"),
-            _ => bail!("{name} is neither for x86-64 nor for arm64"),
-        };
+        let architecture = Architecture::of_program(&elf);
+        let architecture = architecture.with_context(|| format!("{name} is neither for amd64 nor for arm64"))?;
+        architecture.must_run()?;
         // The name of a file that every build of the UI has.
         let has_ui = Command::new("grep").args(["--quiet", "--fixed-strings", "/sources.txt"]).arg(&file).status()?;
         ensure!(has_ui.success(), "{name} was built without its web UI");
@@ -70,7 +70,7 @@ impl Program {
             Some((commit, (_, date))) => format!("{version}+{date}.{commit}"),
             None => version.to_owned(),
         };
-        Ok(Self { file, version, committed: dated.map(|(seconds, _)| seconds), architecture, target })
+        Ok(Self { file, version, committed: dated.map(|(seconds, _)| seconds), architecture })
     }
 }
 
