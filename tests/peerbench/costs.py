@@ -9,18 +9,16 @@ only its symbols. Needs root, and a kernel with tracepoints and uprobes.
 
 import argparse
 import ctypes
-import json
 import os
 import platform
 import re
 import struct
 import subprocess
-import tempfile
 import time
-import urllib.request
 from dataclasses import dataclass
-from itertools import takewhile
 from pathlib import Path
+
+from nodes import Node, created, demo, load
 
 LIBC = ctypes.CDLL(None, use_errno=True)
 PERF_EVENT_OPEN = {"x86_64": 298, "aarch64": 241}
@@ -31,6 +29,7 @@ ATTRIBUTE_BYTES = 72
 ALLOCATING = r"mi_(malloc|zalloc|realloc)_aligned"
 HASHING = r"sha2::sha256::(x86_sha|aarch64_sha2|soft::unroll)::compress"
 LOAD_WITHIN_S = 60
+SHOWS = 200
 
 
 @dataclass(frozen=True)
@@ -79,36 +78,30 @@ def copying(program: Path) -> list[Event]:
     return [probe(Path(file), at - int(start, 16) + int(offset, 16))]
 
 
-def holds_placed(url: str) -> int:
-    request = urllib.request.Request(f"{url}/metrics", headers={"authorization": f"Bearer {os.environ['USHER_KEY']}"})
-    with urllib.request.urlopen(request, timeout=10) as page:
-        found = re.search(rb'usher_http_requests_total{route="place_hold",status="201"} (\d+)', page.read())
-    return int(found[1]) if found else 0
+def holds_placed(node: Node) -> float:
+    return node.metrics().get(created("place_hold"), 0)
 
 
-def count(rows: dict[str, list[Event]], pids: list[int], url: str, seconds: int) -> dict[str, list[float]]:
-    """How often each row's events happen for one hold, in each process."""
-    threads = [[int(thread.name) for thread in Path(f"/proc/{pid}/task").iterdir()] for pid in pids]
+def count(rows: dict[str, list[Event]], nodes: list[Node], seconds: int) -> dict[str, list[float]]:
+    """How often each row's events happen for one hold, on each node. Holds are placed at the first."""
+    threads = [[int(thread.name) for thread in Path(f"/proc/{node.pid}/task").iterdir()] for node in nodes]
     counters = {name: [[e.open(t) for e in events for t in of] for of in threads] for name, events in rows.items()}
 
-    def read() -> tuple[int, dict[str, list[int]]]:
+    def read() -> tuple[float, dict[str, list[int]]]:
         def total(of: list[int]) -> int:
             return sum(struct.unpack("Q", os.read(counter, 8))[0] for counter in of)
 
-        return holds_placed(url), {name: [total(of) for of in nodes] for name, nodes in counters.items()}
+        return holds_placed(nodes[0]), {name: [total(of) for of in row] for name, row in counters.items()}
 
     holds_before, before = read()
     time.sleep(seconds)
     holds, after = read()
-    for counter in (counter for nodes in counters.values() for of in nodes for counter in of):
+    for counter in (counter for row in counters.values() for of in row for counter in of):
         os.close(counter)
     return {name: [(a - b) / (holds - holds_before) for a, b in zip(after[name], before[name])] for name in rows}
 
 
-def measure(args: argparse.Namespace, nodes: list[dict[str, str]]) -> dict[str, list[float]]:
-    url, pids = nodes[0]["url"].rstrip("/"), [int(node["pid"]) for node in nodes]
-    load = [args.peerbench, "run", "--backend", "usher", "--endpoints", url.removeprefix("http://"), "--shows", "200"]
-    load += ["--clients", str(args.clients), "--secs", str(LOAD_WITHIN_S + 2 * args.seconds)]
+def measure(args: argparse.Namespace, nodes: list[Node]) -> dict[str, list[float]]:
     unhindered = {
         "CPU, µs": [Event(SOFTWARE, TASK_CLOCK)],
         "system calls": [tracepoint("raw_syscalls/sys_enter")],
@@ -123,16 +116,13 @@ def measure(args: argparse.Namespace, nodes: list[dict[str, str]]) -> dict[str, 
     }
     if missing := [name for name, events in probed.items() if not events]:
         raise SystemExit(f"{args.usher} lacks the symbols to count {' and '.join(missing)}")
-    before, deadline = holds_placed(url), time.monotonic() + LOAD_WITHIN_S
-    with subprocess.Popen(load, stdout=subprocess.DEVNULL) as clients:
-        try:
-            while holds_placed(url) < before + 1000:
-                if clients.poll() is not None or time.monotonic() > deadline:
-                    raise SystemExit("the load did not start")
-                time.sleep(0.2)
-            rows = count(unhindered, pids, url, args.seconds) | count(probed, pids, url, args.seconds)
-        finally:
-            clients.terminate()
+    before, deadline = holds_placed(nodes[0]), time.monotonic() + LOAD_WITHIN_S
+    with load(args.peerbench, nodes[:1], args.clients, SHOWS, LOAD_WITHIN_S + 2 * args.seconds) as clients:
+        while holds_placed(nodes[0]) < before + 1000:
+            if clients.poll() is not None or time.monotonic() > deadline:
+                raise SystemExit("the load did not start")
+            time.sleep(0.2)
+        rows = count(unhindered, nodes, args.seconds) | count(probed, nodes, args.seconds)
     return rows | {"CPU, µs": [ns / 1000 for ns in rows["CPU, µs"]]}
 
 
@@ -142,22 +132,10 @@ def main() -> None:
     parser.add_argument("peerbench", type=Path)
     parser.add_argument("--clients", type=int, default=64)
     parser.add_argument("--seconds", type=int, default=3)
-    parser.add_argument("--port", default="23480")
+    parser.add_argument("--port", type=int, default=23480)
     args = parser.parse_args()
-    with tempfile.TemporaryDirectory() as folder:
-        start = [args.usher, "--json", "demo", "--port", args.port, "--data", f"{folder}/demo"]
-        with subprocess.Popen(start, stdout=subprocess.PIPE, text=True) as demo:
-            try:
-                assert demo.stdout
-                started = json.loads("".join(takewhile(lambda line: line != "}\n", demo.stdout)) + "}")
-                os.environ["USHER_KEY"] = started["key"]
-                status = [args.usher, "--json", "--server", started["nodes"][0]["url"], "cluster", "status"]
-                cluster = json.loads(subprocess.check_output(status))
-                leads = next(node["public_url"] for node in cluster["nodes"] if node["id"] == cluster["leader"])
-                entry, other, leader = sorted(started["nodes"], key=lambda node: leads.startswith(node["url"]))
-                rows = measure(args, [entry, leader, other])
-            finally:
-                demo.terminate()
+    with demo(args.usher, args.port) as (entry, other, leader):
+        rows = measure(args, [entry, leader, other])
     print("| for one hold | entry node | leader | other follower |\n|---|--:|--:|--:|")
     for name, counts in rows.items():
         print(f"| {name} |", " | ".join(f"{one:.2f}" if one < 10 else f"{one:.0f}" for one in counts), "|")

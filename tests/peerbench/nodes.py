@@ -1,0 +1,61 @@
+"""What `costs.py` and `growth.py` share: a demo cluster, the workload against it, and its metrics. Not run by itself."""
+
+import json
+import os
+import re
+import subprocess
+import tempfile
+import urllib.request
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from itertools import takewhile
+from pathlib import Path
+
+
+@dataclass(frozen=True)
+class Node:
+    url: str
+    pid: int
+
+    def metrics(self) -> dict[str, float]:
+        """By name and labels, as the page has them."""
+        headers = {"authorization": f"Bearer {os.environ['USHER_KEY']}"}
+        with urllib.request.urlopen(urllib.request.Request(f"{self.url}/metrics", headers=headers), timeout=30) as page:
+            return {name: float(value) for name, value in re.findall(r"^(\w\S*) (\S+)$", page.read().decode(), re.MULTILINE)}
+
+
+def created(route: str) -> str:
+    """The metric that counts what a class of requests has created."""
+    return f'usher_http_requests_total{{route="{route}",status="201"}}'
+
+
+@contextmanager
+def demo(usher: Path, port: int) -> Iterator[list[Node]]:
+    """Three nodes on empty data, with the leader last. Sets `USHER_KEY`."""
+    with tempfile.TemporaryDirectory() as folder:
+        start = [str(usher), "--json", "demo", "--port", str(port), "--data", f"{folder}/demo"]
+        with subprocess.Popen(start, stdout=subprocess.PIPE, text=True) as process:
+            try:
+                assert process.stdout
+                started = json.loads("".join(takewhile(lambda line: line != "}\n", process.stdout)) + "}")
+                os.environ["USHER_KEY"] = started["key"]
+                nodes = [Node(node["url"].rstrip("/"), int(node["pid"])) for node in started["nodes"]]
+                cluster = json.loads(subprocess.check_output([usher, "--json", "--server", nodes[0].url, "cluster", "status"]))
+                leads = next(node["public_url"] for node in cluster["nodes"] if node["id"] == cluster["leader"])
+                yield sorted(nodes, key=lambda node: leads.startswith(node.url))
+            finally:
+                process.terminate()
+
+
+@contextmanager
+def load(peerbench: Path, nodes: Sequence[Node], clients: int, shows: int, seconds: int) -> Iterator[subprocess.Popen[bytes]]:
+    """The workload against these nodes, for so many seconds at most."""
+    endpoints = ",".join(node.url.removeprefix("http://") for node in nodes)
+    command = [str(peerbench), "run", "--backend", "usher", "--endpoints", endpoints]
+    command += ["--shows", str(shows), "--clients", str(clients), "--secs", str(seconds)]
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+        try:
+            yield process
+        finally:
+            process.terminate()
