@@ -1,23 +1,22 @@
-//! An ordered map of keys that are hashes, in copy-on-write buckets by the keys' first bits: to find an entry among a
-//! million touches four or five cache lines, to put one in moves 8 kB at most. Not for keys that are not spread evenly.
+//! An ordered map of keys that are hashes, in copy-on-write buckets by the keys' first bits. The next bits say where in its
+//! bucket a key belongs, so finding, inserting or removing one touches a few cache lines however many there are. Keys that
+//! are not spread evenly work too, but slowly.
 
 use std::sync::Arc;
 
 use crate::table::CowMap;
 
 /// First bits of a key that name its bucket. At the bounds of [`crate::limits::IDEMPOTENCY_MAX`] for either kind of
-/// answer a bucket has some 490 entries of 32 bytes: what the first write after a clone copies.
+/// answer a bucket has some 490 entries: what the first write after a clone copies.
 const BITS: u32 = 12;
 
 /// See the module's page.
 #[derive(Debug, Clone)]
 pub struct BucketMap<V> {
-    /// Each sorted by key; none at all while the map is empty.
+    /// None at all until the first insert.
     buckets: Vec<Bucket<V>>,
     len: usize,
 }
-
-type Bucket<V> = Arc<Vec<(u128, V)>>;
 
 impl<V> Default for BucketMap<V> {
     fn default() -> Self {
@@ -29,9 +28,90 @@ const fn bucket_of(key: u128) -> usize {
     (key >> (u128::BITS - BITS)) as usize
 }
 
-impl<V: Clone> BucketMap<V> {
-    fn bucket(&mut self, key: u128) -> Option<&mut Bucket<V>> {
-        self.buckets.get_mut(bucket_of(key))
+/// A hash table with linear probing whose entries are sorted by key.
+/// Invariant: an entry is in its home slot or behind it, with no empty slot in between.
+#[derive(Debug, Clone)]
+struct Bucket<V> {
+    slots: Arc<[Option<(u128, V)>]>,
+    /// The first so many slots are homes. The others take what spills over the end.
+    homes: usize,
+    len: usize,
+}
+
+/// The slot where a key belongs. A larger key never has an earlier one.
+const fn home_of(key: u128, homes: usize) -> usize {
+    let fraction = (key << BITS) >> 64;
+    ((fraction * homes as u128) >> 64) as usize
+}
+
+impl<V: Clone> Bucket<V> {
+    /// The slot that has the key, or else the one that it would take.
+    fn find(&self, key: u128) -> Result<usize, usize> {
+        let mut at = home_of(key, self.homes);
+        loop {
+            match self.slots.get(at) {
+                Some(Some((there, _))) if *there < key => at += 1,
+                Some(Some((there, _))) if *there == key => return Ok(at),
+                _ => return Err(at),
+            }
+        }
+    }
+
+    fn value_mut(&mut self, at: usize) -> Option<&mut V> {
+        Arc::make_mut(&mut self.slots).get_mut(at)?.as_mut().map(|(_, value)| value)
+    }
+
+    /// Inserts a key that is not there, at the slot that [`Self::find`] named.
+    fn insert(&mut self, at: usize, key: u128, value: V) {
+        let rest = Arc::make_mut(&mut self.slots).get_mut(at..).unwrap_or_default();
+        let run = rest.iter().position(Option::is_none).and_then(|empty| rest.get_mut(..=empty));
+        match run {
+            Some(run) if 4 * self.len < 3 * self.homes => {
+                let mut moving = Some((key, value));
+                for slot in run {
+                    std::mem::swap(slot, &mut moving);
+                }
+                self.len += 1;
+            }
+            _ => {
+                let mut entries = self.take_all();
+                entries.insert(entries.partition_point(|(there, _)| *there < key), (key, value));
+                *self = Self::half_full(entries);
+            }
+        }
+    }
+
+    fn remove(&mut self, at: usize) -> Option<V> {
+        let slots = Arc::make_mut(&mut self.slots);
+        let (_, value) = slots.get_mut(at)?.take()?;
+        let mut empty = at;
+        while let Some(Some((next, _))) = slots.get(empty + 1)
+            && home_of(*next, self.homes) <= empty
+        {
+            slots.swap(empty, empty + 1);
+            empty += 1;
+        }
+        self.len -= 1;
+        if 8 * (self.len + 1) < self.homes {
+            *self = Self::half_full(self.take_all());
+        }
+        Some(value)
+    }
+
+    fn take_all(&mut self) -> Vec<(u128, V)> {
+        Arc::make_mut(&mut self.slots).iter_mut().filter_map(Option::take).collect()
+    }
+
+    /// A bucket of sorted entries.
+    fn half_full(entries: Vec<(u128, V)>) -> Self {
+        let (len, homes) = (entries.len(), 2 * entries.len());
+        let mut slots = Vec::with_capacity(homes + len);
+        for (key, value) in entries {
+            slots.resize(slots.len().max(home_of(key, homes)), None);
+            slots.push(Some((key, value)));
+        }
+        slots.resize(slots.len().max(homes) + len / 16, None);
+        Self { slots: slots.into(), homes, len }
     }
 }
 
@@ -42,25 +122,23 @@ impl<V: Clone> CowMap<u128, V> for BucketMap<V> {
 
     fn get(&self, key: &u128) -> Option<&V> {
         let bucket = self.buckets.get(bucket_of(*key))?;
-        let at = bucket.binary_search_by_key(key, |(k, _)| *k).ok()?;
-        bucket.get(at).map(|(_, value)| value)
+        bucket.slots.get(bucket.find(*key).ok()?)?.as_ref().map(|(_, value)| value)
     }
 
     fn get_mut(&mut self, key: &u128) -> Option<&mut V> {
-        let bucket = self.bucket(*key)?;
-        let at = bucket.binary_search_by_key(key, |(k, _)| *k).ok()?;
-        Arc::make_mut(bucket).get_mut(at).map(|(_, value)| value)
+        let bucket = self.buckets.get_mut(bucket_of(*key))?;
+        bucket.value_mut(bucket.find(*key).ok()?)
     }
 
     fn insert(&mut self, key: u128, value: V) -> Option<V> {
         if self.buckets.is_empty() {
-            self.buckets = vec![Arc::default(); 1 << BITS];
+            self.buckets = vec![Bucket::half_full(Vec::new()); 1 << BITS];
         }
-        let bucket = self.bucket(key)?;
-        match bucket.binary_search_by_key(&key, |(k, _)| *k) {
-            Ok(at) => Arc::make_mut(bucket).get_mut(at).map(|(_, slot)| std::mem::replace(slot, value)),
+        let bucket = self.buckets.get_mut(bucket_of(key))?;
+        match bucket.find(key) {
+            Ok(at) => bucket.value_mut(at).map(|there| std::mem::replace(there, value)),
             Err(at) => {
-                Arc::make_mut(bucket).insert(at, (key, value));
+                bucket.insert(at, key, value);
                 self.len += 1;
                 None
             }
@@ -68,9 +146,8 @@ impl<V: Clone> CowMap<u128, V> for BucketMap<V> {
     }
 
     fn remove(&mut self, key: &u128) -> Option<V> {
-        let bucket = self.bucket(*key)?;
-        let at = bucket.binary_search_by_key(key, |(k, _)| *k).ok()?;
-        let (_, value) = Arc::make_mut(bucket).remove(at);
+        let bucket = self.buckets.get_mut(bucket_of(*key))?;
+        let value = bucket.remove(bucket.find(*key).ok()?)?;
         self.len -= 1;
         Some(value)
     }
@@ -79,7 +156,7 @@ impl<V: Clone> CowMap<u128, V> for BucketMap<V> {
     where
         V: 'a,
     {
-        self.buckets.iter().flat_map(|bucket| bucket.iter().map(|(k, v)| (k, v)))
+        self.buckets.iter().flat_map(|bucket| bucket.slots.iter().flatten().map(|(k, v)| (k, v)))
     }
 }
 
@@ -120,6 +197,44 @@ mod tests {
         }
     }
 
+    /// In one bucket, so that it grows, spills over its end and shrinks.
+    #[test]
+    fn keys_need_not_be_spread_evenly() {
+        let layouts: [fn(u64) -> u128; 4] =
+            [|n| key(n) >> BITS, u128::from, |n| u128::MAX - u128::from(n), |n| key(n % 5) >> BITS ^ u128::from(n)];
+        for layout in layouts {
+            let (mut ours, mut model) = (BucketMap::default(), BTreeMap::new());
+            for step in 0..4_000_u64 {
+                let k = layout(step * 7_919 % 1_000);
+                if step < 1_000 || (step < 3_000 && step % 3 == 0) {
+                    assert_eq!(ours.insert(k, step), model.insert(k, step));
+                } else {
+                    assert_eq!(ours.remove(&k), model.remove(&k));
+                }
+                if step % 50 == 0 {
+                    assert!(ours.iter().eq(model.iter()) && model.iter().all(|(k, v)| ours.get(k) == Some(v)));
+                }
+            }
+            assert!(ours.buckets.iter().all(|bucket| bucket.len == 0 && bucket.slots.len() <= 16));
+        }
+    }
+
+    #[test]
+    fn an_entry_is_close_to_its_home_at_any_size() {
+        for len in [10_000, 1_000_000] {
+            let mut map = BucketMap::default();
+            for n in 0..len {
+                map.insert(key(n as u64), ());
+            }
+            let away = |bucket: &Bucket<()>| -> usize {
+                let entries = bucket.slots.iter().enumerate();
+                entries.filter_map(|(at, slot)| Some(at - home_of(slot.as_ref()?.0, bucket.homes))).sum()
+            };
+            assert!(map.buckets.iter().map(away).sum::<usize>() < 2 * len);
+            assert!(map.buckets.iter().map(|bucket| bucket.slots.len()).sum::<usize>() < 3 * len);
+        }
+    }
+
     #[test]
     fn a_write_after_a_clone_copies_one_bucket() {
         let mut map = BucketMap::default();
@@ -128,7 +243,7 @@ mod tests {
         }
         let clone = map.clone();
         map.insert(key(5), 6);
-        let copied = map.buckets.iter().zip(&clone.buckets).filter(|(a, b)| !Arc::ptr_eq(a, b)).count();
+        let copied = map.buckets.iter().zip(&clone.buckets).filter(|(a, b)| !Arc::ptr_eq(&a.slots, &b.slots)).count();
         assert_eq!(copied, 1);
     }
 }
