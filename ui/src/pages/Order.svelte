@@ -329,7 +329,7 @@
     {#if first.state === 'cancelled' || first.state === 'postponed'}<div class="note warn"><h2>{say(`state.${first.state}`)}</h2>{#if first.reason}<p>{first.reason}</p>{/if}</div>{/if}
     {#if !transferred}{@render passes()}{/if}
     {#if refusal}<ProblemBox problem={refusal} />{/if}
-    {#if valid.length && !transferred}<p class="no-print"><button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
+    {#if valid.length && !transferred}<p class="no-print actions"><button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
     {#if !transferred}{@render visit()}{/if}
     {#if valid.length && !lone.inside_since}
       {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn tickets={transferred ? [] : valid} headers={bearer(ticketTokenIn(here.hash) ?? '')} onpassed={(ticket) => { transferred = true; gone(ticket); }} />{/await}
