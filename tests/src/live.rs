@@ -74,7 +74,11 @@ impl Viewer {
     pub async fn turned_away(cluster: &Cluster, node: usize, showtime: &str) -> Closed {
         let mut viewer = Self::connected(cluster, node, showtime, Form::Json).await;
         viewer.ask(None).await;
-        viewer.take(cluster, PATIENCE).await.expect_err("the node closes the connection")
+        // A heartbeat may come first.
+        match viewer.take(cluster, PATIENCE).await {
+            Ok(()) => viewer.take(cluster, PATIENCE).await.expect_err("the node closes the connection"),
+            Err(closed) => closed,
+        }
     }
 
     async fn connected(cluster: &Cluster, node: usize, showtime: &str, form: Form) -> Self {

@@ -1311,7 +1311,7 @@ export interface paths {
          *
          *     After `subscribed`, get the seats with `X-Min-Log-Index: index`. Ignore frames with `to` ≤ your index, apply frames with `from` ≤ your index, and otherwise start over.
          *
-         *     Binary frames are little-endian: u8 version 1, u8 kind 1, u16 0, u32 channel, u64 epoch, u64 from, u64 to, u32 number of seats, u32 number of areas, then u32 seat·4 + state for each seat, then u32 area and u32 free for each area. Everything else is JSON. When the node stops, it closes the connection with 1012: reconnect to another node.
+         *     Binary frames are little-endian: u8 version 1, u8 kind 1, u16 0, u32 channel, u64 epoch, u64 from, u64 to, u32 number of seats, u32 number of areas, then u32 seat·4 + state for each seat, then u32 area and u32 free for each area. Everything else is JSON. Reconnect to another node after close code 1012 (this one stops) or 1013 (it has lost the others).
          */
         get: operations["get_live"];
         put?: never;
