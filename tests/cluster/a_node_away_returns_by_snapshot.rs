@@ -37,7 +37,9 @@ async fn the_log_was_purged_past_it_while_sales_go_on() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_full_disk_keeps_it_away_and_it_says_so() {
     let disk = Arc::new(SmallDisk::new(400));
-    let mut cluster = Cluster::start(Setup::nodes(3).on(Switch::new(3)).small_snapshots().disk(2, &disk)).await;
+    let setup = Setup::nodes(3).on(Switch::new(3)).small_snapshots().disk(2, &disk);
+    // It makes no snapshot of its own: failing to write one would stop it.
+    let mut cluster = Cluster::start(setup.env(2, "USHER_STORAGE__SNAPSHOT_LOG_BYTES", (1 << 30).to_string())).await;
     let stage = Stage::set(&mut cluster, Wanted { showtimes: 2, ..Wanted::default() }).await;
     let others: Vec<_> = [0, 2].map(|n| cluster.nodes[n].http).into();
     let mut buyers = Buyers::at(&others, &cluster.key, &stage, 24);
