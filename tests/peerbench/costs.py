@@ -18,7 +18,7 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-from nodes import Node, created, demo, load
+from nodes import Node, arguments, created, demo, load
 
 LIBC = ctypes.CDLL(None, use_errno=True)
 PERF_EVENT_OPEN = {"x86_64": 298, "aarch64": 241}
@@ -127,12 +127,8 @@ def measure(args: argparse.Namespace, nodes: list[Node]) -> dict[str, list[float
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("usher", type=lambda path: Path(path).resolve())
-    parser.add_argument("peerbench", type=Path)
-    parser.add_argument("--clients", type=int, default=64)
+    parser = arguments(__doc__)
     parser.add_argument("--seconds", type=int, default=3)
-    parser.add_argument("--port", type=int, default=23480)
     args = parser.parse_args()
     with demo(args.usher, args.port) as (entry, other, leader):
         rows = measure(args, [entry, leader, other])

@@ -6,14 +6,13 @@
 The three nodes need about 15 GB of memory together.
 """
 
-import argparse
 import os
 import time
 from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 
-from nodes import Node, created, demo, load
+from nodes import Node, arguments, created, demo, load
 
 # The workload goes on to the next show when a quarter of 20,000 seats is sold.
 ORDERS_OF_A_SHOW = 2_500
@@ -64,13 +63,9 @@ def row(before: Reading, after: Reading) -> list[str]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("usher", type=lambda path: Path(path).resolve())
-    parser.add_argument("peerbench", type=Path)
+    parser = arguments(__doc__)
     parser.add_argument("--orders", type=int, default=1_000_000)
     parser.add_argument("--steps", type=int, default=10)
-    parser.add_argument("--clients", type=int, default=64)
-    parser.add_argument("--port", type=int, default=23480)
     args = parser.parse_args()
     shows = args.orders // ORDERS_OF_A_SHOW + 10
     with demo(args.usher, args.port) as nodes, load(args.peerbench, nodes, args.clients, shows, SECONDS_MAX) as generator:

@@ -1,5 +1,6 @@
 """What `costs.py` and `growth.py` share: a demo cluster, the workload against it, and its metrics. Not run by itself."""
 
+import argparse
 import json
 import os
 import re
@@ -23,6 +24,16 @@ class Node:
         headers = {"authorization": f"Bearer {os.environ['USHER_KEY']}"}
         with urllib.request.urlopen(urllib.request.Request(f"{self.url}/metrics", headers=headers), timeout=30) as page:
             return {name: float(value) for name, value in re.findall(r"^(\w\S*) (\S+)$", page.read().decode(), re.MULTILINE)}
+
+
+def arguments(description: str | None) -> argparse.ArgumentParser:
+    """A parser for what `demo` and `load` need."""
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("usher", type=lambda path: Path(path).resolve())
+    parser.add_argument("peerbench", type=Path)
+    parser.add_argument("--clients", type=int, default=64)
+    parser.add_argument("--port", type=int, default=23480)
+    return parser
 
 
 def created(route: str) -> str:
