@@ -32,6 +32,7 @@ use crate::refunds;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::reservations;
 use crate::rounds;
+use crate::shared::Shared;
 use crate::state::{Context, State};
 use crate::table::{Index, Table};
 use crate::vouchers::redemption::Redemption;
@@ -79,7 +80,7 @@ pub struct Hold {
     /// Where in its life it is.
     pub state: HoldState,
     /// What it holds, priced.
-    pub places: PricedPlaces,
+    pub places: Shared<PricedPlaces>,
     /// Placed at, in ms.
     pub placed_at_ms: u64,
     /// Deadline, in ms: it is over when cluster time reaches it.
@@ -247,7 +248,7 @@ fn place_with(
         organization: showtime.organization,
         serial,
         state: HoldState::Active,
-        places,
+        places: places.into(),
         placed_at_ms: cx.now_ms,
         expires_at_ms,
         extensions_left: details.max_extensions,
@@ -299,7 +300,7 @@ pub(crate) fn offer(
         organization: showtime.organization,
         serial: state.next_serial(),
         state: HoldState::Active,
-        places,
+        places: places.into(),
         placed_at_ms: cx.now_ms,
         expires_at_ms,
         extensions_left: 0,

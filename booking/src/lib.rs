@@ -39,7 +39,7 @@
 //! | `idempotency` | recorded answers |
 //! | `record` `stored` | all kinds of records and who owns them; the state from its records |
 //! | `table` `deadlines` | what owns the records of a kind, with what they are found by; what ends when |
-//! | `chunks` `buckets` `digest` | copy-on-write maps, and the hash over all records |
+//! | `chunks` `buckets` `shared` `digest` | copy-on-write maps and values, and the hash over all records |
 //! | `invariants` `limits` `census` | what must always hold; every bound; what some of them are counted by |
 //! | `ids` `money` `text` | small values; checks of what staff enter |
 
@@ -89,6 +89,7 @@ pub mod refunds;
 pub mod rejection;
 pub mod reservations;
 pub mod rounds;
+pub mod shared;
 pub mod sites;
 pub mod state;
 mod stored;

@@ -2,11 +2,15 @@
 //! handing them out (`record`).
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::alerts;
 use crate::change::Reply;
+use crate::holds::Hold;
 use crate::ids::ShowtimeId;
 use crate::inventory::StoredPlaces;
+use crate::notices::Object;
+use crate::orders::Order;
 use crate::record::{Record, RecordKey};
 use crate::rounds::timetable;
 use crate::state::{Meta, State};
@@ -32,11 +36,12 @@ impl Loader {
         Self::default()
     }
 
-    /// Takes a record in. Refuses one that is not of its key's kind.
-    pub fn put(&mut self, key: RecordKey, record: Record) -> Result<(), String> {
+    /// Takes a record in. Refuses one that is not of its key's kind. In the order of their keys, records take least memory.
+    pub fn put(&mut self, key: RecordKey, mut record: Record) -> Result<(), String> {
         // What was touched is of no interest here; keep it from growing.
         self.loading.journal.touched.clear();
         self.loading.journal.replaced.clear();
+        share(&self.state, &mut record);
         self.state.load(&mut self.loading, key, record)
     }
 
@@ -60,7 +65,6 @@ impl Loader {
         for showtime in on_alert {
             alerts::follow(&mut state, showtime);
         }
-        share_answers(&mut state);
         state.digest = loading.journal.digest;
         Ok(state)
     }
@@ -73,32 +77,49 @@ impl Loader {
     }
 }
 
-/// Recorded answers that say what an order or hold still is lie in memory once, as they did before they were stored:
-/// else a restart would nearly double what an order costs.
-fn share_answers(state: &mut State) {
-    let same = |reply: &Reply| {
-        if let Reply::Order(order) = reply {
-            return state
-                .sales
-                .orders
-                .get(&order.id)
-                .filter(|kept| *kept == order)
-                .map(|kept| Reply::Order(kept.clone()));
+/// Lets a record share what it has in common with those that were loaded before it, as it did before it was stored.
+/// Otherwise a restarted node would need much more memory than it had when it stopped.
+fn share(state: &State, record: &mut Record) {
+    if let Record::Order(order) = record {
+        for part in &mut Arc::make_mut(order).parts {
+            if let Some(hold) = state.hold(part.hold) {
+                part.places.share_with(&hold.places);
+            }
         }
-        if let Reply::Hold(hold) = reply {
-            return state
-                .seating
-                .holds
-                .get(&hold.id)
-                .filter(|kept| *kept == hold)
-                .map(|kept| Reply::Hold(kept.clone()));
+    } else if let Record::Answer(answer) = record {
+        match &mut Arc::make_mut(answer).reply {
+            Ok(Reply::Order(order)) => share_order(order, state.order(order.id)),
+            Ok(Reply::Hold(hold)) => share_hold(hold, state.hold(hold.id)),
+            Ok(_) | Err(_) => {}
         }
-        None
-    };
-    let answers = state.answers.iter();
-    let shared: Vec<(u128, Reply)> =
-        answers.filter_map(|(key, answer)| Some((*key, same(answer.reply.as_ref().ok()?)?))).collect();
-    for (key, reply) in shared {
-        state.answers.share(&key, |answer| answer.reply = Ok(reply));
+    } else if let Record::Notice(notice) = record
+        && let Object::Order(order) = &mut Arc::make_mut(notice).object
+    {
+        // One command can lead to several notices of the same version, such as "placed" and "paid".
+        match state.notices.all.iter().next_back().map(|(_, last)| &last.object) {
+            Some(Object::Order(last)) if last == order => *order = last.clone(),
+            _ => share_order(order, state.order(order.id)),
+        }
+    }
+}
+
+fn share_hold(version: &mut Arc<Hold>, current: Option<&Arc<Hold>>) {
+    match current {
+        Some(current) if current == version => *version = current.clone(),
+        Some(current) => Arc::make_mut(version).places.share_with(&current.places),
+        None => {}
+    }
+}
+
+fn share_order(version: &mut Arc<Order>, current: Option<&Arc<Order>>) {
+    match current {
+        Some(current) if current == version => *version = current.clone(),
+        Some(current) => {
+            let Order { parts, tickets, history, .. } = Arc::make_mut(version);
+            parts.iter_mut().zip(&current.parts).for_each(|(part, current)| part.places.share_with(&current.places));
+            tickets.share_with(&current.tickets);
+            history.share_with(&current.history);
+        }
+        None => {}
     }
 }

@@ -189,13 +189,6 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Table<V, I, M> {
         Some(result)
     }
 
-    /// Changes how the record lies in memory, not what it says: digest, journal and index need not know.
-    pub(crate) fn share(&mut self, key: &V::Key, change: impl FnOnce(&mut V)) {
-        if let Some(slot) = self.map.get_mut(key) {
-            change(Arc::make_mut(slot));
-        }
-    }
-
     /// Takes the record out.
     pub(crate) fn remove(&mut self, journal: &mut Journal, key: V::Key) -> Option<Arc<V>> {
         let old = self.map.remove(&key)?;

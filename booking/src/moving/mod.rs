@@ -138,7 +138,13 @@ fn take(
         let serial = state.next_serial();
         move_places(state, cx, *showtime, &places, serial, (PlaceState::Free, PlaceState::Sold));
         // No hold was there; its buyer's link needs one of its own all the same.
-        parts.push(OrderPart { hold: HoldId(id.0), showtime: *showtime, serial, places, from_block: None });
+        parts.push(OrderPart {
+            hold: HoldId(id.0),
+            showtime: *showtime,
+            serial,
+            places: places.into(),
+            from_block: None,
+        });
     }
     let Some(currency) = parts.first().map(|part| part.places.currency) else { return };
     let total = Money { amount: parts.iter().map(|part| part.places.total()).sum(), currency };
@@ -154,7 +160,7 @@ fn take(
         tickets,
         refunds: Vec::new(),
         placed_at_ms: cx.now_ms,
-        history: vec![(cx.now_ms, actor, OrderStep::Placed), (cx.now_ms, actor, OrderStep::Paid)],
+        history: [(cx.now_ms, actor, OrderStep::Placed), (cx.now_ms, actor, OrderStep::Paid)].into(),
         version: cx.at.index,
         note: Box::default(),
         asked: Box::default(),

@@ -10,7 +10,10 @@ use crate::waitlist::Entry;
 pub(crate) fn order_without(order: &Order) -> Order {
     let mut order = order.clone();
     desk::anonymize(&mut order);
-    order.tickets.iter_mut().for_each(strip);
+    // Most have nothing to take out, and stay shared with the order.
+    if order.tickets.iter().any(|ticket| !ticket.scans.is_empty() || ticket.holder.is_some()) {
+        order.tickets.iter_mut().for_each(strip);
+    }
     order
 }
 

@@ -10,6 +10,7 @@ use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment};
 use crate::payments::remote::{Remote, Rest};
 use crate::payments::{IntentRequest, Online};
 use crate::rejection::{Rejection, Violation};
+use crate::shared::Shared;
 use crate::state::{Context, State};
 use crate::tasks::{self, Duty};
 
@@ -104,10 +105,10 @@ impl Draft<'_> {
             parts: self.parts,
             total: self.total,
             payment,
-            tickets: Box::default(),
+            tickets: Shared::default(),
             refunds: Vec::new(),
             placed_at_ms: cx.now_ms,
-            history: vec![(cx.now_ms, actor, OrderStep::Placed)],
+            history: [(cx.now_ms, actor, OrderStep::Placed)].into(),
             version: cx.at.index,
             note: Box::default(),
             asked: Box::default(),

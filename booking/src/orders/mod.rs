@@ -29,6 +29,7 @@ use crate::payments::Online;
 use crate::payments::remote::{Remote, Rest};
 use crate::prices::places::PricedPlaces;
 use crate::refunds::Refund;
+use crate::shared::Shared;
 
 pub mod answers;
 pub(crate) mod awaits;
@@ -121,7 +122,7 @@ pub struct OrderPart {
     /// Names it as the owner in the cells: the hold's serial number, or a new one if its places were taken again.
     pub serial: u64,
     /// What is bought, at the prices of the hold.
-    pub places: PricedPlaces,
+    pub places: Shared<PricedPlaces>,
     /// What of it came out of a block and goes back there: if it is not sold, or when its ticket is given back.
     pub from_block: Option<Box<FromBlock>>,
 }
@@ -193,13 +194,13 @@ pub struct Order {
     /// How it is paid.
     pub payment: Payment,
     /// Tickets, in the order of the places; none before it is paid.
-    pub tickets: Box<[Ticket]>,
+    pub tickets: Shared<[Ticket]>,
     /// What was given back, the first first.
     pub refunds: Vec<Refund>,
     /// Placed at, in ms.
     pub placed_at_ms: u64,
     /// Every step with its time (ms) and who took it; [`crate::limits::ORDER_STEPS_MAX`] at most.
-    pub history: Vec<(u64, Actor, OrderStep)>,
+    pub history: Shared<[(u64, Actor, OrderStep)]>,
     /// Log index of the last change.
     pub version: u64,
     /// What staff note of it; never for the buyer.

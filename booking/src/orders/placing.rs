@@ -57,7 +57,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
 
     pay_once(state, &mut parts);
     if c.pay == Pay::Comp {
-        parts = parts.into_iter().map(|part| OrderPart { places: part.places.given_away(), ..part }).collect();
+        parts.iter_mut().for_each(|part| part.places.give_away());
     }
     let total = Money { amount: parts.iter().map(|p| p.places.total()).sum(), currency };
     check_free(c, total)?;
@@ -77,8 +77,6 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
             order.parts.iter_mut().for_each(|part| part.from_block = None);
         }
         order.tickets = tickets::issue(cx, &order.parts);
-        // Most orders never get another step.
-        order.history.reserve_exact(1);
         order.history.push((cx.now_ms, actor, OrderStep::Paid));
     }
     Ok(keep(state, cx, order))

@@ -8,6 +8,7 @@ use crate::command::AreaQuantity;
 use crate::ids::{TicketId, compose};
 use crate::orders::{Order, OrderPart};
 use crate::prices::places::{Line, Unit};
+use crate::shared::Shared;
 use crate::state::{Context, Position};
 
 /// The place of a ticket.
@@ -84,7 +85,7 @@ pub(crate) fn nth(now_ms: u64, at: Position, nth: usize) -> u128 {
     compose(now_ms, within | nth as u128)
 }
 
-pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Box<[Ticket]> {
+pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
     let mut tickets = Vec::with_capacity(parts.iter().map(|part| part.places.count() as usize).sum());
     for (part, of) in (0_u16..).zip(parts) {
         for Unit { place, line, .. } in of.places.units() {
@@ -103,5 +104,5 @@ pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Box<[Ticket]> {
             });
         }
     }
-    tickets.into()
+    tickets.into_iter().collect()
 }

@@ -193,8 +193,8 @@ impl PricedPlaces {
         self.set_besides(prices, Besides { waived: true, ..besides });
     }
 
-    /// The same places, given away.
-    pub(crate) fn given_away(mut self) -> Self {
+    /// Makes them complimentary.
+    pub(crate) fn give_away(&mut self) {
         for line in std::iter::once(&mut self.first).chain(&mut self.more) {
             (line.price, line.discount, line.fees, line.tax) = (0, 0, 0, 0);
         }
@@ -202,7 +202,6 @@ impl PricedPlaces {
             (besides.fees, besides.tax) = (0, 0);
         }
         self.complimentary = true;
-        self
     }
 
     /// Has one of a line's places be another: nothing is priced anew.

@@ -159,7 +159,7 @@ pub(crate) fn for_order(
         if units.iter().any(|unit| unit.covered)
             && let Some(prices) = state.prices_of(part.showtime, part.places.prices)
         {
-            part.places = part.places.priced_again(units, &prices, &deal);
+            part.places = part.places.priced_again(units, &prices, &deal).into();
         }
     }
     Ok(Some(voucher.id))

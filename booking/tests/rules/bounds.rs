@@ -1,11 +1,13 @@
-//! Bounds of time and memory: what many holds due at once do, and what a restart makes of recorded answers.
+//! Bounds of time and memory: what many holds due at once do, and what versions of a record share.
 
 use std::sync::Arc;
 
 use booking::ids::{OrderId, PlanId};
 use booking::inventory::PlaceState;
 use booking::limits::EXPIRED_PER_TICK_MAX;
-use booking::{Change, Command, Idempotency, Loader, Reply, invariants};
+use booking::notices::{Object, Point};
+use booking::shared::Shared;
+use booking::{Change, Command, Idempotency, Loader, RULES_VERSION, Reply, invariants};
 
 use super::house::{House, arena, place_hold, sell};
 
@@ -50,12 +52,35 @@ fn a_command_never_sees_a_hold_that_is_due() {
 }
 
 #[test]
-fn an_order_and_its_recorded_answer_are_one_after_a_restart_too() {
+fn versions_of_a_hold_and_an_order_share_their_memory_after_a_restart_too() {
     let mut house = House::new();
+    house.must(Command::RaiseRulesVersion(RULES_VERSION));
     let showtime = house.open(10, &arena(PLAN));
-    let mark = Some(Idempotency { key: 5, fingerprint: 6, minted: false });
-    house.must(place_hold(1, showtime, PLAN, &[1, 2]));
-    assert!(house.apply(sell(3, 1), mark).reply.is_ok());
+    let mark = |key| Some(Idempotency { key, fingerprint: 6, minted: false });
+    let Command::PlaceOrder(mut order) = sell(3, 1) else { panic!("it is an order") };
+    order.buyer.name = "Ada".into();
+    let commands = [place_hold(1, showtime, PLAN, &[1, 2]), Command::PlaceOrder(order)];
+    let check = |house: &mut House| {
+        let replies = [0, 1].map(|n| house.apply(commands[n].clone(), mark(n as u128)).reply);
+        let [Ok(Reply::Hold(active)), Ok(Reply::Order(sold))] = replies else { panic!("{replies:?}") };
+        let (hold, order) = (house.state.hold(active.id).unwrap(), house.state.order(OrderId(3)).unwrap());
+        assert!(Arc::ptr_eq(&sold, order));
+        assert!(
+            active != *hold && is_same(&active.places, &hold.places) && is_same(&hold.places, &order.parts[0].places)
+        );
+
+        let feed = house.state.notices(order.organization, Point::default());
+        let in_feed: Vec<_> = feed
+            .filter_map(|(_, notice)| if let Object::Order(order) = &notice.object { Some(order) } else { None })
+            .collect();
+        let [placed, paid] = in_feed[..] else { panic!("{in_feed:?}") };
+        assert!(Arc::ptr_eq(placed, paid) && paid.buyer.name.is_empty());
+        assert!(is_same(&paid.tickets, &order.tickets) && is_same(&paid.history, &order.history));
+        assert!(is_same(&paid.parts[0].places, &hold.places));
+        assert_eq!(invariants::check(&house.state), Vec::<String>::new());
+    };
+    check(&mut house);
+
     let mut loader = Loader::new();
     house.state.records(&mut |key, record| {
         // As from disk: nothing is shared any more.
@@ -65,8 +90,9 @@ fn an_order_and_its_recorded_answer_are_one_after_a_restart_too() {
     let digest = house.state.digest();
     house.state = loader.finish().unwrap();
     assert_eq!(house.state.digest(), digest);
-    let again = house.apply(sell(3, 1), mark);
-    let kept = house.state.order(OrderId(3)).unwrap();
-    assert!(again.replayed && matches!(&again.reply, Ok(Reply::Order(order)) if Arc::ptr_eq(order, kept)));
-    assert_eq!(invariants::check(&house.state), Vec::<String>::new());
+    check(&mut house);
+}
+
+fn is_same<T: ?Sized>(one: &Shared<T>, other: &Shared<T>) -> bool {
+    std::ptr::eq(&raw const **one, &raw const **other)
 }

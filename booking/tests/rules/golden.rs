@@ -122,7 +122,8 @@ fn hold() -> Hold {
                 by_order: false,
             })),
             plan: PLAN,
-        },
+        }
+        .into(),
         placed_at_ms: 1,
         expires_at_ms: 2,
         extensions_left: 3,

@@ -31,9 +31,9 @@ pub(super) fn moving_records() -> Vec<(RecordKey, Record)> {
     let order = Order {
         payment: Payment::Imported("n".into()),
         parts: Box::default(),
-        tickets: Box::default(),
+        tickets: [].into(),
         refunds: Vec::new(),
-        history: Vec::new(),
+        history: [].into(),
         asked: Box::default(),
         ..orders::order()
     };
