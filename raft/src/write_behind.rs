@@ -1,8 +1,8 @@
 //! The copy of the state in sled, written behind on a thread of its own: never ahead of the durable log, never waited
 //! for, with at most a twentieth of a core. Not a source of truth: any doubt about it and it is rebuilt.
 //!
-//! Under a load that a twentieth of a core cannot follow it stays behind, valid but old, and is rebuilt when it is
-//! quieter: a start then takes the newest snapshot and a longer log instead.
+//! During a rush it does nothing and stays behind, valid but old: a start then takes the newest snapshot and a longer log
+//! instead. Afterwards it catches up, or is rebuilt if too much has changed.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -31,7 +31,7 @@ const CHECKPOINT_EVERY: Duration = Duration::from_secs(15);
 const KEYS_MAX: usize = 20_000;
 /// The thread gives way to all others: whoever waits for a seat comes first.
 const NICE: i32 = 19;
-/// It is quiet when fewer keys a second change.
+/// It is quiet when fewer keys a second change. A twentieth of a core could not follow many more.
 const QUIET_KEYS_PER_S: f64 = 2_000.0;
 /// Records filled in at a time when the copy is rebuilt.
 const FILL_RECORDS: usize = 2_000;
@@ -61,19 +61,7 @@ impl WriteBehind {
         progress: Arc<Progress>,
     ) -> std::io::Result<Self> {
         let (stop, stopped) = channel();
-        let copier = Copier {
-            replica,
-            log,
-            store,
-            bytes_max,
-            progress,
-            keys: BTreeSet::new(),
-            all: false,
-            works_since: Instant::now(),
-            drained_at: Instant::now(),
-            written: None,
-            checkpoint_at: Instant::now() + CHECKPOINT_EVERY,
-        };
+        let copier = Copier::new(replica, log, store, bytes_max, progress);
         let thread = std::thread::Builder::new().name("copy".to_owned()).spawn(move || copier.run(&stopped))?;
         Ok(Self { stop, thread })
     }
@@ -103,6 +91,22 @@ struct Copier {
 }
 
 impl Copier {
+    fn new(replica: Arc<Replica>, log: Log, store: StateStore, bytes_max: u64, progress: Arc<Progress>) -> Self {
+        Self {
+            replica,
+            log,
+            store,
+            bytes_max,
+            progress,
+            keys: BTreeSet::new(),
+            all: false,
+            works_since: Instant::now(),
+            drained_at: Instant::now(),
+            written: None,
+            checkpoint_at: Instant::now() + CHECKPOINT_EVERY,
+        }
+    }
+
     fn run(mut self, stopped: &Receiver<()>) {
         // On Linux this is the calling thread alone. Without it the copy is only less modest.
         rustix::process::setpriority_process(None, NICE).ok();
@@ -139,11 +143,10 @@ impl Copier {
         let passed = self.drained_at.elapsed().as_secs_f64().max(0.001);
         self.drained_at = Instant::now();
         let rate = f64::from(u32::try_from(changes).unwrap_or(u32::MAX)) / passed;
-        // Rebuilding takes long: not under load, and not while stopping.
-        let may_fill = rate < QUIET_KEYS_PER_S && !last;
         // Otherwise the state is not even cloned: for as long as a clone lives, every change copies a chunk.
-        if !self.all || may_fill {
-            self.catch_up(stopped, may_fill)?;
+        if rate < QUIET_KEYS_PER_S || last {
+            // Rebuilding takes too long for a node that is stopping.
+            self.catch_up(stopped, !last)?;
         }
         if last || Instant::now() >= self.checkpoint_at {
             self.store.checkpoint()?;
@@ -214,4 +217,60 @@ impl Copier {
 
 fn mark(held: &Held, applied: storage::LogId) -> Mark {
     Mark { applied, digest: held.state.digest(), extra: codec::encode(&held.membership) }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::ops::Range;
+
+    use booking::command::CreateOrganization;
+    use booking::ids::OrganizationId;
+    use booking::{Command, Request};
+    use storage::{Entry, Identity, LogOptions, MemDisk, Opened};
+
+    use super::*;
+    use crate::types::from_storage;
+
+    #[test]
+    fn a_rush_is_copied_when_it_is_over() {
+        let folder = tempfile::tempdir().unwrap();
+        let Opened::Empty(store) = StateStore::open(folder.path()).unwrap() else { panic!("the folder is new") };
+        let options = LogOptions::new(Identity { cluster_id: 1, node_id: 1, disk_id: 1 }, Box::new(|_| {}));
+        let (log, mut writer, _) = Log::open(Arc::new(MemDisk::new()), options).unwrap();
+        let replica = Arc::new(Replica::new(true));
+        let mut apply = |index: u64, organizations: Range<usize>| {
+            let id = storage::LogId { term: 1, node: 1, index };
+            log.append(vec![Entry { id, body: "entry".into() }], Box::new(|done| done.unwrap()));
+            writer.step();
+            let create = |n| CreateOrganization { id: OrganizationId(n as u128), name: "Hall".into() };
+            let requests = organizations.map(|n| Request::of_node(Command::CreateOrganization(create(n))));
+            let outcomes = replica.apply(from_storage(id), 0, requests.collect());
+            assert!(outcomes.list.iter().all(|outcome| outcome.reply.is_ok()));
+        };
+        let mut copier = Copier::new(Arc::clone(&replica), log.clone(), store, u64::MAX, Arc::default());
+        let (_stop, stopped) = channel();
+        let mut copied_index = |last| {
+            // Whatever has changed did so in no time.
+            copier.drained_at = Instant::now();
+            copier.drain(&stopped, last).unwrap();
+            copier.progress.copied.load(Ordering::Relaxed)
+        };
+
+        apply(1, 1..1_000);
+        assert_eq!([copied_index(false), copied_index(false)], [0, 1]);
+        apply(2, 1_000..2_000);
+        assert_eq!(copied_index(true), 2, "a node that stops writes what is left");
+        apply(3, 2_000..3_000);
+        replica.count_touched(true);
+        assert_eq!(copied_index(true), 2, "but it does not rebuild the copy");
+        assert_eq!(copied_index(false), 3);
+
+        let mut loader = booking::Loader::new();
+        let mut load = |key: &[u8], value: &[u8]| {
+            let (key, record) = codec::decode_pair(key, value).unwrap();
+            loader.put(key, record).unwrap();
+        };
+        copier.store.scan(&mut load).unwrap();
+        assert_eq!(loader.finish().unwrap().digest(), replica.read().digest());
+    }
 }
