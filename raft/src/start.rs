@@ -135,11 +135,7 @@ pub(crate) fn find(disk: Arc<dyn Disk>, copy: Option<PathBuf>) -> Result<Found, 
     let (copy, mark) = match copy.map(|folder| StateStore::open(&folder)).transpose()? {
         None => (None, None),
         Some(Opened::Valid(store, mark)) => (Some(store), Some(mark)),
-        Some(Opened::Empty(store)) => (Some(store), None),
-        Some(Opened::Rebuilt { store, why }) => {
-            tracing::warn!(why, "the copy of the state may be wrong and is rebuilt");
-            (Some(store), None)
-        }
+        Some(Opened::Empty(store) | Opened::Rebuilt { store, .. }) => (Some(store), None),
     };
     Ok(Found { snapshots, files, snapshot, copy, mark })
 }
@@ -176,10 +172,7 @@ pub(crate) fn load_newest(found: &Found) -> Result<Option<(Held, bool)>, Error> 
     {
         match load_copy(store, mark) {
             Ok(held) => return Ok(Some((held, true))),
-            Err(why) => {
-                tracing::warn!(why, "the copy of the state is set aside and rebuilt");
-                store.set_aside(&why).map_err(|e| disk_error(&e))?;
-            }
+            Err(why) => store.set_aside(&why).map_err(|e| disk_error(&e))?,
         }
     }
     match &found.snapshot {

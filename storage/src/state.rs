@@ -108,18 +108,22 @@ impl StateStore {
                 let inner = Inner { db: Some(db), generation: newest, totals, marked: true };
                 return Ok(Opened::Valid(Self { folder: folder.to_owned(), inner: Mutex::new(inner) }, mark));
             }
-            // Never begun, or silently emptied by a power cut, which sled does not survive well: either way a new one.
+            // Usually the node stopped before it had filled it. A power cut may also have emptied it, which sled does not
+            // survive well: either way a new one.
             Ok((db, None)) => {
                 discard(Some(db));
+                tracing::info!("the copy of the state is incomplete and will be made again");
                 "it has no mark".to_owned()
             }
             // Its files may be sound.
             Err(Error::Io(error)) if error.to_string().starts_with("could not acquire lock") => {
                 return Err(error.into());
             }
-            Err(error) => error.to_string(),
+            Err(error) => {
+                tracing::warn!(why = %error, "the copy of the state is set aside and rebuilt");
+                error.to_string()
+            }
         };
-        tracing::warn!(why, "the copy of the state is set aside and rebuilt");
         move_aside(folder, newest)?;
         Ok(Opened::Rebuilt { store: Self::begin(folder, newest + 1)?, why })
     }
