@@ -70,8 +70,10 @@ fn packages(lane: &Lane<'_>) -> Result<()> {
     if let Some(tool) = ["debootstrap", "buildah"].into_iter().find(|tool| step::tool(tool).is_none()) {
         anyhow::bail!("tests/deploy/packages.py needs {tool}: apt-get install {tool}");
     }
-    let source =
-        std::env::var_os("USHER_STATIC").map_or(package::Source::Native, |file| package::Source::File(file.into()));
+    let source = match std::env::var_os("USHER_STATIC") {
+        Some(file) => package::Source::File(file.into()),
+        None => package::Source::native()?,
+    };
     let folder = package::build(lane, source)?;
     let mut install = Command::new(step::tool("python3").context("python3 is not installed")?);
     install.current_dir(step::root()).arg("tests/deploy/packages.py").arg(folder);

@@ -27,18 +27,23 @@ const AUTHORITIES: &str = "/usr/share/ca-certificates/mozilla";
 
 /// Where the program comes from.
 pub(crate) enum Source {
-    /// It is built for this machine.
-    Native,
     /// It is built for an architecture.
     For(Architecture),
     /// It was built before.
     File(PathBuf),
 }
 
+impl Source {
+    /// It is built for this machine.
+    pub(crate) fn native() -> Result<Self> {
+        Architecture::native().map(Self::For)
+    }
+}
+
 /// Reads the arguments and builds the packages.
 pub(crate) fn run(args: &[String]) -> Result<()> {
     let source = match args {
-        [] => Source::Native,
+        [] => Source::native()?,
         [option, name] if option == "--arch" => Source::For(Architecture::named(name)?),
         [option, file] if option == "--program" => Source::File(file.into()),
         _ => bail!("usage: cargo xtask package [--arch amd64|arm64 | --program FILE]"),
@@ -49,7 +54,6 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
 /// Returns the folder with the packages.
 pub(crate) fn build(lane: &Lane<'_>, source: Source) -> Result<PathBuf> {
     let program = Program::examine(&match source {
-        Source::Native => program::build(lane, Architecture::native()?)?,
         Source::For(architecture) => program::build(lane, architecture)?,
         Source::File(file) => file,
     })?;
