@@ -162,9 +162,14 @@ pub(crate) fn encode_key(key: &RecordKey) -> Vec<u8> {
 
 /// A record's value as the copy in sled keeps it.
 pub(crate) fn encode_value(record: &Record) -> Vec<u8> {
-    let mut value = vec![VERSION];
-    value.extend_from_slice(&encode(record));
+    let mut value = Vec::new();
+    put_value(&mut value, record);
     value
+}
+
+fn put_value(buffer: &mut Vec<u8>, record: &Record) {
+    buffer.push(VERSION);
+    drop(options().serialize_into(buffer, record));
 }
 
 /// A record from the copy in sled.
@@ -174,13 +179,17 @@ pub(crate) fn decode_pair(key: &[u8], value: &[u8]) -> Result<(RecordKey, Record
     Ok((key, decode(versioned("record", value)?)?))
 }
 
-/// A record as a snapshot keeps it: length of the key, key, value.
-pub(crate) fn encode_record(key: &RecordKey, record: &Record) -> Vec<u8> {
-    let key = encode_key(key);
-    let mut bytes = vec![key.len() as u8];
-    bytes.extend_from_slice(&key);
-    bytes.extend_from_slice(&encode_value(record));
-    bytes
+/// A record as a snapshot keeps it: length of the key, key, value. It replaces what the buffer had, because a snapshot has
+/// millions of records.
+pub(crate) fn encode_record<'a>(buffer: &'a mut Vec<u8>, key: &RecordKey, record: &Record) -> &'a [u8] {
+    buffer.clear();
+    buffer.push(0);
+    drop(key_options().serialize_into(&mut *buffer, key));
+    if let [length, key @ ..] = buffer.as_mut_slice() {
+        *length = key.len() as u8;
+    }
+    put_value(buffer, record);
+    buffer
 }
 
 /// A record from a snapshot.
@@ -249,7 +258,7 @@ mod tests {
                 payload(&newer(entry_body(&Payload::Blank).to_vec(), 0, version).into()).err(),
                 unpack(&Batch(newer(batch.clone(), 0, version).into())).err(),
                 decode_pair(&encode_key(&key), &newer(encode_value(&record), 0, version)).err(),
-                decode_record(&newer(encode_record(&key, &record), value_at, version)).err(),
+                decode_record(&newer(encode_record(&mut Vec::new(), &key, &record).to_vec(), value_at, version)).err(),
             ];
             for refusal in refusals {
                 let told = refusal.unwrap().to_string();
@@ -281,7 +290,7 @@ mod tests {
         state.apply(booking::Position { index: 1, offset: 0 }, &proposal);
         let mut loader = booking::Loader::new();
         state.records(&mut |key, record| {
-            let (key, record) = decode_record(&encode_record(&key, &record)).unwrap();
+            let (key, record) = decode_record(encode_record(&mut Vec::new(), &key, &record)).unwrap();
             loader.put(key, record).unwrap();
         });
         assert_eq!(loader.finish().unwrap().digest(), state.digest());

@@ -17,8 +17,8 @@ use crate::peers::{Ask, Reply as Answer, share_secret};
 use crate::rules;
 use crate::types::{Payload, Raft};
 
-/// From this size on, the log between two snapshots grows with them: by default it is half of the last one.
-const LARGE_SNAPSHOT_BYTES: u64 = 128 << 20;
+/// From this size on, the log between two snapshots grows with them: by default it is as large as the last one.
+const LARGE_SNAPSHOT_BYTES: u64 = 64 << 20;
 /// A leader logs its time at least so often, in ms, so that every node's reckoning is fresh.
 const TICK_EVERY_MS: u64 = 10_000;
 /// Nor more often than this, in ms, unless more is due.
@@ -119,8 +119,7 @@ async fn sweep(node: Arc<Node>) {
 
 /// Makes snapshots by bytes of log and by their age, and purges the log below them.
 async fn compact(node: Arc<Node>, raft: Raft) {
-    let mut age = Age::default();
-    let (mut measured, mut due_after) = (None, node.options.snapshot_log_bytes);
+    let (mut age, mut size) = (Age::default(), Size::default());
     loop {
         tokio::time::sleep(COMPACT_EVERY).await;
         let Some(log) = node.core.get().and_then(Core::log) else { return };
@@ -128,13 +127,9 @@ async fn compact(node: Arc<Node>, raft: Raft) {
         let applied = node.replica.applied();
         let covered = snapshot.map_or(0, |index| log.bytes_up_to(index));
         let uncovered = log.bytes_up_to(applied).saturating_sub(covered);
-        if uncovered >= node.options.snapshot_log_bytes && measured != snapshot {
-            let Ok(newest) = raft.get_snapshot().await else { return };
-            due_after =
-                log_between(node.options.snapshot_log_bytes, newest.map_or(0, |newest| newest.snapshot.0.len()));
-            measured = snapshot;
-        }
-        let is_long = uncovered >= due_after;
+        let configured = node.options.snapshot_log_bytes;
+        let is_long =
+            uncovered >= configured && uncovered >= log_between(configured, size.bytes(&raft, snapshot).await);
         let mut is_old = || {
             let new = node.replica.news() > snapshot.unwrap_or(0);
             new && age.since_ms(&log, snapshot).is_some_and(|since_ms| {
@@ -161,6 +156,24 @@ async fn compact(node: Arc<Node>, raft: Raft) {
 fn log_between(configured: u64, snapshot_bytes: u64) -> u64 {
     let scaled = u128::from(configured) * u128::from(snapshot_bytes) / u128::from(LARGE_SNAPSHOT_BYTES);
     u64::try_from(scaled).unwrap_or(u64::MAX).max(configured)
+}
+
+/// The size of the newest snapshot, so that its file is not opened at every look.
+#[derive(Default)]
+struct Size {
+    of: Option<u64>,
+    bytes: u64,
+}
+
+impl Size {
+    async fn bytes(&mut self, raft: &Raft, snapshot: Option<u64>) -> u64 {
+        if self.of != snapshot
+            && let Ok(newest) = raft.get_snapshot().await
+        {
+            *self = Self { of: snapshot, bytes: newest.map_or(0, |newest| newest.snapshot.0.len()) };
+        }
+        self.bytes
+    }
 }
 
 /// When the entries that no snapshot covers begin. Read from the log, whose entries bear the time: it is known after a
@@ -282,7 +295,7 @@ mod tests {
     #[test]
     fn snapshots_take_no_more_work_for_a_sale_as_the_state_grows() {
         const MIB: u64 = 1 << 20;
-        assert_eq!([0, 128 * MIB, 1_280 * MIB].map(|bytes| log_between(64 * MIB, bytes) / MIB), [64, 64, 640]);
+        assert_eq!([0, 64 * MIB, 640 * MIB].map(|bytes| log_between(64 * MIB, bytes) / MIB), [64, 64, 640]);
         assert_eq!(log_between(u64::MAX, u64::MAX), u64::MAX);
     }
 }

@@ -179,13 +179,13 @@ pub fn request_bytes(request: &Request) -> Vec<u8> {
 /// The bytes of a state's records, as a snapshot has them.
 pub fn record_bytes(state: &State) -> Vec<Vec<u8>> {
     let mut all = Vec::new();
-    state.records(&mut |key, record| all.push(codec::encode_record(&key, &record)));
+    state.records(&mut |key, record| all.push(codec::encode_record(&mut Vec::new(), &key, &record).to_vec()));
     all
 }
 
 /// The bytes of one record.
 pub fn record(key: &RecordKey, record: &booking::Record) -> Vec<u8> {
-    codec::encode_record(key, record)
+    codec::encode_record(&mut Vec::new(), key, record).to_vec()
 }
 
 /// Records as a snapshot, a backup or the copy in sled could hold them. What loads is the same when stored and loaded

@@ -107,7 +107,7 @@ pub struct Options {
     pub tls: Option<TlsFiles>,
     /// Raft's timings.
     pub timings: Timings,
-    /// A snapshot is made after so many bytes of log, and after more in proportion once snapshots exceed 128 MiB.
+    /// A snapshot is made after so many bytes of log, and after more in proportion once snapshots exceed 64 MiB.
     pub snapshot_log_bytes: u64,
     /// Or when the last one is so old and something has happened since.
     pub snapshot_every: Duration,

@@ -47,11 +47,11 @@ const STRETCH_BYTES: usize = 64 << 10;
 const PAUSE: Duration = Duration::from_millis(1);
 
 fn write_records(held: &Held, writer: &mut SnapshotWriter, mut pause: impl FnMut()) -> io::Result<()> {
-    let (mut failed, mut stretch) = (None, 0);
+    let (mut failed, mut stretch, mut buffer) = (None, 0, Vec::new());
     held.state.records(&mut |key, record| {
         if failed.is_none() {
-            let bytes = codec::encode_record(&key, &record);
-            failed = writer.write_record(&bytes).err();
+            let bytes = codec::encode_record(&mut buffer, &key, &record);
+            failed = writer.write_record(bytes).err();
             stretch += bytes.len();
             if stretch >= STRETCH_BYTES {
                 stretch = 0;

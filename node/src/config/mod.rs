@@ -136,7 +136,7 @@ pub(crate) struct ClusterSection {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Storage {
-    /// Bytes of log between snapshots of up to 128 MiB.
+    /// Bytes of log between snapshots of up to 64 MiB.
     pub(crate) snapshot_log_bytes: u64,
     /// Bytes of log kept below a snapshot.
     pub(crate) keep_log_bytes: u64,
