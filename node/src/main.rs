@@ -12,8 +12,9 @@
 //! | `client/` | asking a cluster over HTTP, and telling what came of it (a crate) |
 //! | `watch/` `doctor/` | what `usher watch` and `doctor` do; `demo`, `bench` and `mock-psp` are in `tests/lab` (a crate) |
 //! | `top/` `terminal` | what `usher top` does; the terminal that it and `watch` draw on |
-//! | `sync_file_range` `batch_scheduling` `host_names` | those with `unsafe`: a system call that must not be there; one that no crate has; looking up hosts in a static program |
+//! | `allocator` `sync_file_range` `batch_scheduling` `host_names` | those with `unsafe`: mimalloc; a system call that must not be there; one that no crate has; looking up hosts in a static program |
 
+mod allocator;
 mod batch_scheduling;
 mod cli;
 mod config;
@@ -34,10 +35,6 @@ mod watch;
 mod webhooks;
 
 use std::process::ExitCode;
-
-/// Frees memory back to where it came from under many small allocations; glibc's grows and stays.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
     host_names::set_up();
