@@ -9,6 +9,7 @@ use crate::change::Reply;
 use crate::chunks::ChunkMap;
 use crate::command::Idempotency;
 use crate::limits;
+use crate::record::{Record, RecordKey};
 use crate::rejection::Rejection;
 use crate::table::{HashedTable, Index, Journal};
 
@@ -84,6 +85,18 @@ impl Answers {
 }
 
 impl crate::State {
+    /// Hands out the same records as [`Self::records`], but the answers last and in the order in which they end. That is
+    /// about how they and their holds and orders lie in memory, so it is much faster to read than the order of their keys.
+    pub fn records_by_age(&self, each: &mut dyn FnMut(RecordKey, Record)) {
+        Self { answers: Answers::default(), ..self.clone() }.records(each);
+        let AnswerIndex { brief, lasting } = self.answers.index();
+        for (&(_, key), ()) in brief.iter().chain(lasting.iter()) {
+            if let Some(answer) = self.answers.get(&key) {
+                each(RecordKey::Answer(key), Record::Answer(answer.clone()));
+            }
+        }
+    }
+
     /// Whether a request with this mark would get a recorded answer.
     pub fn has_answered(&self, mark: Idempotency) -> bool {
         self.answers.answer_to(mark, self.now_ms()).is_some()

@@ -77,7 +77,7 @@ macro_rules! records {
                 })
             }
 
-            /// Hands out every record, in an order that does not matter.
+            /// Hands out every record, kind by kind, in the order of their keys.
             pub fn records(&self, each: &mut dyn FnMut(RecordKey, Record)) {
                 each(RecordKey::Meta, Record::Meta(self.meta));
                 $(Owner::<$value>::each(&self.$($owner).+, &mut |key, value| {

@@ -36,7 +36,8 @@ impl Loader {
         Self::default()
     }
 
-    /// Takes a record in. Refuses one that is not of its key's kind. In the order of their keys, records take least memory.
+    /// Takes a record in. Refuses one that is not of its key's kind. Records take least memory in the order in which
+    /// the state hands them out.
     pub fn put(&mut self, key: RecordKey, mut record: Record) -> Result<(), String> {
         // What was touched is of no interest here; keep it from growing.
         self.loading.journal.touched.clear();

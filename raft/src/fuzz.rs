@@ -179,7 +179,7 @@ pub fn request_bytes(request: &Request) -> Vec<u8> {
 /// The bytes of a state's records, as a snapshot has them.
 pub fn record_bytes(state: &State) -> Vec<Vec<u8>> {
     let mut all = Vec::new();
-    state.records(&mut |key, record| all.push(codec::encode_record(&mut Vec::new(), &key, &record).to_vec()));
+    state.records_by_age(&mut |key, value| all.push(record(&key, &value)));
     all
 }
 

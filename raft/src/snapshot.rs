@@ -48,7 +48,7 @@ const PAUSE: Duration = Duration::from_millis(1);
 
 fn write_records(held: &Held, writer: &mut SnapshotWriter, mut pause: impl FnMut()) -> io::Result<()> {
     let (mut failed, mut stretch, mut buffer) = (None, 0, Vec::new());
-    held.state.records(&mut |key, record| {
+    held.state.records_by_age(&mut |key, record| {
         if failed.is_none() {
             let bytes = codec::encode_record(&mut buffer, &key, &record);
             failed = writer.write_record(bytes).err();

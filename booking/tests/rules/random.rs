@@ -401,6 +401,9 @@ impl Observer {
         let mut records = BTreeMap::new();
         state.records(&mut |key, record| assert!(records.insert(key, record).is_none(), "{key:?} twice"));
         assert_eq!(records.len(), self.copy.len());
+        let mut by_age = BTreeMap::new();
+        state.records_by_age(&mut |key, record| assert!(by_age.insert(key, record).is_none(), "{key:?} twice"));
+        assert!(by_age == records, "a snapshot has other records");
         for (key, record) in &records {
             assert_eq!(self.copy.get(key), Some(record), "{key:?} was not touched");
         }
