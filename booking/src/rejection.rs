@@ -116,11 +116,11 @@ pub enum Rejection {
     /// number in the current plan.
     PlacesInUse {
         /// Seats that do not exist in the new plan.
-        lost: Vec<u32>,
+        lost: Box<[u32]>,
         /// Seats that would change price tier.
-        repriced: Vec<u32>,
+        repriced: Box<[u32]>,
         /// Areas, by index, that do not exist in the new plan, have too few places there, or would change price tier.
-        areas: Vec<u16>,
+        areas: Box<[u16]>,
     },
     /// The event lacks something that it needs for publication.
     EventIncomplete(Vec<Gap>),

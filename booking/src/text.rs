@@ -41,6 +41,7 @@ pub(crate) fn at_most(member: &str, value: &str, max: usize) -> Result<(), Rejec
 pub(crate) fn between<N: Into<i128>>(member: &str, value: N, min: N, max: N) -> Result<(), Rejection> {
     let [value, min, max] = [value, min, max].map(Into::into);
     if value < min || value > max {
+        let [min, max, value] = [min, max, value].map(Box::new);
         return Err(Violation::OutOfRange { member: member.into(), min, max, value }.into());
     }
     Ok(())

@@ -7,7 +7,8 @@ reasons! {
     Violation:
     Empty { member: Box<str> } => "{member} must not be empty",
     TooLong { member: Box<str>, max: usize } => "{member} must have at most {max} characters",
-    OutOfRange { member: Box<str>, min: i128, max: i128, value: i128 } =>
+    // Boxed, because every recorded answer has room for the largest reason.
+    OutOfRange { member: Box<str>, min: Box<i128>, max: Box<i128>, value: Box<i128> } =>
         "{member} must be {min} to {max}, not {value}",
     WrongCount { of: Box<str>, min: usize, max: usize, count: usize } =>
         "the number of {of} must be {min} to {max}, not {count}",

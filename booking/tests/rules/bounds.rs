@@ -60,8 +60,10 @@ fn versions_of_a_hold_and_an_order_share_their_memory_after_a_restart_too() {
     let Command::PlaceOrder(mut order) = sell(3, 1) else { panic!("it is an order") };
     order.buyer.name = "Ada".into();
     let commands = [place_hold(1, showtime, PLAN, &[1, 2]), Command::PlaceOrder(order)];
-    let check = |house: &mut House| {
-        let replies = [0, 1].map(|n| house.apply(commands[n].clone(), mark(n as u128)).reply);
+    let check = |house: &mut House, replayed: bool| {
+        let applied = [0, 1].map(|n| house.apply(commands[n].clone(), mark(n as u128)));
+        assert!(applied.iter().all(|one| one.replayed == replayed));
+        let replies = applied.map(|one| one.reply);
         let [Ok(Reply::Hold(active)), Ok(Reply::Order(sold))] = replies else { panic!("{replies:?}") };
         let (hold, order) = (house.state.hold(active.id).unwrap(), house.state.order(OrderId(3)).unwrap());
         assert!(Arc::ptr_eq(&sold, order));
@@ -79,10 +81,10 @@ fn versions_of_a_hold_and_an_order_share_their_memory_after_a_restart_too() {
         assert!(is_same(&paid.parts[0].places, &hold.places));
         assert_eq!(invariants::check(&house.state), Vec::<String>::new());
     };
-    check(&mut house);
+    check(&mut house, false);
 
     let mut loader = Loader::new();
-    house.state.records(&mut |key, record| {
+    house.state.records_by_age(&mut |key, record| {
         // As from disk: nothing is shared any more.
         let bytes = bincode::serialize(&record).unwrap();
         loader.put(key, bincode::deserialize(&bytes).unwrap()).unwrap();
@@ -90,7 +92,13 @@ fn versions_of_a_hold_and_an_order_share_their_memory_after_a_restart_too() {
     let digest = house.state.digest();
     house.state = loader.finish().unwrap();
     assert_eq!(house.state.digest(), digest);
-    check(&mut house);
+    check(&mut house, true);
+}
+
+#[test]
+fn a_recorded_answer_takes_two_cache_lines() {
+    // With the two counts of its `Arc`. A node keeps up to two million of them.
+    assert!(size_of::<booking::idempotency::Answer>() + 16 <= 128);
 }
 
 fn is_same<T: ?Sized>(one: &Shared<T>, other: &Shared<T>) -> bool {

@@ -25,7 +25,7 @@ pub(super) fn rejections() -> Vec<Rejection> {
         Rejection::PlanChanged,
         Rejection::VoucherInvalid,
         Rejection::VoucherUsedUp { by_buyer: true },
-        Rejection::PlacesInUse { lost: vec![1], repriced: vec![2], areas: vec![3] },
+        Rejection::PlacesInUse { lost: [1].into(), repriced: [2].into(), areas: [3].into() },
         Rejection::EventIncomplete(vec![Gap::Title, Gap::Prices(SHOW), Gap::Unpriced(SHOW, "c".into())]),
         Rejection::AnswerWrong { event: EVENT, question: "q".into(), ticket: Some(1), why: "w".into() },
         Rejection::TooManyForBuyer { showtime: SHOW, max: 4, has: 3 },
