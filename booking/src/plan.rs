@@ -228,7 +228,7 @@ impl Plan {
         let Some(seat) = self.seats.get(number as usize) else { return String::new() };
         let row = self.row_of(seat);
         let section = row.and_then(|r| self.sections.get(r.section as usize)).map_or("", |s| &s.name);
-        format!("{section} {}-{}", row.map_or("", |r| &r.label), seat.number)
+        [section, " ", row.map_or("", |r| &r.label), "-", &seat.number].concat()
     }
 
     /// The run a seat belongs to.

@@ -130,7 +130,6 @@ impl Copier {
     }
 
     fn doubt(&mut self, error: &storage::Error) {
-        tracing::warn!(%error, "rebuilding the copy of the state");
         self.all = true;
         if let Err(error) = self.store.set_aside(&error.to_string()) {
             tracing::warn!(%error, "cannot set the copy of the state aside");

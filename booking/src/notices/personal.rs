@@ -11,7 +11,7 @@ pub(crate) fn order_without(order: &Order) -> Order {
     let mut order = order.clone();
     desk::anonymize(&mut order);
     // Most have nothing to take out, and stay shared with the order.
-    if order.tickets.iter().any(|ticket| !ticket.scans.is_empty() || ticket.holder.is_some()) {
+    if order.tickets.iter().any(|ticket| ticket_without(ticket) != *ticket) {
         order.tickets.iter_mut().for_each(strip);
     }
     order
