@@ -86,7 +86,7 @@ impl Answers {
 
 impl crate::State {
     /// Hands out the same records as [`Self::records`], but the answers last and in the order in which they end. That is
-    /// about how they and their holds and orders lie in memory, so it is much faster to read than the order of their keys.
+    /// roughly their order in memory, and that of their holds and orders, so it misses the cache less often than key order.
     pub fn records_by_age(&self, each: &mut dyn FnMut(RecordKey, Record)) {
         Self { answers: Answers::default(), ..self.clone() }.records(each);
         let AnswerIndex { brief, lasting } = self.answers.index();

@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn records_that_pile_up_lie_without_gaps() {
+    fn records_that_pile_up_leave_no_gaps() {
         // The size and alignment of a posting, and a size class of mimalloc's.
         type Record = [u128; 10];
         let records: Vec<Box<Record>> = (0..20_000).map(|_| Box::default()).collect();
