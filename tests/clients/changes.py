@@ -13,7 +13,7 @@ import threading
 from collections.abc import Callable
 from typing import Any
 
-from demo import WITHIN_S, Demo, call, expect, raw, until
+from demo import WITHIN_S, Demo, call, expect, kill_all, raw, until
 from post import certificate, is_over, restarted
 from standardwebhooks.webhooks import Webhook
 
@@ -180,5 +180,4 @@ with tempfile.TemporaryDirectory(prefix="usher-changes-") as folder, Demo(os.pat
         private_addresses_are_refused(running, files)
         print("webhooks arrived signed, in order and complete, and the feed had the same changes")
     finally:
-        for child in children:
-            child.kill()
+        kill_all(children)

@@ -18,10 +18,16 @@ WITHIN_S = 60
 # A folder for a demo that is filled once and then copied: filling one takes longer than most of these checks.
 TEMPLATE = os.environ.get("USHER_DEMO_TEMPLATE")
 NODES_MAX = 3
+# Both ranges are below the ports that the system gives to outgoing connections. They do not overlap, because a copied demo
+# keeps the template's ports and no other server may take them before it starts.
+DEMO_PORTS = range(12_000, 22_000)
+OTHER_PORTS = range(22_200, 32_000)
 
 
 def is_free(port):
     with socket.socket() as s:
+        # Usher sets this too, so that connections that have just closed do not block the port.
+        s.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
             s.bind(("127.0.0.1", port))
         except OSError:
@@ -29,11 +35,10 @@ def is_free(port):
     return True
 
 
-def free_port(others=()):
-    """A port that nobody has, and with it those so far behind it. Below those that the system gives to connections, of which
-    other tests have thousands."""
+def free_port(others=(), among=OTHER_PORTS):
+    """A free port, such that the ports at these offsets from it are free too."""
     while True:
-        port = random.randrange(12_000, 32_000)
+        port = random.choice(among)
         if all(is_free(port + n) for n in (0, *others)):
             return port
 
@@ -84,18 +89,28 @@ def ended(child):
     try:
         child.wait(30)
     except subprocess.TimeoutExpired:
-        child.kill()
+        kill_all([child])
         sys.exit("it did not end when asked to")
+
+
+def kill_all(children):
+    """Kills processes and waits for them: until a process has ended, it keeps its ports and files."""
+    for child in children:
+        child.kill()
+    for child in children:
+        child.wait()
 
 
 class Demo:
     """A demo with what it told of itself. Entered again, it goes on with what is in its folder."""
 
+    # Its nodes, their connections to each other, the payment provider, and Prometheus.
+    OFFSETS = (*range(NODES_MAX), *range(100, 100 + NODES_MAX), 90, 91)
+
     def __init__(self, folder, nodes=1):
         self.folder = folder
         self.nodes = nodes
-        # Its nodes, their connections to each other, the payment provider, and Prometheus.
-        self.port = free_port((90, 91, *range(1, NODES_MAX), *range(100, 100 + NODES_MAX)))
+        self.port = free_port(self.OFFSETS, DEMO_PORTS)
         # By how much its clocks are turned, as faketime has it.
         self.later = None
 
@@ -125,8 +140,11 @@ class Demo:
         self.url = self.told["nodes"][0]["url"].rstrip("/")
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, failure, *_):
         ended(self.child)
+        if failure is None:
+            # The next script's demo needs them at once.
+            expect([], [self.port + n for n in self.OFFSETS if not is_free(self.port + n)], "ports in use after the demo")
 
     def staff(self, method, path, body=None):
         """Asks as staff; the JSON of an answer that is none of refusal."""

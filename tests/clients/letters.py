@@ -16,7 +16,7 @@ import tempfile
 import time
 from collections import Counter
 
-from demo import Demo, call, expect, until
+from demo import Demo, call, expect, kill_all, until
 from icalendar import Calendar
 from post import PASSWORD, PostOffice, restarted
 
@@ -196,8 +196,6 @@ with tempfile.TemporaryDirectory(prefix="usher-letters-") as folder:
             run.killed()
             run.logs()
         finally:
-            for node in nodes:
-                node.kill()
-                node.wait()
+            kill_all(nodes)
     office.close()
 print("letters came once each, with links that open their orders, whatever the mail server and the leader did")

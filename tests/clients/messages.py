@@ -22,7 +22,7 @@ from collections import Counter
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, utils
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
-from demo import Demo, call, expect, free_port, until
+from demo import Demo, call, expect, free_port, kill_all, until
 from post import PostOffice, is_over, restarted, started
 
 ADA, CLEO = "+4915100000001", "+4915100000003"
@@ -285,8 +285,6 @@ with tempfile.TemporaryDirectory(prefix="usher-messages-") as folder:
             story.play()
             story.everybody_was_told_once()
         finally:
-            for child in story.children:
-                child.kill()
-                child.wait()
+            kill_all(story.children)
     office.close()
 print("everybody was told once by each way that they chose, though two leaders were killed")

@@ -11,7 +11,7 @@ from collections import Counter
 from pathlib import Path
 from typing import ClassVar
 
-from demo import Demo, call, expect, until
+from demo import Demo, call, expect, kill_all, until
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 from opentelemetry.proto.trace.v1.trace_pb2 import Span
 from post import restarted
@@ -95,5 +95,4 @@ with tempfile.TemporaryDirectory(prefix="usher-traces-") as folder, Demo(os.path
         a_collector_in_trouble_is_reported(running)
         print("a hold was traced from its caller across three nodes")
     finally:
-        for child in children:
-            child.kill()
+        kill_all(children)

@@ -18,7 +18,7 @@ from typing import Any
 
 import jwt
 from cryptography.hazmat.primitives.serialization import PrivateFormat
-from demo import Demo, call, expect, raw, until
+from demo import Demo, call, expect, kill_all, raw, until
 from edutap.wallet_apple.models.passes import PkPass
 from fake_wallets import ACCOUNT, ISSUER, PASS_TYPE, TEAM, Google, Identity, Json, PushService
 from PIL import Image
@@ -265,5 +265,4 @@ with tempfile.TemporaryDirectory(prefix="usher-wallets-") as folder, Demo(os.pat
             follow(sold)
         print("passes for Apple Wallet and Google Wallet were valid, and followed their tickets")
     finally:
-        for child in children:
-            child.kill()
+        kill_all(children)

@@ -31,6 +31,15 @@ function running() {
   return demo;
 }
 
+function hasEnded(pid) {
+  try {
+    process.kill(pid, 0);
+    return false;
+  } catch (error) {
+    return error.code === 'ESRCH';
+  }
+}
+
 export async function startDemo(port = PORT) {
   if (process.env.USHER_DEMO) return running();
   const child = spawn(BINARY, ['demo', '--port', String(port)], { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -54,6 +63,8 @@ export async function startDemo(port = PORT) {
     return node.pid;
   };
   demo.restart = async (at) => {
+    // Until the killed process has ended, it keeps its ports and the lock on its folder.
+    await until(`node ${at + 1} has ended`, () => hasEnded(demo.pids[at]));
     demo.pids[at] = start(at + 1);
     await until(`node ${at + 1} is back`, async () => (await fetch(`${demo.urls[at]}/readyz`)).ok, 30_000);
   };
