@@ -59,6 +59,7 @@ def row(before: Reading, after: Reading) -> list[str]:
         f"{cpu / (after.generator_cpu - before.generator_cpu):.2f}",
         f"{1e3 * added[f'{TIMES}_sum{{{HOLDS}}}'] / answers:.1f} ms",
         f"{100 * slow / answers:.2f} %",
+        f"{added['usher_snapshots_made_total']:.0f}",
     ]
 
 
@@ -79,7 +80,10 @@ def main() -> None:
             return reading
 
         # The generator does the same work all the time, so the ratio to it holds on a machine whose speed changes.
-        names = ["orders", "holds/s", "CPU for a hold", "CPU, times the generator's", "mean time of a hold", "over 25 ms", "a node's memory"]
+        names = [
+            "orders", "holds/s", "CPU for a hold", "CPU, times the generator's", "mean time of a hold", "over 25 ms",
+            "snapshots finished, all nodes", "a node's memory",
+        ]
         print("|", " | ".join(names), "|\n" + "|--:" * len(names) + "|")
         before = reading_at(1)
         for step in range(1, args.steps + 1):
