@@ -8,7 +8,6 @@ use axum::body::{Body, Bytes};
 use axum::extract::State as Shared;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
-use booking::keys::Scope;
 use futures_util::stream;
 use tokio::sync::mpsc;
 
@@ -28,7 +27,6 @@ const PARTS_AHEAD: usize = 4;
         restore`.",
     responses((status = 200, description = "The file", body = String, content_type = "application/octet-stream")))]
 pub(crate) async fn download(Shared(app): Shared<App>, action: Action) -> Result<Response, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     let failed = |error: std::io::Error| {
         tracing::error!(%error, "a backup could not be written");

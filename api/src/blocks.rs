@@ -5,7 +5,6 @@ use booking::Command;
 use booking::blocks::Block;
 use booking::command::{BlockPlaces, UnblockPlaces};
 use booking::ids::{BlockId, OrganizationId, ShowtimeId};
-use booking::keys::Scope;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -84,7 +83,7 @@ pub(crate) async fn create(
     Id(showtime): Id<ShowtimeId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let body: BlockBody = action.json()?;
     let house = find(&app, showtime, organization).await?;
     let named = body.areas.iter().map(|a| (&*a.area, a.quantity));
@@ -114,7 +113,7 @@ pub(crate) async fn list(
     Id(showtime): Id<ShowtimeId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let limit = query.limit()?;
@@ -134,7 +133,7 @@ pub(crate) async fn delete(
     Id((showtime, id)): Id<(ShowtimeId, BlockId)>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::UnblockPlaces(UnblockPlaces { organization, showtime, id });
     let answer = app.propose(&action, organization.0, command).await?;

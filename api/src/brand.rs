@@ -4,7 +4,6 @@
 use axum::extract::State as Shared;
 use booking::command::UpdateOrganization;
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 use booking::organizations::{Brand, Organization, Texts};
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
@@ -157,7 +156,7 @@ pub(crate) async fn update(
     Id(id): Id<OrganizationId>,
     LargeAction(action): LargeAction<TEXTS_BYTES_MAX>,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?.must_work_for(id)?;
+    action.caller.authorized()?.must_work_for(id)?;
     app.cluster.linearizable().await?;
     let before = app.must_find(|state| state.organization(id).cloned()).await?;
     let (name, brand) = patch::merge(&action, &BrandBody::of(&before))?.parts()?;

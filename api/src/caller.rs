@@ -32,6 +32,8 @@ const HOLD_TOKEN: HeaderName = HeaderName::from_static("x-hold-token");
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Caller {
     staff: Option<Staff>,
+    /// Whether the route requires a scope and the caller has it.
+    has_route_scope: bool,
     signed_in: Option<SignedIn>,
     /// Whether the user who is signed in runs the cluster, with or without working for an organization.
     is_operator: bool,
@@ -246,12 +248,26 @@ impl Caller {
         self.staff_of(scopes).map(|_| ())
     }
 
-    /// For whom it works, which must let it do this.
+    /// Checks the scopes in the route's row, one of which the caller must have.
+    pub(crate) fn authorize(&mut self, scopes: &[Scope]) -> Result<(), Problem> {
+        self.must_have(scopes)?;
+        self.has_route_scope = true;
+        Ok(())
+    }
+
+    /// The staff member or API key that has the scope which the route table requires. If the handler's row requires no
+    /// scope, or lets in an operator without an organization, this is a bug and fails with 500 instead of granting
+    /// access.
+    pub(crate) fn authorized(&self) -> Result<&Staff, Problem> {
+        self.staff.as_ref().filter(|_| self.has_route_scope).ok_or_else(|| Kind::Internal.problem())
+    }
+
+    /// Checks a scope that only some requests to a route need. The route's own scope is in the route table.
     pub(crate) fn staff(&self, scope: Scope) -> Result<&Staff, Problem> {
         self.staff_of(std::slice::from_ref(&scope))
     }
 
-    /// For whom it works, which must let it do one of these; the first is named to who may do none.
+    /// The same for one of several scopes. The problem names the first.
     pub(crate) fn staff_of(&self, scopes: &[Scope]) -> Result<&Staff, Problem> {
         match &self.staff {
             None if self.is_nobody() => Err(Kind::TokenMissing.problem()),

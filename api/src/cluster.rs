@@ -250,8 +250,7 @@ pub(crate) async fn peers(app: &App) -> Vec<(Member, bool)> {
 #[utoipa::path(get, path = "/api/v1/cluster", tag = "Cluster", summary = "Get the cluster's status",
     description = "Includes what each node reports about itself.",
     responses((status = 200, description = "The cluster", body = ClusterJson)))]
-pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.must_have(&[Scope::Cluster])?;
+pub(crate) async fn read(Shared(app): Shared<App>) -> Result<Reply, Problem> {
     let members = app.cluster.members().await;
     let said = join_all(members.iter().map(|member| ask(&app, member.id, Question::Look))).await;
     let figures = app.metrics.figures(&app).await;
@@ -279,7 +278,6 @@ pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<R
         requests. Lasts until it is undone or the node restarts.", request_body = DrainingBody,
     responses((status = 200, description = "The node's status", body = ThisNodeJson)))]
 pub(crate) async fn drain(Shared(app): Shared<App>, Id(node): Id<u64>, action: Action) -> Result<Reply, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     let DrainingBody { draining } = action.json()?;
     known(&app, node).await?;
     let said = ask(&app, node, Question::Drain(draining)).await;
@@ -297,7 +295,6 @@ pub(crate) async fn drain(Shared(app): Shared<App>, Id(node): Id<u64>, action: A
     description = "The node joins as a learner. It must be running and not belong to a cluster.",
     request_body = AddBody, responses((status = 201, description = "The node's ID", body = NodeIdJson)))]
 pub(crate) async fn add(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     let body: AddBody = action.json()?;
     let id = app.cluster.add_learner(&body.address).await?;
     audit::report(&app, &action, deeds::Action::NodeAdded, id.to_string()).await;
@@ -307,7 +304,6 @@ pub(crate) async fn add(Shared(app): Shared<App>, action: Action) -> Result<Repl
 #[utoipa::path(delete, path = "/api/v1/cluster/nodes/{node}", tag = "Cluster", summary = "Remove a node",
     responses((status = 204, description = "Removed")))]
 pub(crate) async fn remove(Shared(app): Shared<App>, Id(node): Id<u64>, action: Action) -> Result<Reply, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     known(&app, node).await?;
     app.cluster.remove(node).await?;
@@ -319,7 +315,6 @@ pub(crate) async fn remove(Shared(app): Shared<App>, Id(node): Id<u64>, action: 
     summary = "Make a node a voting member", description = "409 `conflict` until the node has caught up.",
     responses((status = 200, description = "The node's ID", body = NodeIdJson)))]
 pub(crate) async fn promote(Shared(app): Shared<App>, Id(node): Id<u64>, action: Action) -> Result<Reply, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     known(&app, node).await?;
     app.cluster.promote(node).await?;
@@ -337,7 +332,6 @@ async fn known(app: &App, node: u64) -> Result<(), Problem> {
     request_body(content = Option<LeaderBody>),
     responses((status = 200, description = "The new leader", body = LeaderJson)))]
 pub(crate) async fn transfer(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     let body: LeaderBody = if action.body.is_empty() { LeaderBody::default() } else { action.json()? };
     let wrong = |_| Problem::malformed("body", "/node", "expected a node id");
     let to = body.node.map(|n| n.parse::<u64>().map_err(wrong)).transpose()?;
@@ -352,7 +346,6 @@ pub(crate) async fn transfer(Shared(app): Shared<App>, action: Action) -> Result
     params(("index" = Option<u64>, Query, description = "Log index; by default the current one")),
     responses((status = 200, description = "The digest", body = DigestJson)))]
 pub(crate) async fn digest(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.must_have(&[Scope::Cluster])?;
     let query: DigestQuery = reading.query()?;
     let found = app.cluster.digest(query.index).await?;
     let (index, digest) = found.ok_or_else(|| Kind::NotFound.detail("the digest at this index is not available"))?;

@@ -7,7 +7,6 @@ use booking::Command;
 use booking::admission::{HOLDERS_ACT, Holder, Scanned, Verdict, Way};
 use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
-use booking::keys::Scope;
 use booking::orders::{Order, Payment};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
@@ -213,7 +212,7 @@ pub(crate) async fn scan(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, actio
 
 /// The organization, if it is the showtime's and the caller may scan for it.
 async fn of_door(app: &App, caller: &Caller, id: ShowtimeId) -> Result<OrganizationId, Problem> {
-    let organization = caller.staff(Scope::Scan)?.organization;
+    let organization = caller.authorized()?.organization;
     app.must_find(|s| s.showtime(id).filter(|showtime| showtime.organization == organization).map(|_| ())).await?;
     Ok(organization)
 }

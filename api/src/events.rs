@@ -6,7 +6,6 @@ use booking::Command;
 use booking::catalogue::{Event, EventDetails, EventState, Visibility};
 use booking::command::{CreateEvent, DeleteEvent, UpdateEvent};
 use booking::ids::{EventId, OrganizationId};
-use booking::keys::Scope;
 use booking::refunds::RefundRule;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -202,7 +201,7 @@ pub(crate) fn view(e: &Event, intervals: Option<u8>, state: &booking::State) -> 
 #[utoipa::path(post, path = "/api/v1/events", tag = "Catalogue", summary = "Create an event", request_body = EventBody,
     responses((status = 201, description = "The event", body = EventJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let body: EventBody = action.json()?;
     let intervals = body.intervals;
     let create = CreateEvent { id: app.mint(EventId::mint), organization, details: body.details()? };
@@ -251,7 +250,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<EventId>, reading:
         /api/v1/events/{event}/check`).", request_body = EventBody,
     responses((status = 200, description = "The event", body = EventJson)))]
 pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<EventId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let mine = |s: &booking::State| s.event(id).filter(|e| e.organization == organization).cloned();
     let (event, before) = app.must_find(|s| Some((mine(s)?, s.intervals(id)))).await?;
@@ -275,7 +274,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<EventId>, action
 #[utoipa::path(delete, path = "/api/v1/events/{event}", tag = "Catalogue",
     summary = "Delete an event without showtimes", responses((status = 204, description = "Deleted")))]
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<EventId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::DeleteEvent(DeleteEvent { organization, id });
     let answer = app.propose(&action, organization.0, command).await?;

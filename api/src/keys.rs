@@ -155,7 +155,7 @@ pub(crate) fn make(app: &App, organization: OrganizationId, name: &str, scopes: 
 #[utoipa::path(post, path = "/api/v1/keys", tag = "Organization", summary = "Create an API key", request_body = KeyBody,
     responses((status = 201, description = "The API key with its secret", body = KeyJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let caller = action.caller.staff(Scope::Keys)?;
+    let caller = action.caller.authorized()?;
     let (organization, own) = (caller.organization, caller.scopes.clone());
     let body: KeyBody = action.json()?;
     if let Some(scope) = body.scopes.iter().find(|s| !own.contains(&s.scope())) {
@@ -188,7 +188,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     params(Sorted),
     responses((status = 200, description = "A page of API keys, without their secrets", body = Page<KeyJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff(Scope::Keys)?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let limit = query.limit()?;
@@ -201,7 +201,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
 #[utoipa::path(delete, path = "/api/v1/keys/{key}", tag = "Organization", summary = "Revoke an API key",
     responses((status = 204, description = "Revoked")))]
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<KeyId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Keys)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::RevokeApiKey(RevokeApiKey { organization, id });
     let answer = app.propose(&action, organization.0, command).await?;

@@ -68,7 +68,6 @@ pub(crate) fn command(app: &App, name: &str) -> Command {
     request_body = OrganizationBody,
     responses((status = 201, description = "The organization with its first API key", body = OrganizationJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     let body: OrganizationBody = action.json()?;
     let command = command(&app, &body.name);
     let marked = action.marked(&app, command, |body| action.mark_of(body))?;
@@ -83,7 +82,6 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     description = "Your own, or all with the scope `cluster`.",
     responses((status = 200, description = "A page of organizations", body = Page<OrganizationJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.must_have(&Scope::NAMES.map(|(scope, _)| scope))?;
     let (all, own) = (reading.caller.must_have(&[Scope::Cluster]).is_ok(), reading.caller.works_for());
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;

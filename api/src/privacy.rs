@@ -4,7 +4,6 @@
 use axum::extract::State as Shared;
 use booking::command::{EraseBuyer, SetRetention};
 use booking::ids::{OrderId, OrganizationId};
-use booking::keys::Scope;
 use booking::{Command, Reply as Done};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -58,7 +57,7 @@ pub(crate) async fn erase(
     Id(organization): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Sell)?.must_work_for(organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     let ErasureBody { email, preview } = action.json()?;
     app.cluster.linearizable().await?;
     let (orders, tickets_to_come) = {
@@ -92,7 +91,7 @@ pub(crate) async fn read(
     Id(id): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.must_work_for(id)?;
+    reading.caller.authorized()?.must_work_for(id)?;
     reading.fresh(&app, Consistency::Linearizable).await?;
     let state = app.cluster.state();
     Ok(Reply::ok(&RetentionJson { months: state.retention_months(id) })?.at(state.index()))
@@ -107,7 +106,7 @@ pub(crate) async fn update(
     Id(organization): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?.must_work_for(organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     let body: RetentionJson = action.json()?;
     let command = Command::SetRetention(SetRetention { organization, months: body.months });
     let answer = app.propose(&action, organization.0, command).await?;

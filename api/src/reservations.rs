@@ -7,7 +7,6 @@ use axum::extract::State as Shared;
 use booking::command::Reserve;
 use booking::holds::Hold;
 use booking::ids::{HoldId, ShowtimeId};
-use booking::keys::Scope;
 use booking::reservations::{Reservation, Until};
 use booking::{Command, Reply as Done, State};
 use search::names::{Part, tidy};
@@ -110,7 +109,7 @@ impl Shown {
     description = "Repeat it for the same hold to change the reservation. Order the hold to collect it; release it to cancel.",
     request_body = ReservationBody, responses((status = 201, description = "The reservation", body = ReservationJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let ReservationBody { hold, name, email, phone, language, note, until, minutes_before } = action.json()?;
     let until = match (until, minutes_before) {
         (Some(_), Some(_)) => {

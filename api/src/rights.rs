@@ -1,5 +1,6 @@
 //! What each route requires of its caller: the column of the route table that is checked before the route runs and
-//! before a body is read. Which role has which scope is defined only in `booking::accounts::roles`. Deliberately not
+//! before a body is read. A handler does not check that scope again: it gets the organization from
+//! [`Caller::authorized`]. Which role has which scope is defined only in `booking::accounts::roles`. Deliberately not
 //! here: who owns a thing. Each route checks that itself, and answers others with 404.
 
 use axum::http::request::Parts;
@@ -54,12 +55,12 @@ pub(crate) const ANY: Needs = Needs::One(&[
 
 impl Needs {
     /// Refuses a caller who may not come here at all.
-    fn check(self, caller: &Caller) -> Result<(), Problem> {
+    fn check(self, caller: &mut Caller) -> Result<(), Problem> {
         match self {
             Self::Nothing | Self::Secret => Ok(()),
             Self::Token => caller.must_be_somebody(),
             Self::SignedIn => caller.must_be_signed_in().map(|_| ()),
-            Self::One(scopes) => caller.must_have(scopes),
+            Self::One(scopes) => caller.authorize(scopes),
         }
     }
 
@@ -69,8 +70,8 @@ impl Needs {
         if matches!(self, Self::Nothing | Self::Secret) {
             return Ok(());
         }
-        let caller = Caller::of(app, parts).await?;
-        self.check(&caller)?;
+        let mut caller = Caller::of(app, parts).await?;
+        self.check(&mut caller)?;
         // Whoever was admitted is who acts: nobody is looked up twice.
         parts.extensions.insert(caller);
         Ok(())

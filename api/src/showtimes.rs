@@ -6,7 +6,6 @@ use axum::extract::State as Shared;
 use booking::catalogue::{OrphanRule, Showtime, ShowtimeDetails, ShowtimeState};
 use booking::command::{CreateShowtime, DeleteShowtime, UpdateShowtime};
 use booking::ids::{EventId, OrganizationId, PlanId, ShowtimeId, VenueId};
-use booking::keys::Scope;
 use booking::plan::Plan;
 use booking::{Command, limits};
 use serde::{Deserialize, Serialize};
@@ -329,7 +328,7 @@ pub(crate) fn view(state: &booking::State, s: &Showtime, staff: bool, now_ms: u6
 #[utoipa::path(post, path = "/api/v1/events/{event}/showtimes", tag = "Catalogue", summary = "Create a showtime",
     request_body = ShowtimeBody, responses((status = 201, description = "The showtime", body = ShowtimeJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, Id(event): Id<EventId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.must_have_room()?;
     let body: ShowtimeBody = action.json()?;
     let stage = body.stage(&app, organization).await?;
@@ -386,7 +385,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
         Areas are changed in the same way.", request_body = ShowtimeBody,
     responses((status = 200, description = "The showtime", body = ShowtimeJson)))]
 pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let mine = |s: &booking::State| s.showtime(id).filter(|s| s.organization == organization).cloned();
     let showtime = app.must_find(mine).await?;
@@ -417,7 +416,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
         Cancel other showtimes instead. Showtimes of the example are deleted with their orders.",
     responses((status = 204, description = "Removed")))]
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::DeleteShowtime(DeleteShowtime { organization, id });
     let answer = app.propose(&action, organization.0, command).await?;

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::{ResolveTask, RetryTask};
 use booking::ids::{OrderId, RefundId, TaskId};
-use booking::keys::Scope;
 use booking::tasks::{Duty, Task};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
@@ -89,7 +88,7 @@ fn view(task: &Task) -> TaskJson {
             description = "`trouble`: only tasks that fail; they are retried unless `for_good` is set")),
     responses((status = 200, description = "A page of tasks", body = Page<TaskJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff(Scope::Sell)?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let limit = query.limit()?;
@@ -114,7 +113,7 @@ fn changed(answer: &Answer) -> Result<Reply, Problem> {
     description = "If the provider could not make a refund, it is requested again.",
     responses((status = 200, description = "The task", body = TaskJson)))]
 pub(crate) async fn retry(Shared(app): Shared<App>, Id(id): Id<TaskId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let command = Command::RetryTask(RetryTask { organization, id });
     changed(&app.propose(&action, organization.0, command).await?)
 }
@@ -124,7 +123,7 @@ pub(crate) async fn retry(Shared(app): Shared<App>, Id(id): Id<TaskId>, action: 
     request_body = ResolveBody,
     responses((status = 200, description = "The task before it was resolved", body = TaskJson)))]
 pub(crate) async fn resolve(Shared(app): Shared<App>, Id(id): Id<TaskId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let body: ResolveBody = action.json()?;
     let command = Command::ResolveTask(ResolveTask { organization, id, done: body.done, note: body.note });
     changed(&app.propose(&action, organization.0, command).await?)

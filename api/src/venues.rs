@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::catalogue::{Venue, VenueDetails};
 use booking::command::{CreateVenue, DeleteVenue, UpdateVenue};
 use booking::ids::{OrganizationId, VenueId};
-use booking::keys::Scope;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -121,7 +120,7 @@ fn view(state: &State, v: &Venue) -> VenueJson {
 #[utoipa::path(post, path = "/api/v1/venues", tag = "Catalogue", summary = "Create a venue", request_body = VenueBody,
     responses((status = 201, description = "The venue", body = VenueJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let details = action.json::<VenueBody>()?.details(None)?;
     let id = app.mint(VenueId::mint);
     let command = Command::CreateVenue(CreateVenue { id, organization, details });
@@ -161,7 +160,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<VenueId>, reading:
     description = "JSON merge patch: omitted members are unchanged, null clears optional ones.",
     request_body = VenueBody, responses((status = 200, description = "The venue", body = VenueJson)))]
 pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VenueId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let mine = |s: &State| s.venue(id).filter(|v| v.organization == organization).cloned();
     let venue = app.must_find(mine).await?;
@@ -181,7 +180,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VenueId>, action
 #[utoipa::path(delete, path = "/api/v1/venues/{venue}", tag = "Catalogue",
     summary = "Delete a venue without seating plans", responses((status = 204, description = "Deleted")))]
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<VenueId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::DeleteVenue(DeleteVenue { organization, id });
     let answer = app.propose(&action, organization.0, command).await?;

@@ -4,7 +4,6 @@
 use axum::extract::State as Shared;
 use booking::command::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 use booking::ids::{BlockId, EventId, OrganizationId, ShowtimeId, VoucherId};
-use booking::keys::Scope;
 use booking::money::Money;
 use booking::prices::reckoning::Discount;
 use booking::vouchers::{Code, Voucher, VoucherDetails, VoucherScope};
@@ -14,7 +13,6 @@ use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::{App, draw};
-use crate::caller::Caller;
 use crate::lists::{ListQuery, Page, Sort, Sorted};
 use crate::money::MoneyJson;
 use crate::outcome::Outcome;
@@ -253,17 +251,13 @@ pub(crate) fn drawn(prefix: &str) -> Box<str> {
     code.into()
 }
 
-fn staff(caller: &Caller) -> Result<OrganizationId, Problem> {
-    Ok(caller.staff_of(&[Scope::Read, Scope::Catalogue])?.organization)
-}
-
 #[utoipa::path(post, path = "/api/v1/vouchers", tag = "Vouchers", summary = "Create a voucher",
     description = "A voucher can give a discount, unlock hidden ticket types, open a block, or any combination. \
         Without a `code`, it gets a random one of 12 characters. Choose your own only for codes that may become \
         public.", request_body = VoucherBody,
     responses((status = 201, description = "The voucher", body = VoucherJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.must_have_room()?;
     let mut body: VoucherBody = action.json()?;
     let code = body.code.take().map_or_else(|| drawn(""), |typed| names::code(&typed));
@@ -278,7 +272,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     description = "Up to 1,000 with random codes: all or none.", request_body = BulkBody,
     responses((status = 201, description = "The IDs and codes", body = BulkJson)))]
 pub(crate) async fn bulk(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.must_have_room()?;
     let body: BulkBody = action.json()?;
     let wrong = |detail: String, pointer: &str| Err(Kind::RuleViolated.detail(detail).with("pointer", pointer));
@@ -320,7 +314,7 @@ pub(crate) async fn bulk(Shared(app): Shared<App>, action: Action) -> Result<Rep
         ("code" = Option<String>, Query, description = "Only the active voucher with this code")),
     responses((status = 200, description = "A page of vouchers", body = Page<VoucherJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = staff(&reading.caller)?;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let limit = query.limit()?;
@@ -351,7 +345,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
 #[utoipa::path(get, path = "/api/v1/vouchers/{voucher}", tag = "Vouchers", summary = "Get a voucher",
     responses((status = 200, description = "The voucher", body = VoucherJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<VoucherId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = staff(&reading.caller)?;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Local).await?;
     let state = app.cluster.state();
     let voucher = state.voucher(id).filter(|v| v.organization == organization);
@@ -366,7 +360,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<VoucherId>, readin
         already use it do not change.", request_body = VoucherBody,
     responses((status = 200, description = "The voucher", body = VoucherJson)))]
 pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VoucherId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let mine = |s: &booking::State| s.voucher(id).filter(|v| v.organization == organization).cloned();
     let voucher = app.must_find(mine).await?;
@@ -390,7 +384,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VoucherId>, acti
         not change. A voucher that was used can still be read, as `ended`; others are deleted.",
     responses((status = 204, description = "Ended")))]
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<VoucherId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::DeleteVoucher(DeleteVoucher { organization, id });
     let answer = app.propose(&action, organization.0, command).await?;

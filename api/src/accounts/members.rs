@@ -12,7 +12,6 @@ use utoipa::ToSchema;
 use super::RoleJson;
 use crate::action::Action;
 use crate::app::App;
-use crate::caller::Caller;
 use crate::lists::{ListQuery, Page, page};
 use crate::outcome::Outcome;
 use crate::people;
@@ -61,12 +60,6 @@ fn invitation(link: &Link) -> InvitationJson {
     }
 }
 
-/// The organization, if the caller decides who works there; 404 for another's.
-fn of(caller: &Caller, organization: OrganizationId) -> Result<(), Problem> {
-    let own = caller.staff(Scope::Members)?.organization;
-    if own == organization { Ok(()) } else { Err(Kind::NotFound.problem()) }
-}
-
 #[utoipa::path(get, path = "/api/v1/organizations/{organization}/members", tag = "Organization",
     summary = "List an organization's members",
     responses((status = 200, description = "A page of members", body = Page<MemberJson>)))]
@@ -75,7 +68,7 @@ pub(crate) async fn list(
     Id(id): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    of(&reading.caller, id)?;
+    reading.caller.authorized()?.must_work_for(id)?;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<UserId>()?);
@@ -99,7 +92,7 @@ pub(crate) async fn update(
     Id((organization, user)): Id<(OrganizationId, UserId)>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    of(&action.caller, organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     let body: MemberPatch = action.json()?;
     let command = Command::SetRole(SetRole { organization, user, role: Some(body.role.role()) });
     let answer = app.propose(&action, organization.0, command).await?;
@@ -126,7 +119,7 @@ pub(crate) async fn transfer(
     Id((organization, to)): Id<(OrganizationId, UserId)>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    of(&action.caller, organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     action.no_body()?;
     let owner = || Kind::Conflict.detail("only an owner who is signed in can transfer ownership");
     let from = action.caller.signed_in().ok_or_else(owner)?.user.id;
@@ -145,7 +138,7 @@ pub(crate) async fn delete(
     action: Action,
 ) -> Result<Reply, Problem> {
     if action.caller.signed_in().is_none_or(|who| who.user.id != user) {
-        of(&action.caller, organization)?;
+        action.caller.staff(Scope::Members)?.must_work_for(organization)?;
     }
     action.no_body()?;
     let command = Command::SetRole(SetRole { organization, user, role: None });
@@ -175,7 +168,7 @@ pub(crate) async fn invite(
     Id(organization): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    of(&action.caller, organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     let body: InvitationBody = action.json()?;
     let email = people::known(&app, &body.email).map_or_else(|| people::address("/email", &body.email), Ok)?;
     action.sends_letter(&app)?;
@@ -195,7 +188,7 @@ pub(crate) async fn invitations(
     Id(id): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    of(&reading.caller, id)?;
+    reading.caller.authorized()?.must_work_for(id)?;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<LinkId>()?);
@@ -212,7 +205,7 @@ pub(crate) async fn revoke(
     Id((organization, id)): Id<(OrganizationId, LinkId)>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    of(&action.caller, organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     action.no_body()?;
     let command = Command::RevokeInvitation(RevokeInvitation { organization, id });
     done(&app.propose(&action, organization.0, command).await?)

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::SetOperator;
 use booking::ids::UserId;
-use booking::keys::Scope;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -35,7 +34,6 @@ fn view(user: &booking::accounts::User) -> OperatorJson {
 #[utoipa::path(get, path = "/api/v1/cluster/operators", tag = "Cluster", summary = "List operators",
     responses((status = 200, description = "A page of operators", body = Page<OperatorJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.must_have(&[Scope::Cluster])?;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<UserId>()?);
@@ -61,7 +59,6 @@ pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<UserId>, action:
 }
 
 async fn set(app: &App, user: UserId, action: &Action, is_operator: bool) -> Result<raft::Answer, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     let answer = app.propose(action, 0, Command::SetOperator(SetOperator { user, is_operator })).await?;
     answer.accepted()?;

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::books::gifts::Gift;
 use booking::command::{NewGift, SellGift};
 use booking::ids::{GiftId, OrderId};
-use booking::keys::Scope;
 use booking::money::{Currency, Money};
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
@@ -94,7 +93,7 @@ pub(crate) fn new(app: &App, typed: Option<&str>) -> NewGift {
 #[utoipa::path(post, path = "/api/v1/gift-vouchers", tag = "Desk and books", summary = "Sell a gift voucher",
     request_body = GiftVoucherBody, responses((status = 201, description = "The voucher", body = GiftJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let GiftVoucherBody { amount, currency, tenders, code, note } = action.json()?;
     let (gift, tendering) = (new(&app, code.as_deref()), tendering(tenders, Some(currency)));
     let sell = SellGift { organization, gift, value: Money { amount, currency }, note: note.into(), tendering };

@@ -7,14 +7,13 @@ use booking::Command;
 use booking::books::invoices::{Invoice, InvoiceId, Invoicing, Party, TaxRounding};
 use booking::command::{IssueInvoice, SetInvoicing};
 use booking::ids::OrderId;
-use booking::keys::Scope;
 use booking::money::Currency;
 use search::names::tidy;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::tills::TaxJson;
-use super::{fresh_reader, invoice_pdf, lister, names, reader};
+use super::{fresh_reader, invoice_pdf, lister, names};
 use crate::action::Action;
 use crate::app::App;
 use crate::lists::{Page, page};
@@ -191,7 +190,7 @@ pub(crate) async fn settings(Shared(app): Shared<App>, reading: Reading) -> Resu
 #[utoipa::path(put, path = "/api/v1/invoice-settings", tag = "Desk and books", summary = "Change the invoice settings",
     request_body = SettingsJson, responses((status = 200, description = "The settings", body = SettingsJson)))]
 pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let settings = action.json::<SettingsJson>()?.settings();
     let shown = SettingsJson::of(Some(&settings));
     let command = Command::SetInvoicing(Box::new(SetInvoicing { organization, settings }));
@@ -204,7 +203,7 @@ pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Repl
     description = "An earlier invoice for the order is cancelled by a credit note. Later refunds add credit notes.",
     request_body = InvoiceBody, responses((status = 201, description = "The invoice", body = InvoiceJson)))]
 pub(crate) async fn issue(Shared(app): Shared<App>, Id(order): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let InvoiceBody { buyer, language } = action.json()?;
     let issue = IssueInvoice { organization, order, buyer: buyer.party(), language: language.map(Into::into) };
     let answer = app.propose(&action, organization.0, Command::IssueInvoice(Box::new(issue))).await?;
@@ -240,7 +239,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
     responses((status = 200, description = "The invoice",
         content((InvoiceJson = "application/json"), (String = "application/pdf")))))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(sequence): Id<u32>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Local).await?;
     let invoice = app.must_find(|state| state.invoice(InvoiceId { organization, sequence }).cloned()).await?;
     if !reading.prefers(PDF) {

@@ -25,21 +25,15 @@ pub(crate) mod tenders;
 pub(crate) mod tills;
 
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 
 use crate::app::App;
 use crate::lists::ListQuery;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Reading, fresh};
 
-/// The organization whose books the caller may read.
-pub(crate) fn reader(reading: &Reading) -> Result<OrganizationId, Problem> {
-    Ok(reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization)
-}
-
-/// The same, once the state is fresh.
+/// The caller's organization, once the state is fresh.
 pub(crate) async fn fresh_reader(app: &App, reading: &Reading) -> Result<OrganizationId, Problem> {
-    let organization = reader(reading)?;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(app, Consistency::Linearizable).await?;
     Ok(organization)
 }
@@ -50,7 +44,7 @@ pub(crate) async fn lister(
     reading: &Reading,
     filters: &[&str],
 ) -> Result<(OrganizationId, ListQuery), Problem> {
-    let (organization, query) = (reader(reading)?, reading.query::<ListQuery>()?);
+    let (organization, query) = (reading.caller.authorized()?.organization, reading.query::<ListQuery>()?);
     query.only(filters)?;
     fresh(app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     Ok((organization, query))

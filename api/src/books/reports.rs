@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 
 use super::period::{Period, ledger_at};
 use super::tills::FlowJson;
-use super::{names, reader, tables};
+use super::{names, tables};
 use crate::app::App;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Reading, fresh};
@@ -273,7 +273,7 @@ impl ReportQuery {
     responses((status = 200, description = "The report", content((ReportJson = "application/json"), (String = "text/csv"),
         (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))))]
 pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
-    let (organization, query) = (reader(&reading)?, reading.query::<ReportQuery>()?);
+    let (organization, query) = (reading.caller.authorized()?.organization, reading.query::<ReportQuery>()?);
     let (period, locale) = (query.period()?, Locale::asked(query.language.as_deref())?);
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (state, index) = ledger_at(&app, query.index)?;
@@ -300,7 +300,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<R
     responses((status = 200, description = "The file", content((String = "text/csv"),
         (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))))]
 pub(crate) async fn journal(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
-    let (organization, query) = (reader(&reading)?, reading.query::<ReportQuery>()?);
+    let (organization, query) = (reading.caller.authorized()?.organization, reading.query::<ReportQuery>()?);
     let format = query.format.unwrap_or(Format::Csv);
     if query.by.is_some() || query.basis.is_some() || query.event.is_some() || query.showtime.is_some() {
         return Err(Problem::malformed("query", "", "the journal can be narrowed by date only"));

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::books::report::{By, Question};
 use booking::books::schedule::{ReportSchedule, ScheduledReport};
 use booking::command::SetReportSchedule;
-use booking::keys::Scope;
 use booking::money::Currency;
 use booking::{Command, State};
 use jiff::ToSpan as _;
@@ -78,7 +77,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<R
     description = "The takings of the day or week before are sent every morning, or every Monday morning.",
     request_body = ScheduleJson, responses((status = 200, description = "The schedule", body = ScheduleJson)))]
 pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let ScheduleJson { to, every, time_zone, language } = action.json()?;
     let unknown = || Problem::malformed("body", "/time_zone", "expected a time zone such as Europe/Berlin");
     let next_ms =

@@ -3,7 +3,6 @@
 use axum::extract::State as Shared;
 use booking::command::{PayInvoice, PayOut};
 use booking::ids::{OrderId, OrganizationId, RefundId};
-use booking::keys::Scope;
 use booking::money::Currency;
 use booking::{Command, State};
 use serde::Deserialize;
@@ -36,7 +35,7 @@ pub(crate) struct InvoicePaymentBody {
 
 /// The caller's organization, and the currency of its order.
 async fn find(app: &App, action: &Action, id: OrderId) -> Result<(OrganizationId, Currency), Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let currency =
         |state: &State| state.order(id).filter(|of| of.organization == organization).map(|of| of.total.currency);
     Ok((organization, app.must_find(currency).await?))

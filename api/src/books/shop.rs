@@ -5,7 +5,6 @@ use booking::Command;
 use booking::books::shop::GiftShop;
 use booking::command::{OrderGift, PayRest, SetGiftShop};
 use booking::ids::{HoldId, OrderId, OrganizationId};
-use booking::keys::Scope;
 use booking::money::{Currency, Money};
 use booking::payments::remote::Ordered;
 use booking::{Rejection, Thing};
@@ -68,7 +67,7 @@ pub(crate) async fn settings(Shared(app): Shared<App>, reading: Reading) -> Resu
 #[utoipa::path(put, path = "/api/v1/gift-shop", tag = "Desk and books", summary = "Change the settings of the gift shop",
     request_body = ShopJson, responses((status = 200, description = "The settings", body = ShopJson)))]
 pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let ShopJson { offered, currency, amounts, min, max } = action.json()?;
     let shop = GiftShop { is_offered: offered, currency, amounts, min, max };
     let shown = ShopJson::of(Some(&shop));

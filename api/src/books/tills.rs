@@ -8,7 +8,6 @@ use booking::books::items::TaxSum;
 use booking::books::tills::{Closing, Counted, Flow, Till};
 use booking::command::{CloseTill, MoveCash, OpenTill};
 use booking::ids::TillId;
-use booking::keys::Scope;
 use booking::money::{Currency, Money};
 use search::names::tidy;
 use serde::{Deserialize, Serialize};
@@ -211,7 +210,7 @@ fn view(till: &Till) -> TillJson<'_> {
     description = "Until it is closed, everything that the caller takes or pays out in its currency counts in it.",
     request_body = TillBody, responses((status = 201, description = "The till", body = TillJson)))]
 pub(crate) async fn open(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let TillBody { desk, currency, float, cash_step: step } = action.json()?;
     let (desk, float) = (tidy(&desk).into(), Money { amount: float, currency });
     let cash_step = step.unwrap_or_else(|| cash_step(currency));
@@ -227,7 +226,7 @@ pub(crate) async fn move_cash(
     Id(till): Id<TillId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let MovementBody { amount, reason } = action.json()?;
     let command = Command::MoveCash(MoveCash { organization, till, amount, reason: tidy(&reason).into() });
     let answer = app.propose(&action, organization.0, command).await?;
@@ -238,7 +237,7 @@ pub(crate) async fn move_cash(
     description = "It gets the next closing number and never changes again.",
     request_body = ClosingBody, responses((status = 200, description = "The till", body = TillJson)))]
 pub(crate) async fn close(Shared(app): Shared<App>, Id(till): Id<TillId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let ClosingBody { counted, expected, terminal, reason, stays } = action.json()?;
     let counted = counted.into_iter().map(|CountedJson { value, count }| Counted { value, count }).collect();
     let close = CloseTill { organization, till, counted, expected, terminal, reason: tidy(&reason).into(), stays };

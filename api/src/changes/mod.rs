@@ -11,7 +11,6 @@ use std::time::Duration;
 
 use axum::extract::State as Shared;
 use booking::ids::{NoticeId, OrganizationId};
-use booking::keys::Scope;
 use booking::notices::{self, Notice, Point};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
@@ -81,7 +80,7 @@ fn limit(asked: Option<usize>) -> Result<usize, Problem> {
 /// Whose feed the caller reads. By default the node first makes sure that it is not cut off, so that silence means that
 /// nothing happened.
 async fn open(app: &App, reading: &Reading, consistency: Option<Consistency>) -> Result<OrganizationId, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     fresh(app, consistency.unwrap_or(Consistency::Linearizable)).await?;
     if app.cluster.state().meta().rules_version < notices::SINCE {
         return Err(Problem::upgrading("the change feed starts once every node of the cluster has been upgraded"));

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::admission::{Scan, Way};
 use booking::command::Actor;
 use booking::ids::{ShowtimeId, TicketId};
-use booking::keys::Scope;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -67,7 +66,7 @@ fn by(actor: Actor) -> Option<String> {
     description = "In the order they were made. A ticket keeps 32 scans; beyond that, the oldest that admitted nobody \
         are dropped first. Without `limit`, all are returned.", responses((status = 200, description = "The scans", body = Page<RecordedJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, Id(id): Id<TicketId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Scan, Scope::Sell, Scope::Read])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let state = app.cluster.state();

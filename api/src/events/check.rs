@@ -4,7 +4,6 @@
 use axum::extract::State as Shared;
 use booking::catalogue::completeness::{Gap, gaps};
 use booking::ids::EventId;
-use booking::keys::Scope;
 use serde::Serialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
@@ -78,9 +77,9 @@ pub(crate) fn show(gap: &Gap) -> Value {
     responses((status = 200, description = "The result", body = CheckJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<EventId>, reading: Reading) -> Result<Reply, Problem> {
     reading.fresh(&app, Consistency::Local).await?;
-    let organization = reading.caller.organization_with(&[Scope::Read, Scope::Catalogue]);
+    let organization = reading.caller.authorized()?.organization;
     let state = app.cluster.state();
-    let event = state.event(id).filter(|e| organization == Some(e.organization));
+    let event = state.event(id).filter(|e| e.organization == organization);
     let event = event.ok_or_else(|| Kind::NotFound.problem())?;
     let missing: Vec<GapJson> = gaps(&state, id, &event.details, app.now_ms()).iter().map(view).collect();
     let check = CheckJson { publishable: missing.iter().all(|gap| !gap.blocks), missing };

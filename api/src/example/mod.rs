@@ -4,7 +4,6 @@
 use axum::extract::State as Shared;
 use booking::command::RemoveExample;
 use booking::ids::{EventId, OrganizationId, VenueId};
-use booking::keys::Scope;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -94,7 +93,7 @@ pub(crate) async fn read(
     Id(id): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.must_work_for(id)?;
+    reading.caller.authorized()?.must_work_for(id)?;
     reading.fresh(&app, Consistency::Linearizable).await?;
     let state = app.cluster.state();
     Ok(Reply::ok(&found(&state, id))?.at(state.index()))
@@ -110,7 +109,7 @@ pub(crate) async fn create(
     Id(organization): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?.must_work_for(organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     app.must_have_room()?;
     let ExampleBody { language, zone } = action.json()?;
     check_zone(&zone, None)?;
@@ -131,7 +130,7 @@ pub(crate) async fn delete(
     Id(organization): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?.must_work_for(organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     action.no_body()?;
     let answer = app.propose(&action, organization.0, Command::RemoveExample(RemoveExample { organization })).await?;
     answer.accepted()?;

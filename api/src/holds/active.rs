@@ -6,7 +6,6 @@ use axum::extract::State as Shared;
 use booking::holds::{Hold, HoldState};
 use booking::ids::{HoldId, ShowtimeId};
 use booking::inventory::PlaceState;
-use booking::keys::Scope;
 
 use super::{HoldJson, shown_at, view};
 use crate::app::App;
@@ -29,7 +28,7 @@ pub(crate) async fn list(
     Id(showtime): Id<ShowtimeId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     query.only(&["place", "sort"])?;
     let limit = query.limit()?;

@@ -9,7 +9,6 @@ use axum::extract::State as Shared;
 use booking::command::SetImageLook;
 use booking::ids::ImageId;
 use booking::images::{Focus, Image, ImageLook};
-use booking::keys::Scope;
 use booking::{Command, State};
 use pictures::{Paper, ink};
 use serde::{Deserialize, Serialize};
@@ -108,7 +107,7 @@ pub(crate) struct ChangeBody {
     description = "Pages and link previews crop images to different shapes, and keep `focus` in view.",
     request_body = ChangeBody, responses((status = 200, description = "The image", body = ImageJson)))]
 pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ImageId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let mine = |s: &State| s.image(id).filter(|image| image.organization == organization).cloned();
     let image = app.must_find(mine).await?;

@@ -13,7 +13,6 @@ use axum::extract::State as Shared;
 use booking::command::AddImage;
 use booking::ids::{ImageId, OrganizationId};
 use booking::images::{EventImage, Focus, Image, ImageFile, ImageLook};
-use booking::keys::Scope;
 use booking::{Command, State};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -200,7 +199,7 @@ impl ShownBody {
     request_body(content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/png"), (Vec<u8> = "image/webp"))),
     responses((status = 201, description = "The image", body = ImageJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, LargeAction(action): LargeAction) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.must_have_room()?;
     action.must_be(&["image/jpeg", "image/png", "image/webp"])?;
     let body = action.body.clone();
@@ -224,16 +223,11 @@ pub(crate) async fn create(Shared(app): Shared<App>, LargeAction(action): LargeA
     Ok(Reply::created(&view(image, look.as_ref()))?.answered(&answer))
 }
 
-/// The organization whose pictures the caller may list.
-fn reader(reading: &Reading) -> Result<OrganizationId, Problem> {
-    Ok(reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.organization)
-}
-
 #[utoipa::path(get, path = "/api/v1/images", tag = "Catalogue", summary = "List your organization's images",
     params(Sorted),
     responses((status = 200, description = "A page of images", body = Page<ImageJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let limit = query.limit()?;
@@ -246,7 +240,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
 #[utoipa::path(get, path = "/api/v1/images/{image}", tag = "Catalogue", summary = "Get an image's details",
     responses((status = 200, description = "The image", body = ImageJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ImageId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reader(&reading)?;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Local).await?;
     let state = app.cluster.state();
     let image = state.image(id).filter(|i| i.organization == organization);

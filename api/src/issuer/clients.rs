@@ -5,7 +5,6 @@ use booking::Command;
 use booking::command::{CreateClient, DeleteClient, UpdateClient};
 use booking::ids::{ClientId, OrganizationId};
 use booking::issuer::{Client, ClientDetails};
-use booking::keys::Scope;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -118,7 +117,7 @@ fn view(app: &App, client: &Client) -> ClientJson {
     description = "A client is another program that acts for users or for itself.", request_body = NewClientBody,
     responses((status = 201, description = "The client with its secret", body = ClientJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Keys)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let NewClientBody { name, redirect_uris, logout_uris, scopes, confidential } = action.json()?;
     let details = ClientBody { name, redirect_uris, logout_uris, scopes }.details(&action)?;
     let id = app.mint(ClientId::mint);
@@ -134,7 +133,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
 #[utoipa::path(get, path = "/api/v1/clients", tag = "Organization", summary = "List clients",
     responses((status = 200, description = "A page of clients, without their secrets", body = Page<ClientJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff(Scope::Keys)?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<ClientId>()?);
@@ -147,7 +146,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
 #[utoipa::path(get, path = "/api/v1/clients/{client}", tag = "Organization", summary = "Get a client",
     responses((status = 200, description = "The client", body = ClientJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ClientId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff(Scope::Keys)?.organization;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Local).await?;
     let client = app.must_find(|s| s.client(id).filter(|client| client.organization == organization).cloned()).await?;
     Ok(Reply::ok(&view(&app, &client))?.version(client.version))
@@ -156,7 +155,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ClientId>, reading
 #[utoipa::path(patch, path = "/api/v1/clients/{client}", tag = "Organization", summary = "Update a client",
     request_body = ClientBody, responses((status = 200, description = "The client", body = ClientJson)))]
 pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ClientId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Keys)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let named = conditional::expected(action.headers())?;
     let current = app.must_find(|s| s.client(id).filter(|client| client.organization == organization).cloned()).await?;
     let body: ClientBody = patch::merge(&action, &ClientBody::of(&current.details))?;
@@ -173,7 +172,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ClientId>, actio
     description = "Revokes its tokens and everything users allowed it to do.",
     responses((status = 204, description = "Deleted")))]
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<ClientId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Keys)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::DeleteClient(DeleteClient { organization, id });
     let answer = app.propose(&action, organization.0, command).await?;

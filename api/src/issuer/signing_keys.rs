@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use axum::http::StatusCode;
 use booking::ids::SigningKeyId;
 use booking::issuer::SigningKey;
-use booking::keys::Scope;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -54,7 +53,6 @@ fn all(app: &App) -> (SigningKeysJson, u64) {
 #[utoipa::path(get, path = "/api/v1/cluster/signing-keys", tag = "Cluster", summary = "List the keys that sign tokens",
     responses((status = 200, description = "The keys, oldest first", body = SigningKeysJson)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    reading.caller.must_have(&[Scope::Cluster])?;
     reading.fresh(&app, Consistency::Local).await?;
     let (keys, index) = all(&app);
     Ok(Reply::ok(&keys)?.at(index))
@@ -66,7 +64,6 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
         new key is not in use yet.",
     responses((status = 201, description = "The keys, oldest first", body = SigningKeysJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    action.caller.must_have(&[Scope::Cluster])?;
     action.no_body()?;
     let id = ring::rotate(&app, action.caller.actor()).await?;
     app.must_find(|state| state.signing_key(id).map(|_| ())).await?;

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, HashMap};
 use axum::extract::State as Shared;
 use booking::command::{SendMessage, StopMessage};
 use booking::ids::{OrganizationId, RoundId, ShowtimeId};
-use booking::keys::Scope;
 use booking::rounds::audience::Guest;
 use booking::rounds::{Audience, Course, Message, Notice, Round};
 use booking::{Command, State};
@@ -170,7 +169,7 @@ pub(crate) async fn audience(
     Id(id): Id<ShowtimeId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Local).await?;
     let house = app.must_find(|state| ours(state, organization, id)).await?;
     let state = app.cluster.state();
@@ -198,7 +197,7 @@ pub(crate) struct PreviewJson {
 
 /// What is to be sent, and to how many as far as this node knows.
 async fn asked(app: &App, action: &Action, id: ShowtimeId) -> Result<(House, Message), Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let body: MessageBody = action.json()?;
     let house = app.must_find(|state| ours(state, organization, id)).await?;
     let audience = body.audience.read(&house)?;
@@ -332,7 +331,7 @@ fn done(answer: &raft::Answer) -> Result<RoundId, Problem> {
     params(Sorted),
     responses((status = 200, description = "A page of messages", body = Page<MessageJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let limit = query.limit()?;
@@ -348,7 +347,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     description = "Recipients who have not been written to yet will not be. 409 if the message has already gone to \
         everybody.", responses((status = 200, description = "The message", body = MessageJson)))]
 pub(crate) async fn stop(Shared(app): Shared<App>, Id(id): Id<RoundId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let look = |state: &State| {
         let round = state.round(id).filter(|round| round.organization == organization)?;

@@ -42,7 +42,6 @@ use axum::extract::State as Shared;
 use booking::command::{FindOrders, ReportTemplate, SendTickets};
 use booking::contacts::Way;
 use booking::ids::{MailId, OrderId};
-use booking::keys::Scope;
 use booking::letters::showtime::Turn;
 use booking::letters::{Delivery, Letter, Mail};
 use booking::{Command, State};
@@ -265,7 +264,7 @@ pub(crate) async fn of_order(
     Id(id): Id<OrderId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let limit = query.limit()?;
@@ -281,7 +280,7 @@ pub(crate) async fn of_order(
     description = "To the order's current e-mail address. To correct the address, change the order first.",
     responses((status = 202, description = "The e-mail will be sent shortly")))]
 pub(crate) async fn send(Shared(app): Shared<App>, Id(order): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let command = Command::SendTickets(SendTickets { organization, order });
     accepted(&app.propose(&action, organization.0, command).await?)
 }

@@ -78,7 +78,7 @@ impl Wanted {
         let organization = if runs_cluster(caller) {
             asked
         } else {
-            let staff = caller.staff_of(&[Scope::Read, Scope::Sell])?;
+            let staff = caller.authorized()?;
             asked.map_or(Ok(()), |asked| staff.must_work_for(asked))?;
             Some(staff.organization)
         };
@@ -140,7 +140,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
     responses((status = 202, description = "It will be sent shortly")))]
 pub(crate) async fn retry(Shared(app): Shared<App>, Id(id): Id<MailId>, action: Action) -> Result<Reply, Problem> {
     if !runs_cluster(&action.caller) {
-        let organization = action.caller.staff(Scope::Sell)?.organization;
+        let organization = action.caller.authorized()?.organization;
         app.must_find(|state| state.mail(id).filter(|mail| mail.organization == Some(organization)).map(|_| ()))
             .await?;
     }

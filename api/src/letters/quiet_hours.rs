@@ -3,7 +3,6 @@
 use axum::extract::State as Shared;
 use booking::command::SetQuietHours;
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 use booking::letters::quiet::QuietHours;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
@@ -62,7 +61,7 @@ pub(crate) async fn read(
     Id(id): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.must_work_for(id)?;
+    reading.caller.authorized()?.must_work_for(id)?;
     reading.fresh(&app, Consistency::Linearizable).await?;
     let state = app.cluster.state();
     Ok(Reply::ok(&HoursJson::of(&state, id))?.at(state.index()).hashed())
@@ -78,7 +77,7 @@ pub(crate) async fn update(
     Id(id): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?.must_work_for(id)?;
+    action.caller.authorized()?.must_work_for(id)?;
     let body: HoursJson = action.json()?;
     let command = SetQuietHours { organization: id, hours: body.hours()? };
     let answer = app.propose(&action, id.0, Command::SetQuietHours(command)).await?;

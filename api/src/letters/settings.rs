@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::SetMessages;
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 use booking::rounds::Settings;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -39,7 +38,7 @@ pub(crate) async fn read(
     Id(id): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.must_work_for(id)?;
+    reading.caller.authorized()?.must_work_for(id)?;
     reading.fresh(&app, Consistency::Linearizable).await?;
     let state = app.cluster.state();
     let Settings { reminder_hours, doors_minutes, thanks } = state.message_settings(id);
@@ -55,7 +54,7 @@ pub(crate) async fn update(
     Id(organization): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?.must_work_for(organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     let body: SettingsJson = action.json()?;
     let SettingsJson { reminder_hours, doors_minutes, thanks } = body;
     let settings = Settings { reminder_hours, doors_minutes, thanks };

@@ -2,7 +2,6 @@
 
 use axum::extract::State as Shared;
 use booking::ids::OrderId;
-use booking::keys::Scope;
 use booking::merchants::disputes::{Dispute, DisputeState};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -62,7 +61,7 @@ struct DisputedJson {
         ("state" = Option<String>, Query, description = "`open`: only those with an undecided dispute")),
     responses((status = 200, description = "A page of orders", body = Page<DisputedJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let limit = query.limit()?;

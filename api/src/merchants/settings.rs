@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::{ChangeMerchant, MerchantChange};
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 use booking::merchants::{Account, Mode};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
@@ -158,7 +157,7 @@ fn pasted<'a>(pointer: &str, text: Option<&'a str>) -> Result<Option<&'a str>, P
 #[utoipa::path(get, path = "/api/v1/stripe", tag = "Organization", summary = "Get your Stripe settings",
     responses((status = 200, description = "The settings, without any key", body = SettingsJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff(Scope::Keys)?.organization;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Linearizable).await?;
     view(&app, organization)
 }
@@ -168,7 +167,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<R
         account needs both, and takes the new orders of its mode; earlier orders stay with their account.",
     request_body = KeysBody, responses((status = 200, description = "The settings", body = SettingsJson)))]
 pub(crate) async fn save_keys(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Keys)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let body: KeysBody = action.json()?;
     let (stripe, mode) = (gateway::of(&app)?, Mode::from(body.mode));
     let key = pasted("/secret_key", body.secret_key.as_deref())?;
@@ -199,7 +198,7 @@ pub(crate) async fn save_keys(Shared(app): Shared<App>, action: Action) -> Resul
     description = "Applies to new orders. Earlier orders are captured and refunded where they were paid.",
     request_body = ModeBody, responses((status = 200, description = "The settings", body = SettingsJson)))]
 pub(crate) async fn set_mode(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Keys)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let ModeBody { mode } = action.json()?;
     if mode.is_some() {
         gateway::of(&app)?;

@@ -1,7 +1,6 @@
 //! `/api/v1/stripe/test-payment`: tries an organization's test key, and says what worked. No order is involved.
 
 use axum::extract::State as Shared;
-use booking::keys::Scope;
 use booking::merchants::Mode;
 use booking::money::Money;
 use serde::{Deserialize, Serialize};
@@ -46,7 +45,7 @@ pub(crate) struct TrialJson {
     description = "Creates, cancels, captures and refunds payments with your test key. No money moves.",
     request_body = TrialBody, responses((status = 200, description = "What worked", body = TrialJson)))]
 pub(crate) async fn run(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Keys)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let TrialBody { amount: MoneyJson { amount, currency } } = action.json()?;
     let stripe = gateway::of(&app)?;
     if amount <= 0 {

@@ -22,7 +22,6 @@ use axum::extract::State as Shared;
 use booking::catalogue::{EventState, ShowtimeState};
 use booking::command::{ImportOrders, SendImported};
 use booking::ids::{OrderId, OrganizationId, ShowtimeId};
-use booking::keys::Scope;
 use booking::limits::IMPORTED_TICKETS_MAX;
 use booking::moving::Finding;
 use booking::orders::TicketPlace;
@@ -234,7 +233,7 @@ pub(crate) async fn create(
     Id(organization): Id<OrganizationId>,
     LargeAction(action): LargeAction,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Sell)?.must_work_for(organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     action.must_be_json()?;
     app.cluster.linearizable().await?;
     let (inner, body, first) = (app.clone(), action.body.clone(), app.mint(OrderId::mint));
@@ -280,7 +279,7 @@ pub(crate) async fn read(
     Id(organization): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.must_work_for(organization)?;
+    reading.caller.authorized()?.must_work_for(organization)?;
     reading.fresh(&app, Consistency::Linearizable).await?;
     let state = app.cluster.state();
     Ok(Reply::ok(&ImportsJson { untold: state.untold_buyers(organization) })?.at(state.index()))
@@ -295,7 +294,7 @@ pub(crate) async fn send(
     Id(organization): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Sell)?.must_work_for(organization)?;
+    action.caller.authorized()?.must_work_for(organization)?;
     action.no_body()?;
     app.cluster.linearizable().await?;
     if let Some(draft) = draft_with_orders(&app.cluster.state(), organization, app.now_ms()) {

@@ -15,10 +15,10 @@ use utoipa::IntoParams;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::path::{Parameter, ParameterIn};
 
+use super::answers;
 use super::search::{Found, Wanted};
 use super::sheet::Sheet;
 use super::view::{houses, state_name};
-use super::{answers, listing};
 use crate::app::App;
 use crate::books::names::paid_by;
 use crate::edge::LOG_INDEX;
@@ -198,7 +198,7 @@ impl IntoParams for Export {
             description = "For people: one line for each `order` (the default) or `ticket`")),
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
-    let organization = listing(&reading.caller)?;
+    let organization = reading.caller.authorized()?.organization;
     let mut query: ListQuery = reading.query()?;
     let sheet = Sheet::wanted(query.language.take().as_deref(), query.each.take().as_deref())?;
     let export = Export::of(app, organization, &query).await?;

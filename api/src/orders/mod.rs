@@ -26,7 +26,6 @@ use std::time::Duration;
 use axum::extract::State as Shared;
 use booking::command::{CancelOrder, Pay, PlaceOrder};
 use booking::ids::{HoldId, OrderId, OrganizationId, RefundId};
-use booking::keys::Scope;
 use booking::orders::Order;
 use booking::payments::OnlineState;
 use booking::{Command, State};
@@ -236,11 +235,6 @@ pub(crate) fn find(
     Ok((order, houses, state.index()))
 }
 
-/// The organization whose orders staff may list.
-pub(crate) fn listing(caller: &Caller) -> Result<OrganizationId, Problem> {
-    Ok(caller.staff_of(&[Scope::Read, Scope::Sell])?.organization)
-}
-
 #[utoipa::path(get, path = "/api/v1/orders", tag = "Holds and orders", summary = "List orders",
     description = "Your organization's orders. Filters ignore case and accents. A page may have fewer items than \
         `limit`; the list ends when `next_cursor` is null.",
@@ -257,7 +251,7 @@ pub(crate) fn listing(caller: &Caller) -> Result<OrganizationId, Problem> {
         ("sort" = Option<String>, Query, description = "`oldest` (the default) or `newest` first")),
     responses((status = 200, description = "A page of orders", body = Page<OrderJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = listing(&reading.caller)?;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (limit, after) = (query.limit()?, query.after::<OrderId>()?);

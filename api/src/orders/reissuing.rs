@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::ReissueTickets;
 use booking::ids::{OrderId, TicketId};
-use booking::keys::Scope;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -29,7 +28,7 @@ pub(crate) struct ReissueBody {
     description = "Their old codes no longer admit anybody.", request_body = ReissueBody,
     responses((status = 200, description = "The order", body = OrderJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, Id(order): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let ReissueBody { tickets } = action.json()?;
     let command = Command::ReissueTickets(ReissueTickets { organization, order, tickets });
     let answer = app.propose(&action, organization.0, command).await?;

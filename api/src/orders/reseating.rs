@@ -68,7 +68,7 @@ fn place(house: &House, nth: usize, body: &MoveBody) -> Result<TicketPlace, Prob
         change: `place_tier` is set if the new seat is in another price tier. Ticket codes stay valid.",
     request_body = ReseatBody, responses((status = 200, description = "The tickets", body = ReseatedJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let ReseatBody { moves } = action.json()?;
     let house = app.must_find(|s| House::of(s, id).filter(|h| h.showtime.organization == organization)).await?;
     let to = moves.iter().enumerate().map(|(nth, one)| -> Result<_, Problem> {

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use axum::extract::State as Shared;
 use booking::State;
 use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId};
-use booking::keys::Scope;
 use booking::money::Currency;
 use booking::orders::Order;
 use jiff::ToSpan as _;
@@ -127,7 +126,7 @@ impl Day {
         ("showtime" = Option<String>, Query, description = "Only of this showtime")),
     responses((status = 200, description = "Every day of the period", body = SalesJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let query: SalesQuery = reading.query()?;
     let mut days = query.days()?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Local)).await?;

@@ -3,7 +3,6 @@
 
 use axum::extract::State as Shared;
 use booking::ids::PlanId;
-use booking::keys::Scope;
 use booking::plan::{Area, Plan, Point, Row, Seat};
 use serde_json::Value;
 
@@ -106,10 +105,10 @@ pub(super) fn form(plan: &Plan) -> PlanForm {
     responses((status = 200, description = "The plan in the open format", body = Object)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<PlanId>, reading: Reading) -> Result<Reply, Problem> {
     reading.fresh(&app, Consistency::Local).await?;
-    let organization = reading.caller.organization_with(&[Scope::Read, Scope::Catalogue]);
+    let organization = reading.caller.authorized()?.organization;
     let (plan, index) = {
         let state = app.cluster.state();
-        let plan = visibility::plan(&state, &reading.caller, id).filter(|p| organization == Some(p.organization));
+        let plan = visibility::plan(&state, &reading.caller, id).filter(|p| p.organization == organization);
         (plan.ok_or_else(|| Kind::NotFound.problem())?.clone(), state.index())
     };
     // A large plan takes a while to write: not on a thread that serves.

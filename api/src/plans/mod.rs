@@ -35,7 +35,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::DeletePlan;
 use booking::ids::{OrganizationId, PlanId, VenueId};
-use booking::keys::Scope;
 use booking::plan::{Plan, attribute};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -196,7 +195,6 @@ pub(crate) async fn create(
     Id(venue): Id<VenueId>,
     LargeAction(action): LargeAction,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?;
     let query: ImportQuery = action.query()?;
     let csv = action.media_type().eq_ignore_ascii_case("text/csv");
     if !csv {
@@ -224,7 +222,6 @@ pub(crate) async fn generate(
     Id(venue): Id<VenueId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?;
     let query: ImportQuery = action.query()?;
     let hall: generate::HallBody = action.json()?;
     take(&app, &action, venue, query.preview, move || generate::read(&hall)).await
@@ -238,7 +235,7 @@ async fn take(
     preview: bool,
     read: impl FnOnce() -> Result<(Plan, Vec<String>), Problem> + Send + 'static,
 ) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.must_have_room()?;
     let id = app.mint(PlanId::mint);
     let read = move || {
@@ -297,7 +294,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<PlanId>, reading: 
     description = "Works only if no showtime uses it and no earlier order needs it to name its seats.",
     responses((status = 204, description = "Removed")))]
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<PlanId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let answer = app.propose(&action, organization.0, Command::DeletePlan(DeletePlan { organization, id })).await?;
     answer.accepted()?;

@@ -3,7 +3,6 @@
 use axum::extract::State as Shared;
 use booking::command::SetQueue;
 use booking::ids::ShowtimeId;
-use booking::keys::Scope;
 use booking::queues::{Line, Proof, Settings};
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
@@ -137,7 +136,7 @@ fn control(app: &App, state: &State, id: ShowtimeId) -> ControlJson {
     summary = "Get a queue's settings and figures",
     responses((status = 200, description = "Both", body = ControlJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, reading: Reading) -> Result<Reply, Problem> {
-    let staff = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?;
+    let staff = reading.caller.authorized()?;
     reading.fresh(&app, Consistency::Local).await?;
     let state = app.cluster.state();
     staff.must_work_for(state.showtime(id).ok_or_else(|| Kind::NotFound.problem())?.organization)?;
@@ -148,7 +147,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     summary = "Set up or steer a queue", request_body = SettingsJson,
     responses((status = 200, description = "Its settings and figures", body = ControlJson)))]
 pub(crate) async fn write(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let settings = action.json::<SettingsJson>()?.read();
     let set = SetQueue { organization, showtime: id, settings, seed: rand::random() };
     let answer = app.propose(&action, organization.0, Command::SetQueue(Box::new(set))).await?;

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::SetBriefing;
 use booking::ids::ShowtimeId;
-use booking::keys::Scope;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -28,7 +27,7 @@ struct BriefingJson {
     summary = "Get the briefing for door staff",
     responses((status = 200, description = "The briefing", body = BriefingJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, reading: Reading) -> Result<Reply, Problem> {
-    let staff = reading.caller.staff_of(&[Scope::Scan, Scope::Sell, Scope::Read])?;
+    let staff = reading.caller.authorized()?;
     reading.fresh(&app, Consistency::Local).await?;
     let state = app.cluster.state();
     staff.must_work_for(state.showtime(id).ok_or_else(|| Kind::NotFound.problem())?.organization)?;
@@ -40,7 +39,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     summary = "Replace the briefing for door staff", request_body = BriefingJson,
     responses((status = 200, description = "The briefing", body = BriefingJson)))]
 pub(crate) async fn write(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let text: Box<str> = action.json::<BriefingJson>()?.text.trim().into();
     let set = SetBriefing { organization, showtime: id, text: text.clone() };
     let answer = app.propose(&action, organization.0, Command::SetBriefing(set)).await?;

@@ -10,7 +10,6 @@ use booking::catalogue::{Showtime, ShowtimeDetails};
 use booking::command::UpdateShowtime;
 use booking::ids::{PlanId, ShowtimeId};
 use booking::inventory::{Inventory, PlaceState};
-use booking::keys::Scope;
 use booking::plan::Plan;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
@@ -159,7 +158,7 @@ fn details(state: &State, showtime: &Showtime, id: PlanId) -> Result<(ShowtimeDe
         load the plan again. With `dry_run`, nothing is changed.", request_body = MoveBody,
     responses((status = 200, description = "The showtime; with `dry_run`, what would change", body = MovedJson)))]
 pub(crate) async fn change(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let body: MoveBody = action.json()?;
     app.cluster.linearizable().await?;
     let mine = |s: &State| s.showtime(id).filter(|s| s.organization == organization).cloned();

@@ -3,7 +3,6 @@
 use axum::extract::State as Shared;
 use booking::command::RefundShowtime;
 use booking::ids::ShowtimeId;
-use booking::keys::Scope;
 use booking::refunds::RefundState;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
@@ -91,7 +90,7 @@ fn view(state: &State, id: ShowtimeId) -> Option<RefundsJson> {
         itself if nodes fail. Call it again when it is done to refund orders that were paid at the last moment.",
     request_body = RefundsBody, responses((status = 201, description = "Progress of the refunds", body = RefundsJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let body: RefundsBody = action.json()?;
     let (showtime, keeps_fees, reason) = (id, body.keep_fees, body.reason);
     let command = Command::RefundShowtime(RefundShowtime { organization, showtime, keeps_fees, reason });
@@ -105,7 +104,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
     summary = "Get the progress of a showtime's refunds",
     responses((status = 200, description = "Progress of the refunds", body = RefundsJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff(Scope::Sell)?.organization;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Linearizable).await?;
     let state = app.cluster.state();
     let mine = state.showtime(id).is_some_and(|showtime| showtime.organization == organization);

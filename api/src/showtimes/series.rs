@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use axum::extract::State as Shared;
 use booking::command::{CreateShowtimes, ShowtimeTimes};
 use booking::ids::{EventId, ShowtimeId};
-use booking::keys::Scope;
 use booking::{Command, limits};
 use jiff::civil::{Date, DateTime, Time as WallTime, Weekday};
 use jiff::tz::{AmbiguousOffset, TimeZone};
@@ -253,7 +252,7 @@ fn common(members: &Map<String, Value>) -> Result<ShowtimeBody, Problem> {
     responses((status = 201, description = "The showtimes", body = SeriesJson),
         (status = 200, description = "With `preview=true`: what would be created", body = SeriesJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, Id(event): Id<EventId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.must_have_room()?;
     let query: SeriesQuery = action.query()?;
     let body: SeriesBody = action.json()?;

@@ -9,7 +9,6 @@ use super::{TicketJson, may_enter, sign, signing_key, view};
 use crate::app::App;
 use crate::lists::ListQuery;
 use crate::orders::csv::{Export, cells};
-use crate::orders::listing;
 use crate::orders::view::{houses, state_name};
 use crate::problem::Problem;
 use crate::reading::Reading;
@@ -52,7 +51,7 @@ fn line(order: &Order, ticket: &Ticket, title: &str, json: &TicketJson) -> Strin
     params(Export),
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
-    let organization = listing(&reading.caller)?;
+    let organization = reading.caller.authorized()?.organization;
     let query: ListQuery = reading.query()?;
     let export = Export::of(app, organization, &query).await?;
     let (wanted, place, caller) = (export.wanted.clone(), query.place, reading.caller);

@@ -7,7 +7,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use booking::Command;
 use booking::command::RotateTicketKey;
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -77,7 +76,7 @@ pub(crate) async fn create(
     Id(id): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Keys)?.must_work_for(id)?;
+    action.caller.authorized()?.must_work_for(id)?;
     let command = Command::RotateTicketKey(RotateTicketKey { organization: id });
     let answer = app.propose(&action, id.0, command).await?;
     if let Err(rejection) = &answer.outcome {

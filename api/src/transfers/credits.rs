@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::bank::credits::{Credit, Status};
 use booking::command::{DecideCredit, Decision, RecordCredit};
 use booking::ids::{CreditId, OrderId};
-use booking::keys::Scope;
 use booking::orders::OrderState;
 use booking::{Command, State};
 use raft::Answer;
@@ -136,7 +135,7 @@ pub(crate) struct BankCreditBody {
     description = "It is recognised in a later statement, and does not count again.",
     request_body = BankCreditBody, responses((status = 201, description = "The credit", body = CreditJson)))]
 pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let BankCreditBody { order, amount } = action.json()?;
     let record = RecordCredit { id: app.mint(CreditId::mint), organization, order, amount };
     let answer = app.propose(&action, organization.0, Command::RecordCredit(Box::new(record))).await?;
@@ -164,7 +163,7 @@ pub(crate) async fn decide(
     Id(credit): Id<CreditId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let BankDecisionBody { order, ignore, returned } = action.json()?;
     let decision = match (order, ignore, returned) {
         (Some(order), None, None) => Decision::Assign(order),

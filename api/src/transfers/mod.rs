@@ -7,7 +7,6 @@ pub(crate) mod statements;
 use axum::extract::State as Shared;
 use booking::bank::BankAccount;
 use booking::command::SetBankAccount;
-use booking::keys::Scope;
 use booking::money::{Currency, Money};
 use booking::orders::Order;
 use booking::{Command, State};
@@ -83,7 +82,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<R
 #[utoipa::path(put, path = "/api/v1/bank-account", tag = "Desk and books", summary = "Change the bank account",
     request_body = AccountJson, responses((status = 200, description = "The account", body = AccountJson)))]
 pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let account = action.json::<AccountJson>()?.account()?;
     let shown = AccountJson::of(Some(&account));
     let command = Command::SetBankAccount(Box::new(SetBankAccount { organization, account }));

@@ -6,7 +6,6 @@ use booking::Command;
 use booking::bank::credits::Payer;
 use booking::command::{Booked, ImportCredits};
 use booking::ids::{CreditId, OrganizationId};
-use booking::keys::Scope;
 use booking::limits;
 use booking::money::{Currency, Money};
 use jiff::civil::Date;
@@ -103,7 +102,7 @@ pub(crate) async fn import(
     Shared(app): Shared<App>,
     LargeAction(action): LargeAction<{ bank::BYTES_MAX }>,
 ) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.mark()?;
     let currency = app.cluster.state().bank_account(organization).map_or(Currency::EUR, |account| account.currency);
     let file = action.body.clone();

@@ -5,7 +5,6 @@ use axum::extract::State as Shared;
 use booking::catalogue::notes::VenueNotes;
 use booking::command::SetVenueNotes;
 use booking::ids::VenueId;
-use booking::keys::Scope;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -62,7 +61,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<VenueId>, reading:
     description = "Shown on event pages, orders and tickets, and in e-mails.", request_body = NotesJson,
     responses((status = 200, description = "The notes", body = NotesJson)))]
 pub(crate) async fn write(Shared(app): Shared<App>, Id(venue): Id<VenueId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let notes = action.json::<NotesJson>()?.read();
     let VenueNotes { entrance, travel, access } = notes.clone();
     let set = SetVenueNotes { organization, venue, notes };

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::catalogue::views::View;
 use booking::command::SetVenueViews;
 use booking::ids::VenueId;
-use booking::keys::Scope;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -60,7 +59,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<VenueId>, reading:
     summary = "Replace the views from a venue's sections", description = "Buyers see them when they choose seats.",
     request_body = ViewsJson, responses((status = 200, description = "The views", body = ViewsJson)))]
 pub(crate) async fn write(Shared(app): Shared<App>, Id(venue): Id<VenueId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let view = |view: ViewJson| View { section: view.section.trim().into(), image: view.picture.shown() };
     let views: Vec<View> = action.json::<ViewsJson>()?.views.into_iter().map(view).collect();
     let set = SetVenueViews { organization, venue, views: views.clone() };

@@ -6,7 +6,6 @@ use booking::catalogue::Showtime;
 use booking::command::InviteWaiting;
 use booking::ids::{EntryId, ShowtimeId};
 use booking::inventory::PlaceState;
-use booking::keys::Scope;
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -141,7 +140,7 @@ pub(crate) async fn invite(
     Id(from): Id<ShowtimeId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     let InviteBody { showtime: to, until } = action.json()?;
     let invite = InviteWaiting { organization, from, to, until_ms: until.0 };
     let answer = app.propose(&action, organization.0, Command::InviteWaiting(invite)).await?;

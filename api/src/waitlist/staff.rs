@@ -7,7 +7,6 @@ use std::fmt::Write as _;
 use axum::extract::State as Shared;
 use booking::command::{OfferSeats, SetWaitlist};
 use booking::ids::{EntryId, ShowtimeId};
-use booking::keys::Scope;
 use booking::waitlist::{Entry, EntryState, WaitlistSettings};
 use booking::{Command, State};
 use serde::{Deserialize, Serialize};
@@ -120,7 +119,7 @@ fn in_line(state: &State, showtime: ShowtimeId) -> impl Iterator<Item = &Entry> 
 
 /// 404 unless the showtime is the organization's of whoever reads.
 pub(super) fn must_be_ours(state: &State, reading: &Reading, id: ShowtimeId) -> Result<(), Problem> {
-    let organization = reading.caller.staff_of(&[Scope::Read, Scope::Sell])?.organization;
+    let organization = reading.caller.authorized()?.organization;
     let ours = state.showtime(id).is_some_and(|showtime| showtime.organization == organization);
     if ours { Ok(()) } else { Err(Kind::NotFound.problem()) }
 }
@@ -140,7 +139,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     summary = "Update a waitlist's settings", description = "JSON merge patch.", request_body = SettingsJson,
     responses((status = 200, description = "The waitlist", body = WaitlistJson)))]
 pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Catalogue)?.organization;
+    let organization = action.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let now = app.must_find(|state| {
         state.showtime(id).filter(|showtime| showtime.organization == organization)?;
@@ -221,7 +220,7 @@ pub(crate) async fn export(
     description = "From free or reserved seats. 409 if none of them match the entry.",
     responses((status = 200, description = "The waitlist entry", body = EntryJson)))]
 pub(crate) async fn offer(Shared(app): Shared<App>, Id(entry): Id<EntryId>, action: Action) -> Result<Reply, Problem> {
-    let organization = action.caller.staff(Scope::Sell)?.organization;
+    let organization = action.caller.authorized()?.organization;
     action.no_body()?;
     let command = Command::OfferSeats(OfferSeats { organization, entry });
     let answer = app.propose(&action, organization.0, command).await?;

@@ -4,7 +4,6 @@ use axum::extract::State as Shared;
 use booking::Command;
 use booking::command::{ChangeWallet, WalletChange};
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 use booking::wallets::{Platform, WalletId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -95,7 +94,7 @@ fn view(app: &App, organization: OrganizationId) -> Result<Reply, Problem> {
 }
 
 fn wallet_of(action: &Action, platform: Platform) -> Result<WalletId, Problem> {
-    Ok(WalletId { organization: action.caller.staff(Scope::Keys)?.organization, platform })
+    Ok(WalletId { organization: action.caller.authorized()?.organization, platform })
 }
 
 async fn change(app: &App, action: &Action, id: WalletId, change: WalletChange) -> Result<Reply, Problem> {
@@ -109,7 +108,7 @@ async fn change(app: &App, action: &Action, id: WalletId, change: WalletChange) 
 #[utoipa::path(get, path = "/api/v1/wallets", tag = "Organization", summary = "Get your wallet settings",
     responses((status = 200, description = "The settings, without any key", body = WalletsJson)))]
 pub(crate) async fn read(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let organization = reading.caller.staff(Scope::Keys)?.organization;
+    let organization = reading.caller.authorized()?.organization;
     reading.fresh(&app, Consistency::Linearizable).await?;
     view(&app, organization)
 }

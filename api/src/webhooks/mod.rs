@@ -126,9 +126,9 @@ fn view(state: &State, webhook: &Webhook) -> WebhookJson {
     }
 }
 
-/// The caller's organization. A webhook is sent orders, so whoever manages one must be allowed to read them.
+/// The caller's organization. A webhook is sent orders, so besides the route's scope the caller needs one that reads
+/// them.
 fn organization(caller: &Caller) -> Result<OrganizationId, Problem> {
-    caller.staff(Scope::Keys)?;
     Ok(caller.staff_of(&[Scope::Read, Scope::Sell])?.organization)
 }
 

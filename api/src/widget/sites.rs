@@ -5,7 +5,6 @@ use std::net::{Ipv4Addr, Ipv6Addr};
 use axum::extract::State as Shared;
 use booking::command::SetSites;
 use booking::ids::OrganizationId;
-use booking::keys::Scope;
 use booking::{Command, limits};
 use idna::uts46::{AsciiDenyList, DnsLength, Hyphens, Uts46};
 use serde::{Deserialize, Serialize};
@@ -78,7 +77,7 @@ pub(crate) async fn read(
     Id(id): Id<OrganizationId>,
     reading: Reading,
 ) -> Result<Reply, Problem> {
-    reading.caller.staff_of(&[Scope::Read, Scope::Catalogue])?.must_work_for(id)?;
+    reading.caller.authorized()?.must_work_for(id)?;
     reading.fresh(&app, Consistency::Linearizable).await?;
     let state = app.cluster.state();
     Ok(Reply::ok(&SitesJson { origins: state.sites(id).to_vec() })?.at(state.index()).hashed())
@@ -95,7 +94,7 @@ pub(crate) async fn replace(
     Id(id): Id<OrganizationId>,
     action: Action,
 ) -> Result<Reply, Problem> {
-    action.caller.staff(Scope::Catalogue)?.must_work_for(id)?;
+    action.caller.authorized()?.must_work_for(id)?;
     let origins = action.json::<SitesJson>()?.normalised()?;
     let command = SetSites { organization: id, origins: origins.clone().into() };
     let answer = app.propose(&action, id.0, Command::SetSites(command)).await?;

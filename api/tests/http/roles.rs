@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use booking::keys::Scope;
 use serde_json::{Value, json};
 
 use crate::accounts::{Browser, invited, register};
@@ -165,6 +166,49 @@ async fn every_route_lets_in_whom_the_table_says() {
     assert!(operations.len() > 110 && asked_of.len() >= 8, "{} {asked_of:?}", operations.len());
 }
 
+/// Roles bundle scopes, so this asks with one key for each scope, and with one that has all but the route's.
+#[tokio::test]
+async fn every_route_enforces_the_scopes_in_its_row() {
+    let node = Node::start().await;
+    let organization = node.staff("GET", "/api/v1/organizations", &Value::Null).await.expect(200);
+    let organization = id(&organization["items"][0]);
+    let document = node.buyer("GET", "/api/v1/openapi.json", &Value::Null).await.expect(200);
+    let operations = operations(&document);
+    let all: BTreeSet<String> = Scope::NAMES.iter().map(|(_, name)| (*name).to_owned()).collect();
+    let mut keys = BTreeMap::new();
+    let (mut wrong, mut refusals) = (Vec::new(), 0);
+    for Operation { method, path, asked } in &operations {
+        let mut tried: Vec<BTreeSet<String>> = all.iter().map(|scope| BTreeSet::from([scope.clone()])).collect();
+        let required = if let Asked::One(required) = asked { Some(required) } else { None };
+        tried.extend(required.map(|required| &all - required).filter(|others| !others.is_empty()));
+        let address = fill(&path.replace("{organization}", &organization));
+        for scopes in tried {
+            if !keys.contains_key(&scopes) {
+                let key = node.staff("POST", "/api/v1/keys", &json!({"name": "test", "scopes": scopes})).await;
+                keys.insert(scopes.clone(), key.expect(201)["secret"].as_str().unwrap().to_owned());
+            }
+            let answer = node.with(&keys[&scopes], method, &address, &Value::Null).await;
+            let missing = (answer.status == 403).then(|| answer.json()["scope"].as_str().map(str::to_owned)).flatten();
+            let is_right = match required {
+                Some(required) if required.is_disjoint(&scopes) => {
+                    refusals += 1;
+                    missing.is_some_and(|scope| required.contains(&scope))
+                }
+                // Webhooks are sent orders, so they also need a scope that reads those.
+                Some(_) if path.starts_with("/api/v1/webhooks") && missing.as_deref() == Some("read") => true,
+                Some(_) => !matches!(answer.status.as_u16(), 401 | 403 | 500),
+                // A handler that relies on a scope which its row does not require answers 500.
+                None => answer.status != 500,
+            };
+            if !is_right {
+                wrong.push(format!("{method} {path} with {scopes:?}: {}, but it asks for {asked:?}", answer.status));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(refusals > 1_000, "only {refusals} requests lacked a scope");
+}
+
 /// Ids of nothing in place of those that are left.
 fn fill(path: &str) -> String {
     let kinds = [
@@ -187,9 +231,17 @@ fn fill(path: &str) -> String {
         ("{grant}", "gra"),
         ("{mail}", "mal"),
         ("{message}", "msg"),
+        ("{passkey}", "psk"),
+        ("{entry}", "wle"),
+        ("{till}", "til"),
+        ("{gift}", "gft"),
+        ("{credit}", "crd"),
+        ("{change}", "chg"),
+        ("{webhook}", "whk"),
     ];
     let filled = kinds.iter().fold(path.to_owned(), |path, (name, prefix)| {
         path.replace(name, &format!("{prefix}_00000000000000000000000009"))
     });
-    filled.replace("{node}", "9").replace("{file}", "none.png").replace("{code}", "conflict")
+    let filled = filled.replace("{node}", "9").replace("{invoice}", "9");
+    filled.replace("{file}", "none.png").replace("{code}", "conflict")
 }
