@@ -1,5 +1,6 @@
 //! Over real connections: keep-alive, pipelines, bad bytes, slow senders, the end.
 
+use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::time::Duration;
 
@@ -7,7 +8,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::oneshot;
 
-use crate::support::{Node, SECRET, cluster};
+use crate::support::{SECRET, cluster};
 
 const WITHIN: Duration = Duration::from_secs(10);
 
@@ -75,12 +76,16 @@ async fn further_connections_wait_for_a_place() {
     let (mut first, _stop) = serve(|c| c.connections_max = 1).await;
     let mut second = TcpStream::connect(first.peer_addr().unwrap()).await.unwrap();
     let ask = b"GET /healthz HTTP/1.1\r\nhost: a\r\n\r\n";
-    first.write_all(ask).await.unwrap();
-    read_until(&mut first, "\"alive\"", 1).await;
     second.write_all(ask).await.unwrap();
+    // The server runs on this test's thread, so each round trip gives it a turn to serve the second connection too.
+    for _ in 0..20 {
+        first.write_all(ask).await.unwrap();
+        read_until(&mut first, "\"alive\"", 1).await;
+    }
+    let early = second.try_read(&mut [0; 64]).map_err(|error| error.kind());
+    assert_eq!(early, Err(ErrorKind::WouldBlock), "the second connection was served beyond the limit");
     drop(first);
     read_until(&mut second, "\"alive\"", 1).await;
-    drop(Node::start().await);
 }
 
 #[tokio::test]
