@@ -77,7 +77,7 @@ pub(crate) struct BrandJson {
 }
 
 /// Red, green and blue from `#rrggbb`.
-fn colour(text: &str) -> Option<[u8; 3]> {
+pub fn colour(text: &str) -> Option<[u8; 3]> {
     let digits =
         text.strip_prefix('#').filter(|rest| rest.len() == 6 && rest.bytes().all(|b| b.is_ascii_hexdigit()))?;
     let [_, red, green, blue] = u32::from_str_radix(digits, 16).ok()?.to_be_bytes();
@@ -170,17 +170,4 @@ pub(crate) async fn update(
     app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;
     let reply = view(&app, &app.cluster.state(), id).ok_or_else(|| Kind::Internal.problem())??;
     Ok(reply.answered(&answer))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn colours_are_read_in_one_form() {
-        assert_eq!(colour("#B3202e"), Some([0xb3, 0x20, 0x2e]));
-        for wrong in ["", "#", "b3202e", "#b3202", "#b3202e0", "#+3202e", "red", "#é202e"] {
-            assert_eq!(colour(wrong), None, "{wrong}");
-        }
-    }
 }

@@ -96,18 +96,18 @@ struct Loaded {
 }
 
 /// The certificate that clients are shown now.
-pub(crate) struct Certificate {
+pub struct Certificate {
     files: TlsFiles,
     current: Mutex<Loaded>,
 }
 
 impl Certificate {
-    pub(crate) fn read(files: TlsFiles) -> Result<Self, Error> {
+    pub fn read(files: TlsFiles) -> Result<Self, Error> {
         Ok(Self { current: Mutex::new(files.read()?), files })
     }
 
     /// What a new connection is accepted with.
-    pub(crate) fn acceptor(&self) -> TlsAcceptor {
+    pub fn acceptor(&self) -> TlsAcceptor {
         self.current.lock().unwrap_or_else(PoisonError::into_inner).acceptor.clone()
     }
 
@@ -117,7 +117,7 @@ impl Certificate {
     }
 
     /// Reads the files anew. If they cannot be used, all stays as it is.
-    fn renew(&self) -> Result<(), Error> {
+    pub fn renew(&self) -> Result<(), Error> {
         let new = self.files.read()?;
         *self.current.lock().unwrap_or_else(PoisonError::into_inner) = new;
         Ok(())
@@ -139,33 +139,5 @@ pub(crate) async fn keep(app: &App) -> std::convert::Infallible {
             Ok(()) => tracing::info!("new connections use the new certificate"),
             Err(error) => tracing::error!(%error, "the new certificate cannot be used, so the old one stays in use"),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn files_that_cannot_be_used_change_nothing() {
-        let folder = tempfile::tempdir().unwrap();
-        let files = TlsFiles { cert: folder.path().join("cert.pem"), key: folder.path().join("key.pem") };
-        let make = || rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
-        let (one, other) = (make(), make());
-        fs::write(&files.cert, one.cert.pem()).unwrap();
-        assert!(files.check().is_err(), "there is no key yet");
-        fs::write(&files.key, one.signing_key.serialize_pem()).unwrap();
-        let certificate = Certificate::read(files.clone()).unwrap();
-        let shown = || Arc::as_ptr(certificate.acceptor().config());
-        let before = shown();
-        for broken in [other.cert.pem(), "nonsense".to_owned(), String::new()] {
-            fs::write(&files.cert, broken).unwrap();
-            assert!(certificate.renew().is_err());
-            assert_eq!(shown(), before);
-        }
-        fs::write(&files.cert, other.cert.pem()).unwrap();
-        fs::write(&files.key, other.signing_key.serialize_pem()).unwrap();
-        certificate.renew().unwrap();
-        assert_ne!(shown(), before);
     }
 }

@@ -22,7 +22,7 @@ const QUICKLY: Compression = Compression::new(3);
 pub(crate) struct Packed(pub(crate) Bytes);
 
 /// Whether `Accept-Encoding` takes an encoding by its name.
-pub(crate) fn takes(headers: &HeaderMap, encoding: &str) -> bool {
+pub fn takes(headers: &HeaderMap, encoding: &str) -> bool {
     let given = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|v| v.to_str().ok());
     given.flat_map(|v| v.split(',')).any(|part| {
         let mut of = part.split(';').map(str::trim);
@@ -51,7 +51,7 @@ fn is_text(response: &Response) -> bool {
 
 /// Packs an answer if it is large and the reader takes it. One that the reader has already is left as it is, under the headers
 /// that it would have.
-pub(crate) async fn pack(response: &mut Response, takes_gzip: bool, has_it: bool) {
+pub async fn pack(response: &mut Response, takes_gzip: bool, has_it: bool) {
     let size = response.body().size_hint().exact().unwrap_or_default();
     let ready = response.extensions_mut().remove::<Packed>();
     let fits = ready.is_some() || (PACKED_FROM..=PACKED_TO).contains(&size);
@@ -83,47 +83,5 @@ pub(crate) async fn pack(response: &mut Response, takes_gzip: bool, has_it: bool
         headers.get(header::ETAG).and_then(|tag| HeaderValue::try_from(format!("W/{}", tag.to_str().ok()?)).ok());
     if let Some(weak) = weak {
         headers.insert(header::ETAG, weak);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::io::Read as _;
-
-    use super::*;
-
-    fn json(bytes: usize) -> Response {
-        let mut response = Response::new(Body::from(vec![b' '; bytes]));
-        response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
-        response.headers_mut().insert(header::ETAG, HeaderValue::from_static("\"1\""));
-        response
-    }
-
-    #[tokio::test]
-    async fn large_answers_are_packed_and_small_ones_are_not() {
-        let mut small = json(2_000);
-        pack(&mut small, true, false).await;
-        assert!(!small.headers().contains_key("content-encoding") && !small.headers().contains_key("vary"));
-        let mut plain = json(20_000);
-        pack(&mut plain, false, false).await;
-        assert!(!plain.headers().contains_key("content-encoding"));
-        assert_eq!(
-            (&plain.headers()["vary"], &plain.headers()["etag"]),
-            (&"accept-encoding".parse().unwrap(), &"\"1\"".parse().unwrap())
-        );
-        let mut large = json(20_000);
-        pack(&mut large, true, false).await;
-        assert_eq!(large.headers()["etag"], "W/\"1\"");
-        let body = axum::body::to_bytes(large.into_body(), 1_000).await.unwrap();
-        let mut whole = Vec::new();
-        flate2::read::GzDecoder::new(&body[..]).read_to_end(&mut whole).unwrap();
-        assert_eq!(whole, vec![b' '; 20_000]);
-    }
-
-    #[test]
-    fn encodings_are_taken_by_name() {
-        let of = |text| HeaderMap::from_iter([(header::ACCEPT_ENCODING, HeaderValue::from_static(text))]);
-        assert!(takes(&of("br;q=1.0, GZIP ; q=0.5"), "gzip"));
-        assert!(!takes(&of("gzip;q=0, br"), "gzip") && !takes(&HeaderMap::new(), "gzip"));
     }
 }

@@ -27,7 +27,7 @@ fn ours(said: &str) -> &str {
 }
 
 /// The version that `If-Match` names; none if there is no such header, or any version will do.
-pub(crate) fn expected(headers: &HeaderMap) -> Result<Option<u64>, Problem> {
+pub fn expected(headers: &HeaderMap) -> Result<Option<u64>, Problem> {
     if !headers.contains_key(header::IF_MATCH) || listed(headers, &header::IF_MATCH).any(|tag| tag == "*") {
         return Ok(None);
     }
@@ -39,42 +39,8 @@ pub(crate) fn expected(headers: &HeaderMap) -> Result<Option<u64>, Problem> {
 }
 
 /// Whether `If-None-Match` lists the tag.
-pub(crate) fn has(headers: &HeaderMap, etag: &str) -> bool {
+pub fn has(headers: &HeaderMap, etag: &str) -> bool {
     let Some(etag) = said(etag) else { return false };
     listed(headers, &header::IF_NONE_MATCH)
         .any(|tag| tag == "*" || said(tag).is_some_and(|said| said == etag || ours(said) == etag))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn given(name: &HeaderName, values: &[&'static str]) -> HeaderMap {
-        values.iter().map(|value| (name.clone(), HeaderValue::from_static(value))).collect()
-    }
-
-    #[test]
-    fn a_version_is_known_again_however_its_tag_comes_back() {
-        let version = |values: &[&'static str]| expected(&given(&header::IF_MATCH, values)).map_err(|p| p.kind());
-        for tag in ["\"7\"", "W/\"7\"", "\"7-gzip\"", "W/\"7-gzip\"", "\"7-br\"", "\"7.staff\"", "W/\"7.b1-gunzip\""] {
-            assert_eq!(version(&[tag]), Ok(Some(7)), "{tag}");
-        }
-        assert_eq!(version(&["\"6\", W/\"7\"", "\"x\""]), Ok(Some(7)));
-        assert_eq!((version(&[]), version(&["*"])), (Ok(None), Ok(None)));
-        for none in ["", "7", "\"\"", "\"x\"", "\"7-x\"", "w/\"7\"", "\"-gzip\"", "\"7"] {
-            assert_eq!(version(&[none]), Err(Kind::PreconditionFailed), "{none}");
-        }
-    }
-
-    #[test]
-    fn what_a_reader_has_is_known_again_however_its_tag_comes_back() {
-        let has = |values: &[&'static str], etag| has(&given(&header::IF_NONE_MATCH, values), etag);
-        for tag in ["\"a-j\"", "W/\"a-j\"", "\"a-j-gzip\"", "\"b\", W/\"a-j-br\"", "*"] {
-            assert!(has(&[tag], "\"a-j\""), "{tag}");
-        }
-        assert!(has(&["\"b\"", "\"a\""], "\"a\""));
-        for other in ["\"a\"", "a-j", "\"a-p\"", "\"a-j-x\""] {
-            assert!(!has(&[other], "\"a-j\""), "{other}");
-        }
-    }
 }

@@ -1,8 +1,7 @@
 //! What the interface says of itself: the OpenAPI document, its rendered page, the pages of problems, and a plain page
 //! at `/` where the web UI was not built. Deliberately not here: descriptions of routes, which stand with their code.
 //!
-//! `operations` and `schemas` complete what utoipa writes, `shared` writes once what repeats; `released` and `compatible`
-//! compare the document with those of released versions.
+//! `operations` and `schemas` complete what utoipa writes, `shared` writes once what repeats.
 
 use std::sync::LazyLock;
 
@@ -19,13 +18,9 @@ use crate::reading::Id;
 use crate::reply::Reply;
 use crate::routes::ROUTES;
 
-#[cfg(test)]
-mod compatible;
 mod operations;
-#[cfg(test)]
-mod released;
-mod schemas;
-mod shared;
+pub(crate) mod schemas;
+pub(crate) mod shared;
 
 const HTML: &str = "text/html; charset=utf-8";
 /// A page runs and asks for what this node serves, and nothing else; it is in nobody's frame and sends no form.
@@ -52,7 +47,7 @@ const STYLE: &str = include_str!("pages/style.css");
 struct Document;
 
 /// The document, written when it is first asked for.
-pub(crate) fn openapi() -> Bytes {
+pub fn openapi() -> Bytes {
     static WRITTEN: LazyLock<Bytes> = LazyLock::new(|| Bytes::from(write().to_string()));
     WRITTEN.clone()
 }
@@ -136,42 +131,4 @@ pub(crate) async fn problem(Id(code): Id<String>) -> Result<Page, Problem> {
         meaning = row.meaning,
         remedy = row.remedy,
     )))
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeSet;
-
-    use super::*;
-
-    #[test]
-    fn the_document_has_every_route_and_no_other() {
-        let document: Value = serde_json::from_slice(&openapi()).unwrap();
-        let mut documented = BTreeSet::new();
-        for (path, methods) in document["paths"].as_object().unwrap() {
-            for method in methods.as_object().unwrap().keys() {
-                documented.insert((method.to_uppercase(), path.clone()));
-            }
-        }
-        let routed = ROUTES.iter().map(|route| (route.method.to_string(), route.path.clone())).collect();
-        assert_eq!(documented, routed);
-    }
-
-    #[test]
-    fn every_operation_has_an_id_of_its_own_and_every_reference_leads_somewhere() {
-        let text = openapi();
-        let document: Value = serde_json::from_slice(&text).unwrap();
-        assert_eq!(document["openapi"], "3.1.0");
-        let operations =
-            || document["paths"].as_object().unwrap().values().flat_map(|m| m.as_object().unwrap().values());
-        let ids: BTreeSet<&str> = operations().map(|o| o["operationId"].as_str().unwrap()).collect();
-        assert_eq!(ids.len(), operations().count());
-        let mut written_out = document.clone();
-        schemas::write_out(&mut written_out, false);
-        assert_eq!(written_out, document, "a part that takes no further members would refuse the rest");
-        let text = std::str::from_utf8(&text).unwrap();
-        for reference in text.split("\"$ref\":\"#").skip(1).map(|rest| rest.split('"').next().unwrap()) {
-            assert!(document.pointer(reference).is_some(), "{reference}");
-        }
-    }
 }

@@ -40,6 +40,7 @@
 //! | `widget/` | the sites that may embed the widget, and what their pages may read |
 //! | `docs` `error` | the OpenAPI document and the pages; why the edge cannot be served |
 //! | `fuzz` | requests, sockets, plans and tokens, for `tests/fuzz` |
+//! | `internals` | what the unit tests in `tests/http/unit` call |
 
 mod accounts;
 mod action;
@@ -71,6 +72,8 @@ mod hex;
 mod holds;
 mod idempotency;
 mod images;
+#[doc(hidden)]
+pub mod internals;
 mod issuer;
 mod keys;
 mod letters;

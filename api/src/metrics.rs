@@ -45,7 +45,7 @@ macro_rules! classes {
         /// A class of requests: what the label `route` tells apart, and limits bound. The route table has each route's.
         #[expect(clippy::doc_markdown, reason = "the label is the best description")]
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-        pub(crate) enum Class { $(#[doc = $name] $class,)* }
+        pub enum Class { $(#[doc = $name] $class,)* }
         impl Class {
             const ALL: &[(Self, &'static str)] = &[$((Self::$class, $name),)*];
         }

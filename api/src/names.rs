@@ -11,7 +11,7 @@ use search::names::key;
 
 /// A voucher's code in the capitals that codes have, also from a keyboard whose `i` has others. What can be no code stays as it
 /// was typed, for the refusal.
-pub(crate) fn code(typed: &str) -> Box<str> {
+pub fn code(typed: &str) -> Box<str> {
     let code = key(typed).to_ascii_uppercase();
     if code.is_ascii() { code.into() } else { typed.trim().into() }
 }
@@ -62,18 +62,4 @@ pub(crate) fn settle(details: &mut ShowtimeDetails, plan: &Plan) -> Vec<String> 
         tier.categories = settled;
     }
     warnings
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_code_is_one_on_every_keyboard() {
-        for typed in ["yaz-indirim10", "YAZ-İNDİRİM10", "YAZ-INDIRIM10", "yaz-ındırım10", " Yaz-i\u{307}ndirim10\u{a0}"]
-        {
-            assert_eq!(&*code(typed), "YAZ-INDIRIM10", "{typed}");
-        }
-        assert_eq!(&*code(" Büro "), "Büro");
-    }
 }

@@ -16,7 +16,7 @@ pub(crate) fn merge<T: Serialize + DeserializeOwned>(action: &Action, current: &
     patched(current, Value::Object(patch))
 }
 
-fn patched<T: Serialize + DeserializeOwned>(current: &T, patch: Value) -> Result<T, Problem> {
+pub fn patched<T: Serialize + DeserializeOwned>(current: &T, patch: Value) -> Result<T, Problem> {
     let mut cleared = Vec::new();
     clears(&patch, "", &mut cleared);
     let mut whole = serde_json::to_value(current).map_err(|_| Kind::Internal.problem())?;
@@ -46,7 +46,7 @@ pub(crate) fn given<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> 
     T::deserialize(from).map(Some)
 }
 
-fn lay_over(target: &mut Value, patch: Value) {
+pub fn lay_over(target: &mut Value, patch: Value) {
     let Value::Object(patch) = patch else {
         *target = patch;
         return;
@@ -60,69 +60,6 @@ fn lay_over(target: &mut Value, patch: Value) {
             target.remove(&member);
         } else {
             lay_over(target.entry(member).or_insert(Value::Null), value);
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-
-    #[derive(Debug, PartialEq, Serialize, Deserialize)]
-    #[serde(deny_unknown_fields)]
-    struct Room {
-        name: String,
-        #[serde(default)]
-        note: String,
-        #[serde(default = "two")]
-        doors: u8,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        floor: Option<Floor>,
-    }
-
-    #[derive(Debug, PartialEq, Serialize, Deserialize)]
-    struct Floor {
-        level: i8,
-    }
-
-    fn two() -> u8 {
-        2
-    }
-
-    /// Nothing is told of the thing as it is in here, which nobody sent.
-    #[test]
-    fn what_cannot_be_absent_cannot_be_null_and_errors_point_into_the_patch() {
-        let room = || Room { name: "Hall".into(), note: "old".into(), doors: 3, floor: Some(Floor { level: 1 }) };
-        let cleared = patched(&room(), json!({"note": null, "doors": null, "floor": null})).unwrap();
-        assert_eq!(cleared, Room { note: String::new(), doors: two(), floor: None, ..room() });
-        for (patch, pointer) in [
-            (json!({"name": null}), "/name"),
-            (json!({"floor": {"level": null}}), "/floor/level"),
-            (json!({"note": "new", "doors": "two"}), "/doors"),
-            (json!({"floor": {"level": 1.5}}), "/floor/level"),
-            (json!({"colour": 1}), "/colour"),
-        ] {
-            let refused = patched(&room(), patch.clone()).unwrap_err();
-            let error = &refused.member("errors").unwrap()[0];
-            assert_eq!(error["pointer"], pointer, "{patch}: {error}");
-            assert!(!error["detail"].as_str().unwrap().contains("column"), "{error}");
-            assert!(patch.pointer(pointer).is_some());
-        }
-    }
-
-    #[test]
-    fn it_follows_the_rfc() {
-        for (before, patch, after) in [
-            (json!({"a": 1, "b": 2}), json!({"a": null, "c": 3}), json!({"b": 2, "c": 3})),
-            (json!({"a": {"b": 1, "c": 2}}), json!({"a": {"b": 7}}), json!({"a": {"b": 7, "c": 2}})),
-            (json!({"a": [1, 2]}), json!({"a": [3]}), json!({"a": [3]})),
-            (json!({"a": 1}), json!({"a": {"b": null, "c": 1}}), json!({"a": {"c": 1}})),
-        ] {
-            let mut whole = before;
-            lay_over(&mut whole, patch);
-            assert_eq!(whole, after);
         }
     }
 }

@@ -53,7 +53,7 @@ fn is_capitalized(word: &str) -> bool {
 
 /// A person's name, without what nobody sees. One with a web address in it is refused: names are written into letters, and
 /// whoever gives any name and any address would send that letter to strangers. `at` points to it in the request.
-pub(crate) fn name(at: &str, typed: &str) -> Result<Box<str>, Problem> {
+pub fn name(at: &str, typed: &str) -> Result<Box<str>, Problem> {
     let name = tidy(typed);
     let mut words =
         name.split(|c: char| c.is_whitespace() || matches!(c, ',' | ';' | '(' | ')' | '<' | '>' | '"' | '|'));
@@ -75,7 +75,7 @@ pub(crate) fn address_if_any(at: &str, typed: &str) -> Result<Box<str>, Problem>
     if tidy(typed).is_empty() { Ok(Box::default()) } else { address(at, typed) }
 }
 
-fn receives(typed: &str) -> Option<Box<str>> {
+pub fn receives(typed: &str) -> Option<Box<str>> {
     let typed = tidy(typed);
     let (local, domain) = typed.rsplit_once('@')?;
     // What RFC 5322 has without quotes. Letters beyond ASCII before the @ are taken by few servers, and mistyped by most people.
@@ -118,102 +118,4 @@ pub(crate) fn buyer(given: &BuyerJson) -> Result<Buyer, Problem> {
         phone: tidied(&given.phone),
         language: tidied(&given.language),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_address_is_one_that_letters_reach() {
-        for (typed, address) in [
-            ("ada@example.org", "ada@example.org"),
-            ("\u{a0}Ada.L+tickets@Example.org\u{200b} ", "Ada.L+tickets@Example.org"),
-            ("ada\u{ad}@exam\u{200d}ple.org.", "ada@example.org"),
-            ("ada@müller.de", "ada@xn--mller-kva.de"),
-            ("ada@mu\u{308}ller.DE", "ada@xn--mller-kva.de"),
-            ("ada@straße.de", "ada@xn--strae-oqa.de"),
-            ("ada@почта.рф", "ada@xn--80a1acny.xn--p1ai"),
-            ("ada@xn--mller-kva.de", "ada@xn--mller-kva.de"),
-            ("o'brien@mail.example.co.uk", "o'brien@mail.example.co.uk"),
-        ] {
-            assert_eq!(receives(typed).as_deref(), Some(address), "{typed}");
-        }
-        for typed in [
-            "",
-            "ada",
-            "@example.org",
-            "ada@",
-            "ada@example",
-            "ada@.org",
-            "ada@example..org",
-            ".ada@example.org",
-            "ada..l@example.org",
-            "ada.@example.org",
-            "ada b@example.org",
-            "ada@exam ple.org",
-            "ada@-example.org",
-            "ada@exa_mple.org",
-            "ada@192.0.2.1",
-            "ada@[192.0.2.1]",
-            "ada@example.o",
-            "<ada@example.org>",
-            "ada@example.org,",
-            "ada@example.org\nbcc: b@example.org",
-            "ada,b@example.org",
-            "a@b@example.org",
-            "zoë@example.org",
-            "\"ada\"@example.org",
-        ] {
-            assert_eq!(receives(typed), None, "{typed}");
-        }
-        let long = |n: usize| format!("{}@example.org", "a".repeat(n));
-        assert!(receives(&long(64)).is_some() && receives(&long(65)).is_none());
-        assert_eq!(receives(&format!("ada@{}.org", "a".repeat(64))), None);
-    }
-
-    #[test]
-    fn a_name_carries_no_web_address() {
-        for typed in [
-            "Win at http://x.example/1",
-            "WWW.example",
-            "cheap.com",
-            "CHEAP.COM",
-            "Ada (bit.ly/3x)",
-            "t.me/win",
-            "Cheap.Shop now",
-            "a,bb.de",
-            "win@cheap.com",
-            "cheap。com",
-            "сайт.рф",
-            "example.com.",
-            "Bit.Ly/x",
-            "cheap.com:8080",
-        ] {
-            let refused = name("/buyer/name", typed).unwrap_err();
-            assert_eq!(refused.member("pointer").and_then(|at| at.as_str()), Some("/buyer/name"), "{typed}");
-        }
-        for typed in [
-            "Ada Lovelace",
-            "J.R.R. Tolkien",
-            "Dr.Müller",
-            "dr.mueller",
-            "Mag.in Huber",
-            "Wei.Li",
-            "J.de Vries",
-            "St.John",
-            "Fam. Meier u. a.",
-            "Anna/Bob",
-            "Müller & Co. KG",
-            "M.Sc. Ada",
-            "O’Brien",
-            "Ana Mª",
-            "Ada <b>",
-            "Ph.D.",
-            "3. Klasse: 4a",
-            "Smith Jr.",
-        ] {
-            assert_eq!(&*name("/name", typed).unwrap(), typed);
-        }
-    }
 }

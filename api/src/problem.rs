@@ -32,7 +32,7 @@ macro_rules! kinds {
     ($($kind:ident $status:literal $code:literal $title:literal: $meaning:literal $remedy:literal;)*) => {
         /// A kind of problem; its code never changes.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-        pub(crate) enum Kind { $(#[doc = $title] $kind,)* }
+        pub enum Kind { $(#[doc = $title] $kind,)* }
 
         impl Kind {
             /// All of them.
@@ -172,7 +172,7 @@ impl Kind {
 
 /// An answer that says what went wrong; `edge` writes it out, with the request's id.
 #[derive(Debug, Clone)]
-pub(crate) struct Problem(Box<Details>);
+pub struct Problem(Box<Details>);
 
 #[derive(Debug, Clone)]
 struct Details {
@@ -188,17 +188,17 @@ struct Details {
 
 impl Problem {
     /// What kind it is.
-    pub(crate) fn kind(&self) -> Kind {
+    pub fn kind(&self) -> Kind {
         self.0.kind
     }
 
     /// What exactly is wrong.
-    pub(crate) fn says(&self) -> &str {
+    pub fn says(&self) -> &str {
         if self.0.detail.is_empty() { self.0.kind.row().meaning } else { &self.0.detail }
     }
 
     /// A member, if it has it.
-    pub(crate) fn member(&self, name: &str) -> Option<&Value> {
+    pub fn member(&self, name: &str) -> Option<&Value> {
         self.0.members.get(name)
     }
 
@@ -261,7 +261,7 @@ impl Problem {
     }
 
     /// What a rule said, in terms of the plan that seat numbers are of.
-    pub(crate) fn rejected(rejection: &Rejection, plan: Option<&Plan>) -> Self {
+    pub fn rejected(rejection: &Rejection, plan: Option<&Plan>) -> Self {
         match rejection {
             Rejection::NotFound(thing) => Kind::NotFound.detail(format!("there is no such {}", name(*thing))),
             Rejection::SeatsTaken(seats) => Kind::SeatsTaken
@@ -341,12 +341,12 @@ impl Problem {
     }
 
     /// The status of its answer.
-    pub(crate) fn status(&self) -> StatusCode {
+    pub fn status(&self) -> StatusCode {
         StatusCode::from_u16(self.0.kind.row().status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
     }
 
     /// Its answer, whole.
-    pub(crate) fn write(self, request_id: &str) -> Response {
+    pub fn write(self, request_id: &str) -> Response {
         let (status, row, details) = (self.status(), self.0.kind.row(), *self.0);
         let mut body = details.members;
         body.insert("type".to_owned(), format!("/problems/{}", row.code).into());

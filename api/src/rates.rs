@@ -67,11 +67,11 @@ impl Default for Quotas {
 
 /// How somebody stands with a limit.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Standing {
+pub struct Standing {
     pub(crate) limit: &'static str,
     pub(crate) requests: u64,
     pub(crate) within_s: u32,
-    pub(crate) left: u32,
+    pub left: u32,
     /// Seconds until more is free: one request if none is left, else all.
     pub(crate) free_in_s: u32,
 }
@@ -90,11 +90,11 @@ impl Standing {
 }
 
 /// One limit of many callers, each with a bucket: generic cell rate algorithm (ITU-T I.371), in one atomic number.
-struct Limit {
+pub struct Limit {
     name: &'static str,
     quota: Quota,
     hasher: RandomState,
-    began: Instant,
+    pub began: Instant,
     /// By the hash of who asks: when all of the quota is free again, in ns since `began`. None if as many are taken as come.
     free_at_ns: Vec<AtomicU64>,
     refused: AtomicU64,
@@ -150,9 +150,9 @@ impl Limit {
 }
 
 /// The limits of a node.
-pub(crate) struct Rates {
+pub struct Rates {
     address: Limit,
-    holds: Limit,
+    pub holds: Limit,
     look_ups: Limit,
     sign_ins: Limit,
     letters: Limit,
@@ -161,7 +161,7 @@ pub(crate) struct Rates {
 }
 
 impl Rates {
-    pub(crate) fn new(quotas: &Quotas) -> Self {
+    pub fn new(quotas: &Quotas) -> Self {
         Self {
             address: Limit::new("address", quotas.address),
             holds: Limit::new("holds", quotas.holds),
@@ -174,7 +174,7 @@ impl Rates {
     }
 
     /// Takes a request of an address, before anything else is known of it.
-    pub(crate) fn of_address(&self, peer: Peer, class: Class) -> Result<(), Problem> {
+    pub fn of_address(&self, peer: Peer, class: Class) -> Result<(), Problem> {
         // Whoever asks whether the node is well must always hear it.
         if peer.is_proxy || class == Class::Operation {
             return Ok(());
@@ -188,11 +188,7 @@ impl Rates {
     }
 
     /// Takes a request of whoever shows who it is, for the organization that it works for.
-    pub(crate) fn of_caller(
-        &self,
-        actor: Actor,
-        organization: Option<OrganizationId>,
-    ) -> Result<Option<Standing>, Problem> {
+    pub fn of_caller(&self, actor: Actor, organization: Option<OrganizationId>) -> Result<Option<Standing>, Problem> {
         if let Some(organization) = organization {
             self.of_organization(organization)?;
         }
@@ -200,7 +196,7 @@ impl Rates {
     }
 
     /// Takes a request of a buyer, whom nothing but the address tells from others.
-    pub(crate) fn of_buyer(&self, peer: Peer, class: Class) -> Result<(), Problem> {
+    pub fn of_buyer(&self, peer: Peer, class: Class) -> Result<(), Problem> {
         if peer.is_proxy {
             return Ok(());
         }
@@ -219,75 +215,13 @@ impl Rates {
     }
 
     /// Takes something that an organization is asked for.
-    pub(crate) fn of_organization(&self, organization: OrganizationId) -> Result<(), Problem> {
+    pub fn of_organization(&self, organization: OrganizationId) -> Result<(), Problem> {
         self.organization.take(organization).map(drop)
     }
 
     /// How many each limit has refused.
-    pub(crate) fn refused(&self) -> [(&'static str, u64); 7] {
+    pub fn refused(&self) -> [(&'static str, u64); 7] {
         [&self.address, &self.holds, &self.look_ups, &self.sign_ins, &self.letters, &self.caller, &self.organization]
             .map(|limit| (limit.name, limit.refused.load(Ordering::Relaxed)))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::time::Duration;
-
-    use booking::ids::KeyId;
-
-    use super::*;
-
-    fn peer(address: &str) -> Peer {
-        Peer { address: address.parse().unwrap(), is_proxy: false }
-    }
-
-    fn rates(change: impl FnOnce(&mut Quotas)) -> Rates {
-        let mut quotas = Quotas::default();
-        change(&mut quotas);
-        Rates::new(&quotas)
-    }
-
-    fn taken(times: usize, mut take: impl FnMut() -> Result<(), Problem>) -> usize {
-        (0..times).filter(|_| take().is_ok()).count()
-    }
-
-    #[test]
-    fn what_was_taken_comes_back_evenly() {
-        let mut rates = rates(|q| q.holds = Quota { requests: 4, within_s: 3_600 });
-        for (minutes, free) in [(0, 4), (14, 0), (1, 1), (30, 2), (120, 4)] {
-            // Moving the start back lets that much time pass.
-            rates.holds.began -= Duration::from_mins(minutes);
-            let hold = || rates.of_buyer(peer("192.0.2.1"), Class::PlaceHold);
-            assert_eq!(taken(5, hold), free, "after {minutes} more minutes");
-        }
-    }
-
-    #[test]
-    fn nobody_is_bounded_by_what_another_asks() {
-        let quota = Quota { requests: 10, within_s: 3_600 };
-        let rates = rates(|q| (q.address, q.caller, q.organization) = (quota, quota, quota));
-        for n in 1..=3 {
-            let from = peer(&format!("2001:db8:0:{n}::1"));
-            assert_eq!(taken(20, || rates.of_address(from, Class::Read)), 10);
-            assert!(rates.of_address(peer(&format!("2001:db8:0:{n}::2")), Class::Read).is_err(), "a household is one");
-            assert!(rates.of_address(from, Class::Operation).is_ok());
-            assert!(rates.of_address(Peer { is_proxy: true, ..from }, Class::Read).is_ok());
-            let key = || rates.of_caller(Actor::Key(KeyId(n)), None).map(drop);
-            assert_eq!(taken(20, key), 10);
-            assert_eq!(taken(20, || rates.of_organization(OrganizationId(n))), 10);
-            assert!(rates.of_caller(Actor::Key(KeyId(n + 100)), Some(OrganizationId(n))).is_err());
-        }
-        assert_eq!(rates.refused().map(|(_, refused)| refused), [33, 0, 0, 0, 0, 30, 33]);
-    }
-
-    #[test]
-    fn a_quota_that_runs_low_is_told() {
-        let rates = rates(|q| q.caller = Quota { requests: 10, within_s: 3_600 });
-        let mut told = Vec::new();
-        while let Ok(standing) = rates.of_caller(Actor::Key(KeyId(1)), None) {
-            told.push(standing.map(|s| s.left));
-        }
-        assert_eq!(told, [None, None, None, None, None, Some(4), Some(3), Some(2), Some(1), Some(0)]);
     }
 }

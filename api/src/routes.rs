@@ -363,16 +363,19 @@ rows! {
 }
 
 /// A route: its row, with what the attribute of its handler says.
-pub(crate) struct Route {
+pub struct Route {
     row: &'static Row,
-    pub(crate) method: Method,
-    pub(crate) path: String,
+    pub method: Method,
+    pub path: String,
     /// Media types that `Accept` must have one of; none if the answer has one form, which everybody gets.
     forms: Vec<String>,
 }
 
+/// [`ROUTES`] leaves out a row whose handler describes no operation, which a test notices by this number.
+pub const ROW_COUNT: usize = ROWS.len();
+
 /// All routes.
-pub(crate) static ROUTES: LazyLock<Vec<Route>> = LazyLock::new(|| ROWS.iter().filter_map(Route::of).collect());
+pub static ROUTES: LazyLock<Vec<Route>> = LazyLock::new(|| ROWS.iter().filter_map(Route::of).collect());
 
 /// The routes at each path.
 static PATHS: LazyLock<matchit::Router<Vec<&'static Route>>> = LazyLock::new(|| {
@@ -382,7 +385,7 @@ static PATHS: LazyLock<matchit::Router<Vec<&'static Route>>> = LazyLock::new(|| 
     }
     let mut paths = matchit::Router::new();
     for (path, routes) in by_path {
-        // A path that contradicts another is left out, which a test below notices.
+        // A path that contradicts another is left out, which a test notices.
         drop(paths.insert(path, routes));
     }
     paths
@@ -394,7 +397,7 @@ pub(crate) fn prepare() {
 }
 
 /// The parameters in a request's path, decoded; none if one of them is not UTF-8.
-pub(crate) fn parameters(address: &str) -> Option<Vec<Cow<'_, str>>> {
+pub fn parameters(address: &str) -> Option<Vec<Cow<'_, str>>> {
     let found = PATHS.at(address).ok()?;
     found.params.iter().map(|(_, value)| percent_decode_str(value).decode_utf8().ok()).collect()
 }
@@ -451,18 +454,18 @@ fn forms(operation: Operation) -> Vec<String> {
 
 /// Where a request leads.
 #[derive(Clone, Copy)]
-pub(crate) struct Target {
+pub struct Target {
     /// The path as the table has it; `-` for files, pages of the web UI, and what is not there.
-    pub(crate) path: &'static str,
+    pub path: &'static str,
     /// All routes at that path.
     pub(crate) routes: &'static [&'static Route],
     /// The one of them for the request's method.
-    pub(crate) route: Option<&'static Route>,
+    pub route: Option<&'static Route>,
 }
 
 impl Target {
     /// Looks a request's address up.
-    pub(crate) fn of(method: &Method, address: &str) -> Self {
+    pub fn of(method: &Method, address: &str) -> Self {
         let routes = PATHS.at(address).map_or(&[][..], |found| found.value);
         let method = if method == Method::HEAD { &Method::GET } else { method };
         Self {
@@ -474,7 +477,7 @@ impl Target {
     }
 
     /// What limits and metrics know the request by.
-    pub(crate) fn class(self) -> Class {
+    pub fn class(self) -> Class {
         self.route.map_or(Class::Other, Route::class)
     }
 
@@ -485,58 +488,10 @@ impl Target {
     }
 
     /// Whether `Accept` takes a form that the answer can have.
-    pub(crate) fn accepted(self, headers: &HeaderMap) -> bool {
+    pub fn accepted(self, headers: &HeaderMap) -> bool {
         let forms = self.route.map(|route| &route.forms);
         forms.is_some_and(Vec::is_empty)
             || accepts(headers, "application/json")
             || forms.into_iter().flatten().any(|form| accepts(headers, form))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use axum::http::{HeaderValue, header};
-
-    use super::*;
-
-    #[test]
-    fn every_row_is_a_route_of_its_own() {
-        let routes: BTreeMap<_, _> = ROUTES.iter().map(|route| ((route.method.as_str(), &route.path), route)).collect();
-        assert_eq!((ROUTES.len(), routes.len()), (ROWS.len(), ROWS.len()));
-        for ((_, path), route) in routes {
-            let target = Target::of(&route.method, &path.replace(['{', '}'], ""));
-            assert!(target.route.is_some_and(|found| std::ptr::eq(found, route)), "{path}");
-        }
-    }
-
-    #[test]
-    fn parameters_are_decoded() {
-        assert_eq!(parameters("/api/v1/orders/a%20b%2F%C3%BC+"), Some(vec!["a b/ü+".into()]));
-        assert_eq!(parameters("/api/v1/orders/%FF"), None);
-    }
-
-    #[test]
-    fn a_request_is_what_its_path_and_method_say() {
-        let class = |method, address| {
-            let target = Target::of(&method, address);
-            (target.path, target.class())
-        };
-        assert_eq!(class(Method::HEAD, "/api/v1/orders/x"), ("/api/v1/orders/{order}", Class::LookUp));
-        assert_eq!(class(Method::OPTIONS, "/api/v1/sessions"), ("/api/v1/sessions", Class::Other));
-        assert_eq!(class(Method::GET, "/api/v1/nothing"), ("-", Class::Other));
-        let accepted = |path: &str, form: &'static str| {
-            let mut headers = HeaderMap::new();
-            headers.insert(header::ACCEPT, HeaderValue::from_static(form));
-            Target::of(&Method::GET, path).accepted(&headers)
-        };
-        for (path, form, taken) in [
-            ("/api/v1/tickets/x", "application/pdf", true),
-            ("/api/v1/tickets/x", "text/plain", false),
-            ("/api/v1/orders.csv", "text/plain", true),
-            ("/api/v1/live", "text/plain", true),
-            ("/api/v1/nothing", "text/html", false),
-        ] {
-            assert_eq!(accepted(path, form), taken, "{path} as {form}");
-        }
     }
 }

@@ -16,10 +16,10 @@ use crate::{merchants, wallets, webhooks};
 const LOOK_EVERY: Duration = Duration::from_secs(5);
 
 /// Where a sealed secret belongs.
-pub(crate) struct Slot(pub(crate) String);
+pub struct Slot(pub(crate) String);
 
 impl Slot {
-    pub(crate) fn seal(&self, with: &Derived, secret: &str) -> Result<Sealed, Problem> {
+    pub fn seal(&self, with: &Derived, secret: &str) -> Result<Sealed, Problem> {
         let failed = |_| Kind::Internal.detail("cannot encrypt the key");
         let key = RandomizedNonceKey::new(&AES_256_GCM, with.slot_sealing()).map_err(failed)?;
         let mut bytes = secret.as_bytes().to_vec();
@@ -27,7 +27,7 @@ impl Slot {
         Ok(Sealed(nonce.as_ref().iter().copied().chain(bytes).collect()))
     }
 
-    pub(crate) fn open_with(&self, with: &Derived, sealed: &Sealed) -> Option<String> {
+    pub fn open_with(&self, with: &Derived, sealed: &Sealed) -> Option<String> {
         let (nonce, rest) = sealed.0.split_first_chunk::<NONCE_LEN>()?;
         let key = RandomizedNonceKey::new(&AES_256_GCM, with.slot_sealing()).ok()?;
         let mut bytes = rest.to_vec();

@@ -63,7 +63,7 @@ struct Snapshot {
     packed: Bytes,
 }
 
-fn packed(index: u64, epoch: u64, states: &[u8]) -> Bytes {
+pub fn packed(index: u64, epoch: u64, states: &[u8]) -> Bytes {
     let mut bytes = Vec::with_capacity(usize::from(HEADER_LEN) + states.len() / 4 + 1);
     bytes.extend_from_slice(b"USHS\x01\x02");
     bytes.extend_from_slice(&HEADER_LEN.to_le_bytes());
@@ -148,18 +148,4 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
         Reply::bytes(PACKED, snapshot.packed.clone()).tagged(etag("p"), "no-cache")
     };
     Ok(reply.at(snapshot.index))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_packed_form_is_as_described() {
-        let bytes = packed(0x0102, 3, &[0, 1, 2, 3, 1]);
-        assert_eq!(&bytes[..12], b"USHS\x01\x02\x20\x00\x05\x00\x00\x00");
-        assert_eq!(&bytes[16..24], &0x0102_u64.to_le_bytes());
-        assert_eq!(&bytes[24..32], &3_u64.to_le_bytes());
-        assert_eq!(&bytes[32..], &[0b11_10_01_00, 0b01]);
-    }
 }

@@ -19,13 +19,13 @@ pub(crate) const MARK: char = '\u{feff}';
 
 /// A language, and how its countries write tables.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Locale {
+pub struct Locale {
     /// In [`LANGUAGES`].
     language: usize,
     /// Between cells.
-    separator: char,
+    pub separator: char,
     /// Between units and cents.
-    point: &'static str,
+    pub point: &'static str,
 }
 
 impl Locale {
@@ -40,13 +40,13 @@ impl Locale {
     }
 
     /// As a query asks for it; English if it does not.
-    pub(crate) fn asked(tag: Option<&str>) -> Result<Self, Problem> {
+    pub fn asked(tag: Option<&str>) -> Result<Self, Problem> {
         Self::of(tag.unwrap_or("en"))
             .ok_or_else(|| Problem::malformed("query", "language", "expected en, de, fr or tr"))
     }
 
     /// For somebody's language; English if it is not one of ours.
-    pub(crate) fn near(tag: Option<&str>) -> Self {
+    pub fn near(tag: Option<&str>) -> Self {
         tag.and_then(Self::of).unwrap_or(Self::ENGLISH)
     }
 
@@ -63,7 +63,7 @@ impl Locale {
     }
 
     /// A rate in basis points, as a percentage.
-    pub(crate) fn rate(self, rate: u32) -> String {
+    pub fn rate(self, rate: u32) -> String {
         let number = format!("{}.{:02}", rate / 100, rate % 100);
         format!("{}%", number.trim_end_matches('0').trim_end_matches('.').replace('.', self.point))
     }
@@ -89,7 +89,7 @@ fn is_like_a_number(text: &str) -> bool {
 
 /// A text that no spreadsheet takes for a formula, not even one with other settings, which breaks lines up elsewhere: what begins
 /// like one is led by an apostrophe.
-fn harmless(text: &str) -> String {
+pub fn harmless(text: &str) -> String {
     let mut safe = String::with_capacity(text.len() + 1);
     if is_like_a_number(text) {
         safe.push('\'');
@@ -243,53 +243,5 @@ impl Table {
         }
         sheet.set_column_range_width(0, self.columns.len() as u16, 17)?;
         workbook.save_to_buffer()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_cell_becomes_a_formula_a_number_or_a_date() {
-        for (text, safe) in [
-            ("Ada", "Ada"),
-            ("=1+1", "'=1+1"),
-            (" @SUM(A1)", " '@SUM(A1)"),
-            ("＝1+1", "'＝1+1"),
-            ("+43 660 123", "'+43 660 123"),
-            ("0660 123", "'0660 123"),
-            ("0660123", "'0660123"),
-            ("1-2", "'1-2"),
-            ("1E5", "'1E5"),
-            ("123456789012", "'123456789012"),
-            ("12", "12"),
-            ("0", "0"),
-            ("E5", "E5"),
-            ("a - b", "a - b"),
-            // With another separator in the settings it is a cell of its own.
-            ("x;=1+1", "x;'=1+1"),
-            ("x, \"=1+1", "x, \"'=1+1"),
-            ("x\n=1+1", "x\n'=1+1"),
-        ] {
-            assert_eq!(harmless(text), safe, "{text}");
-        }
-    }
-
-    #[test]
-    fn the_language_says_what_is_between_cells_and_before_cents() {
-        for (language, separator, point) in [
-            ("en", ',', '.'),
-            ("en-GB", ',', '.'),
-            ("de", ';', ','),
-            ("de-CH", ';', '.'),
-            ("fr", ';', ','),
-            ("TR", ';', ','),
-        ] {
-            let locale = Locale::asked(Some(language)).unwrap();
-            assert_eq!((locale.separator, locale.point), (separator, &*point.to_string()), "{language}");
-        }
-        let german = Locale::near(Some("de"));
-        assert_eq!([0, 700, 1_000, 810, 255].map(|rate| german.rate(rate)), ["0%", "7%", "10%", "8,1%", "2,55%"]);
     }
 }

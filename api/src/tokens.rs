@@ -4,7 +4,7 @@
 //! A cluster can get a new secret while it sells. What was made with the one before stays good until a date that the
 //! operator sets. New things are made with the new one as soon as every node knows it: no node refuses what another made.
 
-mod derived;
+pub(crate) mod derived;
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ use crate::app::WallClock;
 pub(crate) use derived::Derived;
 
 /// Makes bearer secrets with the cluster's secret that is in use, to which it dereferences, and reads those of all that are good.
-pub(crate) struct Tokens {
+pub struct Tokens {
     newest: Derived,
     /// The latest first.
     former: Vec<Former>,
@@ -36,17 +36,17 @@ struct Former {
 
 /// A hold token as a caller showed it; what it opens is found by trying.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct HoldToken([u8; 32]);
+pub struct HoldToken([u8; 32]);
 
 /// A ticket's token as a caller showed it: of whoever it was passed on to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct TicketToken([u8; 32]);
+pub struct TicketToken([u8; 32]);
 
 /// A secret that was shown whole once, derived again.
-pub(crate) struct Again {
-    pub(crate) text: String,
+pub struct Again {
+    pub text: String,
     /// When it ends with the cluster's secret that it was made with, if that is a former one.
-    pub(crate) until_ms: Option<u64>,
+    pub until_ms: Option<u64>,
 }
 
 impl Deref for Tokens {
@@ -61,13 +61,12 @@ impl Deref for Tokens {
 
 impl Tokens {
     /// Of a cluster that has had one secret only.
-    #[cfg(any(test, feature = "fuzz"))]
-    pub(crate) fn new(secret: &[u8]) -> Self {
+    pub fn new(secret: &[u8]) -> Self {
         Self::of(secret, &[], Arc::new(AtomicBool::new(true)), WallClock(Arc::new(raft::SystemClock)))
     }
 
     /// Derives the keys. `shared`: whether every node knows the newest secret.
-    pub(crate) fn of(secret: &[u8], former: &[FormerSecret], shared: Arc<AtomicBool>, clock: WallClock) -> Self {
+    pub fn of(secret: &[u8], former: &[FormerSecret], shared: Arc<AtomicBool>, clock: WallClock) -> Self {
         let derive = |f: &FormerSecret| Former { derived: Derived::new(f.secret.bytes()), until_ms: f.until_ms };
         Self { newest: Derived::new(secret), former: former.iter().map(derive).collect(), shared, clock }
     }
@@ -97,37 +96,37 @@ impl Tokens {
     }
 
     /// Reads a hold token; none if it cannot be one of ours.
-    pub(crate) fn read_hold(&self, text: &str) -> Option<HoldToken> {
+    pub fn read_hold(&self, text: &str) -> Option<HoldToken> {
         self.good().find_map(|derived| derived.read_hold(text))
     }
 
     /// Whether one of the tokens is this hold's; in constant time for each.
-    pub(crate) fn opens(&self, shown: &[HoldToken], id: HoldId) -> bool {
+    pub fn opens(&self, shown: &[HoldToken], id: HoldId) -> bool {
         self.good().any(|derived| derived.opens(shown, id))
     }
 
     /// Reads a ticket's token; none if it cannot be one of ours.
-    pub(crate) fn read_ticket(&self, text: &str) -> Option<TicketToken> {
+    pub fn read_ticket(&self, text: &str) -> Option<TicketToken> {
         self.good().find_map(|derived| derived.read_ticket(text))
     }
 
     /// Whether one of the tokens is this ticket's, as often as it was passed on; in constant time for each.
-    pub(crate) fn opens_ticket(&self, shown: &[TicketToken], id: TicketId, generation: u16) -> bool {
+    pub fn opens_ticket(&self, shown: &[TicketToken], id: TicketId, generation: u16) -> bool {
         self.good().any(|derived| derived.opens_ticket(shown, id, generation))
     }
 
     /// The session that is shown; none if it cannot be one of ours. Whether it has ended is not looked at.
-    pub(crate) fn read_session(&self, text: &str) -> Option<SessionId> {
+    pub fn read_session(&self, text: &str) -> Option<SessionId> {
         self.good().find_map(|derived| derived.read_session(text))
     }
 
     /// The link that is followed; none if it cannot be one of ours. Whether it was followed already is not looked at.
-    pub(crate) fn read_link(&self, text: &str) -> Option<LinkId> {
+    pub fn read_link(&self, text: &str) -> Option<LinkId> {
         self.good().find_map(|derived| derived.read_link(text))
     }
 
     /// The entry on a waitlist whose token is shown, and whether it is the one that was mailed; none if it cannot be one of ours.
-    pub(crate) fn read_entry(&self, text: &str) -> Option<(EntryId, bool)> {
+    pub fn read_entry(&self, text: &str) -> Option<(EntryId, bool)> {
         self.good().find_map(|derived| derived.read_entry(text))
     }
 
@@ -137,29 +136,29 @@ impl Tokens {
     }
 
     /// The grant whose code is shown; none if it cannot be one of ours. Whether it was redeemed is not looked at.
-    pub(crate) fn read_code(&self, text: &str) -> Option<GrantId> {
+    pub fn read_code(&self, text: &str) -> Option<GrantId> {
         self.good().find_map(|derived| derived.read_code(text))
     }
 
     /// The grant and number of the refresh token that is shown; none if it cannot be one of ours.
-    pub(crate) fn read_refresh(&self, text: &str) -> Option<(GrantId, u32)> {
+    pub fn read_refresh(&self, text: &str) -> Option<(GrantId, u32)> {
         self.good().find_map(|derived| derived.read_refresh(text))
     }
 
     /// When a challenge was asked for, in ms, if it was, for this user.
-    pub(crate) fn read_challenge(&self, text: &str, user: Option<UserId>) -> Option<u64> {
+    pub fn read_challenge(&self, text: &str, user: Option<UserId>) -> Option<u64> {
         self.good().find_map(|derived| derived.read_challenge(text, user))
     }
 
     /// A hash of a request with secrets in it, from which nobody who reads the log can find them by trying. All nodes make the same,
     /// also while they get a new secret: a request that is repeated through another node must be known again.
-    pub(crate) fn request(&self, body: &[u8]) -> [u8; 32] {
+    pub fn request(&self, body: &[u8]) -> [u8; 32] {
         self.good().last().unwrap_or(&self.newest).request(body)
     }
 
     /// The secret of an API key or a program, of which the state keeps this hash: `derive` makes it. None if it was made with a
     /// secret of the cluster that this node does not know.
-    pub(crate) fn again(&self, hash: &[u8; 32], derive: impl Fn(&Derived) -> String) -> Option<Again> {
+    pub fn again(&self, hash: &[u8; 32], derive: impl Fn(&Derived) -> String) -> Option<Again> {
         let former = self.former.iter().map(|former| (&former.derived, Some(former.until_ms)));
         let mut all = std::iter::once((&self.newest, None)).chain(former);
         all.find_map(|(derived, until_ms)| {
@@ -169,7 +168,7 @@ impl Tokens {
     }
 
     /// Whether such a secret has ended with the cluster's secret that it was made with.
-    pub(crate) fn has_ended(&self, hash: &[u8; 32], derive: impl Fn(&Derived) -> String) -> bool {
+    pub fn has_ended(&self, hash: &[u8; 32], derive: impl Fn(&Derived) -> String) -> bool {
         let now_ms = || self.clock.0.wall_ms();
         let ended = self.former.iter().filter(|former| former.until_ms <= now_ms());
         ended.into_iter().any(|former| secret_hash(&derive(&former.derived)) == *hash)
@@ -188,7 +187,7 @@ pub fn secrets_clash(one: &[u8], other: &[u8]) -> bool {
 }
 
 /// What the state keeps of a secret that is shown whole: of an API key, of a client.
-pub(crate) fn secret_hash(secret: &str) -> [u8; 32] {
+pub fn secret_hash(secret: &str) -> [u8; 32] {
     Sha256::digest(secret).into()
 }
 
@@ -197,94 +196,4 @@ pub(crate) fn same(a: &[u8], b: &[u8]) -> bool {
     // Hashing first hides even the lengths.
     let (a, b): ([u8; 32], [u8; 32]) = (Sha256::digest(a).into(), Sha256::digest(b).into());
     a.ct_eq(&b).into()
-}
-
-#[cfg(test)]
-mod tests {
-    use booking::ids::KeyId;
-    use raft::{ManualClock, Secret};
-
-    use super::*;
-
-    const UNTIL_MS: u64 = 1_800_000_000_000;
-
-    struct Node {
-        tokens: Tokens,
-        shared: Arc<AtomicBool>,
-        clock: Arc<ManualClock>,
-    }
-
-    /// A node that was given the second secret, while others may have the first only.
-    fn node() -> Node {
-        let (shared, clock) = (Arc::new(AtomicBool::new(false)), Arc::new(ManualClock::new(UNTIL_MS - 1)));
-        let former = FormerSecret { secret: Secret::new(b"the first secret").unwrap(), until_ms: UNTIL_MS };
-        let wall = WallClock(Arc::<ManualClock>::clone(&clock));
-        let tokens = Tokens::of(b"the second secret", &[former], shared.clone(), wall);
-        Node { tokens, shared, clock }
-    }
-
-    #[test]
-    fn new_things_are_made_with_a_new_secret_once_all_know_it() {
-        let (first, second) = (Tokens::new(b"the first secret"), Tokens::new(b"the second secret"));
-        let Node { tokens, shared, .. } = node();
-        assert_eq!(tokens.hold(HoldId(7)), first.hold(HoldId(7)));
-        assert!(tokens.read_session(&second.session(SessionId(7))).is_some(), "made by a node that knows it of all");
-        shared.store(true, Ordering::Relaxed);
-        assert_eq!(tokens.hold(HoldId(7)), second.hold(HoldId(7)));
-        assert_eq!(tokens.request(b"a password"), first.request(b"a password"), "known again by every node");
-    }
-
-    #[test]
-    fn what_was_made_before_is_good_until_the_date() {
-        let first = Tokens::new(b"the first secret");
-        let Node { tokens, shared, clock } = node();
-        shared.store(true, Ordering::Relaxed);
-        let (hold, ticket) = (first.hold(HoldId(7)), first.ticket(TicketId(7), 1));
-        let shown = tokens.read_hold(&hold).unwrap();
-        let passed_on = tokens.read_ticket(&ticket).unwrap();
-        let (session, link, code) = (first.session(SessionId(7)), first.link(LinkId(7)), first.code(GrantId(7)));
-        let entry = first.entry(EntryId(7), true);
-        let (refresh, challenge) = (first.refresh(GrantId(7), 3), first.challenge(9, 8, None));
-        let good = || {
-            [
-                tokens.read_hold(&hold).is_some(),
-                tokens.opens(&[shown], HoldId(7)),
-                tokens.read_ticket(&ticket).is_some(),
-                tokens.opens_ticket(&[passed_on], TicketId(7), 1),
-                tokens.read_session(&session) == Some(SessionId(7)),
-                tokens.read_link(&link) == Some(LinkId(7)),
-                tokens.read_entry(&entry) == Some((EntryId(7), true)),
-                tokens.read_code(&code) == Some(GrantId(7)),
-                tokens.read_refresh(&refresh) == Some((GrantId(7), 3)),
-                tokens.read_challenge(&challenge, None) == Some(9),
-            ]
-        };
-        assert_eq!(good(), [true; 10]);
-        assert!(!tokens.opens(&[shown], HoldId(8)));
-        clock.pass(1);
-        assert_eq!(good(), [false; 10]);
-    }
-
-    #[test]
-    fn the_date_counts_although_a_node_is_missing() {
-        let Node { tokens, clock, .. } = node();
-        clock.pass(1);
-        assert_eq!(tokens.hold(HoldId(7)), Tokens::new(b"the second secret").hold(HoldId(7)));
-    }
-
-    #[test]
-    fn api_keys_end_with_the_secret_that_they_were_made_with() {
-        let Node { tokens, clock, .. } = node();
-        let derive = |derived: &Derived| derived.api_key(KeyId(7));
-        let [old, new, other] = [&b"the first secret"[..], b"the second secret", b"of a backup's cluster"]
-            .map(|secret| Tokens::new(secret).api_key(KeyId(7)));
-        let again = |text: &str| tokens.again(&secret_hash(text), derive).map(|again| (again.text, again.until_ms));
-        assert_eq!(again(&old), Some((old.clone(), Some(UNTIL_MS))));
-        assert_eq!(again(&new), Some((new.clone(), None)));
-        assert_eq!(again(&other), None);
-        let ended = || [&old, &new, &other].map(|text| tokens.has_ended(&secret_hash(text), derive));
-        assert_eq!(ended(), [false; 3]);
-        clock.pass(1);
-        assert_eq!(ended(), [true, false, false]);
-    }
 }

@@ -18,11 +18,11 @@ use crate::problem::{Kind, Problem};
 
 /// Tries of one address from one caller that are free, from one site, and of all addresses from one caller: a box office or a
 /// school behind one address has many who mistype.
-const FREE: u32 = 10;
-const FREE_OF_SITE: u32 = 30;
-const FREE_OF_CALLER: u32 = 100;
+pub const FREE: u32 = 10;
+pub const FREE_OF_SITE: u32 = 30;
+pub const FREE_OF_CALLER: u32 = 100;
 /// A try is free again after this.
-const PAUSE: Duration = Duration::from_secs(30);
+pub const PAUSE: Duration = Duration::from_secs(30);
 /// That somebody guesses is told once in this.
 const TOLD_EACH: Duration = Duration::from_hours(1);
 /// Callers, and addresses that they try, remembered at one time; beyond it the most patient are forgotten.
@@ -30,7 +30,7 @@ const KNOWN_MAX: usize = 50_000;
 
 /// Who tried how often.
 #[derive(Default)]
-pub(crate) struct Attempts {
+pub struct Attempts {
     hasher: RandomState,
     /// By a hash of who tries what: when all tries are free again.
     free_at: Mutex<HashMap<u64, Instant>>,
@@ -52,7 +52,7 @@ impl Attempts {
         self.admit_at(Instant::now(), email, from)
     }
 
-    fn admit_at(&self, now: Instant, email: &str, from: Option<IpAddr>) -> Result<(), Problem> {
+    pub fn admit_at(&self, now: Instant, email: &str, from: Option<IpAddr>) -> Result<(), Problem> {
         let keys = self.keys(email, from);
         let mut known = self.free_at.lock().unwrap_or_else(PoisonError::into_inner);
         if known.len() >= KNOWN_MAX {
@@ -97,7 +97,7 @@ impl Attempts {
     }
 
     /// The password was right: its tries count no more.
-    pub(crate) fn forgive(&self, email: &str, from: Option<IpAddr>) {
+    pub fn forgive(&self, email: &str, from: Option<IpAddr>) {
         let mut known = self.free_at.lock().unwrap_or_else(PoisonError::into_inner);
         let [(own, _), shared @ ..] = self.keys(email, from);
         known.remove(&own);
@@ -106,52 +106,5 @@ impl Attempts {
                 *at = at.checked_sub(PAUSE).unwrap_or(*at);
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn guesses_slow_down_and_lock_nobody_else_out() {
-        let (attempts, here, there) = (Attempts::default(), "192.0.2.1".parse().ok(), "192.0.2.2".parse().ok());
-        let mut now = Instant::now();
-        for _ in 0..FREE {
-            attempts.admit_at(now, "Ada@example.org", here).unwrap();
-        }
-        let refused = attempts.admit_at(now, " ada@EXAMPLE.org", here).unwrap_err();
-        assert_eq!(refused.kind(), Kind::RateLimited);
-        attempts.admit_at(now, "ada@example.org", there).unwrap();
-        attempts.admit_at(now, "grace@example.org", here).unwrap();
-        now += PAUSE;
-        attempts.admit_at(now, "ada@example.org", here).unwrap();
-        attempts.admit_at(now, "ada@example.org", here).unwrap_err();
-        attempts.forgive("ada@example.org", here);
-        attempts.admit_at(now, "ada@example.org", here).unwrap();
-    }
-
-    #[test]
-    fn who_tries_many_addresses_is_slowed_down_too() {
-        let attempts = Attempts::default();
-        let now = Instant::now();
-        // Any of a network of 64 bits.
-        let from = |n: u32| format!("2001:db8:0:1::{n:x}").parse().ok();
-        for n in 0..FREE_OF_CALLER {
-            attempts.admit_at(now, &format!("{n}@example.org"), from(n)).unwrap();
-        }
-        attempts.admit_at(now, "one@example.org", from(7)).unwrap_err();
-        attempts.admit_at(now, "one@example.org", "2001:db8:0:2::7".parse().ok()).unwrap();
-    }
-
-    #[test]
-    fn whoever_has_many_networks_guesses_no_password_faster() {
-        let attempts = Attempts::default();
-        let now = Instant::now();
-        let from = |n: u32| format!("2001:db8:7:{n:x}::1").parse().ok();
-        let admitted = (0..1_000).filter(|n| attempts.admit_at(now, "ada@example.org", from(*n)).is_ok()).count();
-        assert_eq!(admitted, FREE_OF_SITE as usize);
-        attempts.admit_at(now, "ada@example.org", "2001:db8:8::1".parse().ok()).unwrap();
-        attempts.admit_at(now, "grace@example.org", from(1)).unwrap();
     }
 }

@@ -64,21 +64,21 @@ pub(crate) struct OfferJson {
 }
 
 /// In base 32 (RFC 4648), which apps read secrets in and people can copy.
-fn letters(bytes: &[u8]) -> String {
+pub fn letters(bytes: &[u8]) -> String {
     totp_rs::Secret::new(bytes.into()).to_base32()
 }
 
-fn secret(from: &Derived, user: UserId, seed: u128) -> Vec<u8> {
+pub fn secret(from: &Derived, user: UserId, seed: u128) -> Vec<u8> {
     from.second_factor(user, seed, 0).into_iter().take(SECRET_BYTES).collect()
 }
 
 /// A recovery code by its number, as it is compared.
-fn recovery(from: &Derived, user: UserId, seed: u128, number: u8) -> String {
+pub fn recovery(from: &Derived, user: UserId, seed: u128, number: u8) -> String {
     letters(&from.second_factor(user, seed, number + 1)).chars().take(RECOVERY_LETTERS).collect()
 }
 
 /// The code of a time step (RFC 4226 section 5.3).
-fn code(secret: &[u8], step: u64) -> String {
+pub fn code(secret: &[u8], step: u64) -> String {
     let step_s = limits::CODE_STEP_MS / 1_000;
     let totp = totp_rs::Builder::new().with_secret(totp_rs::Secret::new(secret.into())).with_step_duration(step_s);
     // This only skips checks of the secret's length and the number of digits, which are constants here.
@@ -86,7 +86,7 @@ fn code(secret: &[u8], step: u64) -> String {
 }
 
 /// What a code proves at a time of the wall clock, as phones have it, if anything; all that it could be are compared, in constant time each.
-fn compare(tokens: &Tokens, (user, seed): (UserId, u128), shown: &str, wall_ms: u64) -> Option<Proof> {
+pub fn compare(tokens: &Tokens, (user, seed): (UserId, u128), shown: &str, wall_ms: u64) -> Option<Proof> {
     let shown: String = shown.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_uppercase();
     let now = wall_ms / limits::CODE_STEP_MS;
     let all = tokens.good().flat_map(|from| {
@@ -245,42 +245,4 @@ pub(crate) async fn reset(Shared(app): Shared<App>, action: Action) -> Result<Re
     let answer = app.propose(&action, 0, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// RFC 6238, appendix B: the last six digits of its eight.
-    #[test]
-    fn codes_are_the_standards() {
-        let secret = b"12345678901234567890";
-        let table = [(59, "287082"), (1_111_111_109, "081804"), (1_234_567_890, "005924"), (20_000_000_000, "353130")];
-        for (seconds, expected) in table {
-            assert_eq!(code(secret, seconds / 30), expected);
-        }
-        assert_eq!(letters(b"12345678901234567890"), "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
-    }
-
-    #[test]
-    fn a_code_is_good_a_step_before_and_after_and_for_nobody_else() {
-        let tokens = Tokens::new(b"sixteen bytes or more");
-        let (user, seed, step) = (UserId(7), 8, 1_000);
-        let shown = code(&secret(&tokens, user, seed), step);
-        let at = |user, seed, step: u64| compare(&tokens, (user, seed), &shown, step * limits::CODE_STEP_MS);
-        for now in [step - 1, step, step + 1] {
-            assert_eq!(at(user, seed, now), Some(Proof::Step(step)));
-        }
-        for (user, seed, now) in
-            [(user, seed, step - 2), (user, seed, step + 2), (user, 9, step), (UserId(9), seed, step)]
-        {
-            assert_eq!(at(user, seed, now), None);
-        }
-        let written = recovery(&tokens, user, seed, 3).to_lowercase();
-        let written = format!(" {}-{} ", &written[..5], &written[5..]);
-        assert_eq!(compare(&tokens, (user, seed), &written, 0), Some(Proof::Recovery(3)));
-        for bad in ["", "000000000", "A"] {
-            assert_eq!(compare(&tokens, (user, seed), bad, 0), None, "{bad}");
-        }
-    }
 }

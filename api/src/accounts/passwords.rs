@@ -33,7 +33,7 @@ fn hasher() -> Argon2<'static> {
 /// What is compared for an address that nobody has, so that it takes as long.
 static NOBODYS: LazyLock<Option<String>> = LazyLock::new(|| hash_now("nobody has this password").ok());
 
-fn hash_now(password: &str) -> Result<String, Problem> {
+pub fn hash_now(password: &str) -> Result<String, Problem> {
     let hash = hasher().hash_password(password.as_bytes());
     hash.map(|hash| hash.to_string()).map_err(|error| {
         tracing::error!(%error, "a password could not be hashed");
@@ -42,7 +42,7 @@ fn hash_now(password: &str) -> Result<String, Problem> {
 }
 
 /// What may not be a password, for `pointer` of the body. Nothing is cut off or changed.
-fn check(pointer: &str, password: &str) -> Result<(), Problem> {
+pub fn check(pointer: &str, password: &str) -> Result<(), Problem> {
     let wrong = |why: &str| Err(Kind::RuleViolated.detail(format!("{} {why}", pointer.trim_start_matches('/'))));
     if password.chars().count() < CHARS_MIN {
         return wrong("must have at least 10 characters");
@@ -64,7 +64,7 @@ pub(crate) async fn hash(app: &App, pointer: &str, password: String) -> Result<B
 
 /// What became of comparing.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Compared {
+pub enum Compared {
     /// It is another password, or nobody's.
     Wrong,
     /// It is the password.
@@ -96,7 +96,7 @@ pub(crate) async fn prove(
     Ok(user)
 }
 
-fn compare_now(password: &str, hash: Option<&str>) -> Compared {
+pub fn compare_now(password: &str, hash: Option<&str>) -> Compared {
     let Some(read) = hash.or(NOBODYS.as_deref()).and_then(|hash| PasswordHash::new(hash).ok()) else {
         return Compared::Wrong;
     };
@@ -109,36 +109,4 @@ fn compare_now(password: &str, hash: Option<&str>) -> Compared {
         return Compared::Right;
     }
     hash_now(password).map_or(Compared::Right, |hash| Compared::Renewed(hash.into()))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_password_is_known_again_and_no_other() {
-        let hash = hash_now("correct horse battery").unwrap();
-        assert!(hash.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{hash}");
-        assert_eq!(compare_now("correct horse battery", Some(&hash)), Compared::Right);
-        assert_eq!(compare_now("correct horse batterY", Some(&hash)), Compared::Wrong);
-        assert_eq!(compare_now("nobody has this password", None), Compared::Wrong);
-    }
-
-    #[test]
-    fn a_weaker_hash_is_renewed() {
-        let weak = Argon2::new(Algorithm::Argon2id, Version::V0x13, Params::new(8 * 1024, 1, 1, None).unwrap());
-        let old = weak.hash_password(b"correct horse battery").unwrap().to_string();
-        let Compared::Renewed(new) = compare_now("correct horse battery", Some(&old)) else { panic!("not renewed") };
-        assert_eq!(compare_now("correct horse battery", Some(&new)), Compared::Right);
-    }
-
-    #[test]
-    fn short_long_and_common_ones_are_refused_and_all_others_taken_as_they_are() {
-        for bad in ["", "ninechars", &"x".repeat(257), "1234567890", "Password123"] {
-            assert!(check("/password", bad).is_err(), "{bad}");
-        }
-        for good in ["ten chars!", "пароль-для-театра", &"x y".repeat(80), "  blanks around  "] {
-            assert!(check("/password", good).is_ok(), "{good}");
-        }
-    }
 }

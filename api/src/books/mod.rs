@@ -15,7 +15,7 @@ pub(crate) mod gifts;
 pub(crate) mod invoice_pdf;
 pub(crate) mod invoices;
 pub(crate) mod names;
-mod period;
+pub(crate) mod period;
 pub(crate) mod reports;
 pub(crate) mod schedule;
 pub(crate) mod settling;

@@ -13,8 +13,8 @@ use crate::time;
 
 /// Whole days in a time zone.
 #[derive(Debug, Clone)]
-pub(super) struct Period {
-    pub(super) time_ms: Range<u64>,
+pub struct Period {
+    pub time_ms: Range<u64>,
     pub(super) zone_name: String,
     zone: TimeZone,
     /// The day that was asked for last: postings come in order, so it is usually the next one's too.
@@ -31,7 +31,7 @@ pub(super) fn start_ms(date: Date, zone: &TimeZone) -> u64 {
 
 impl Period {
     /// From the first day to the last, as a query names them; either end may be open.
-    pub(super) fn of(from: Option<&str>, until: Option<&str>, zone_name: Option<&str>) -> Result<Self, Problem> {
+    pub fn of(from: Option<&str>, until: Option<&str>, zone_name: Option<&str>) -> Result<Self, Problem> {
         let zone_name = zone_name.unwrap_or("UTC");
         let zone = time::zone_in_query(zone_name)?;
         let from = from.map(|text| time::date_in_query("from", text)).transpose()?;
@@ -45,7 +45,7 @@ impl Period {
     }
 
     /// When the day of a moment begins, both in ms.
-    pub(super) fn day_of(&self, at_ms: u64) -> u64 {
+    pub fn day_of(&self, at_ms: u64) -> u64 {
         let (start, end) = self.last_day.get();
         if !(start..end).contains(&at_ms) {
             let date = time::date_of(at_ms, &self.zone);
@@ -71,19 +71,4 @@ pub(super) fn ledger_at(app: &App, asked: Option<u64>) -> Result<(State, u64), P
         return Err(Kind::RuleViolated.detail(format!("reports can be made for log indexes from {first} to {newest}")));
     }
     Ok((state, index))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_day_is_as_long_as_the_clocks_make_it() {
-        let period = Period::of(Some("2026-10-25"), Some("2026-10-25"), Some("Europe/Berlin")).unwrap();
-        let Range { start, end } = period.time_ms;
-        assert_eq!(end - start, 25 * 3_600_000);
-        assert_eq!([start, end - 1, end, start].map(|at_ms| period.day_of(at_ms)), [start, start, end, start]);
-        assert_eq!(Period::of(Some("0001-01-01"), Some("9999-12-31"), None).unwrap().time_ms, 0..u64::MAX);
-        assert!(Period::of(Some("2026-10-26"), Some("2026-10-25"), None).is_err());
-    }
 }

@@ -32,7 +32,7 @@ const ROWS_MAX: usize = 20;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = ReportEvery)]
-enum Every {
+pub enum Every {
     Day,
     Week,
 }
@@ -58,7 +58,7 @@ fn view(schedule: Option<&ReportSchedule>) -> ScheduleJson {
 }
 
 /// The next morning, or the next Monday morning, in ms.
-fn first_ms(now_ms: u64, every: Every, zone: &TimeZone) -> Option<u64> {
+pub fn first_ms(now_ms: u64, every: Every, zone: &TimeZone) -> Option<u64> {
     let days = time::date_of(now_ms, zone).series(1.day()).take(9);
     let days = days.filter(|day| every == Every::Day || day.weekday() == Weekday::Monday);
     let mornings = days.filter_map(|day| day.at(HOUR, 0, 0, 0).to_zoned(zone.clone()).ok());
@@ -134,19 +134,4 @@ pub(crate) fn summary(state: &State, report: &ScheduledReport) -> Option<Summary
 
 fn line(locale: Locale, name: &str, (amount, currency): (i64, Currency), tickets: i64) -> String {
     format!("{name}: {currency} {} ({}: {tickets})", locale.amount(amount, currency), Word::Tickets.of(locale))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_first_report_comes_the_next_morning_or_on_monday() {
-        let zone = time::of_place("Europe/Berlin").unwrap();
-        let first =
-            |now, every| time::local(first_ms(time::moment_ms(now).unwrap(), every, &zone).unwrap(), "Europe/Berlin");
-        assert_eq!(first("2026-12-25T04:00:00Z", Every::Day), "2026-12-25T06:00:00+01:00");
-        assert_eq!(first("2026-12-25T05:00:00Z", Every::Day), "2026-12-26T06:00:00+01:00");
-        assert_eq!(first("2026-12-28T05:00:00Z", Every::Week), "2027-01-04T06:00:00+01:00");
-    }
 }

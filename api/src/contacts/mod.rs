@@ -2,7 +2,7 @@
 //! that show notifications. `phone`: numbers as people type them. Deliberately not here: which messages go by which way
 //! (`booking::contacts`), and what notifications are (`push`).
 
-mod phone;
+pub(crate) mod phone;
 
 use std::borrow::Cow;
 

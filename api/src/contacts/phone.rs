@@ -26,7 +26,7 @@ fn trunk(country: &str) -> &'static str {
 }
 
 /// The number in international form; `country` (ISO 3166) is where it is from if it does not say so.
-pub(super) fn read(typed: &str, country: &str) -> Option<Box<str>> {
+pub fn read(typed: &str, country: &str) -> Option<Box<str>> {
     // `+49 (0)151`: the 0 is for those who call from within.
     let typed = typed.trim().replace("(0)", "");
     let is_between = |c: char| c.is_whitespace() || matches!(c, '-' | '–' | '/' | '.' | '(' | ')');
@@ -38,44 +38,4 @@ pub(super) fn read(typed: &str, country: &str) -> Option<Box<str>> {
     };
     let is_number = DIGITS.contains(&digits.len()) && digits.bytes().all(|b| b.is_ascii_digit());
     (is_number && !digits.starts_with('0')).then(|| format!("+{digits}").into())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_number_is_read_as_it_is_dialled_at_the_venue() {
-        for (typed, country, number) in [
-            ("0151 234 567-89", "DE", "+4915123456789"),
-            ("+49 (0)151 / 23456789", "DE", "+4915123456789"),
-            ("0049 151 23456789", "AT", "+4915123456789"),
-            ("+90 532 123 45 67", "", "+905321234567"),
-            ("0532 123 45 67", "TR", "+905321234567"),
-            ("07700 900123", "GB", "+447700900123"),
-            ("347 123 4567", "IT", "+393471234567"),
-            ("06 1234 5678", "IT", "+390612345678"),
-            ("06 30 123 4567", "HU", "+36301234567"),
-            ("(212) 555-0123", "US", "+12125550123"),
-            ("1 212 555 0123", "US", "+12125550123"),
-            ("011 44 7700 900123", "US", "+447700900123"),
-            ("612 34 56 78", "ES", "+34612345678"),
-        ] {
-            assert_eq!(read(typed, country).as_deref(), Some(number), "{typed} in {country}");
-        }
-        for (typed, country) in [
-            ("", "DE"),
-            ("ada", "DE"),
-            ("0151 23456789", ""),
-            ("0151 23456789", "D"),
-            ("+", "DE"),
-            ("+0151 23456789", "DE"),
-            ("+49 151 23456789 ext. 4", "DE"),
-            ("+4915123456789012", "DE"),
-            ("12", "DE"),
-            ("+49151234\r\n56789x", "DE"),
-        ] {
-            assert_eq!(read(typed, country), None, "{typed} in {country}");
-        }
-    }
 }

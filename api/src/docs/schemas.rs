@@ -115,7 +115,7 @@ fn name_items(schemas: &mut Map<String, Value>) {
 }
 
 /// Writes out schemas that are made of others, if one of these takes no further members and would refuse the rest; or all.
-pub(super) fn write_out(document: &mut Value, all: bool) {
+pub fn write_out(document: &mut Value, all: bool) {
     let whole = document.clone();
     inline(document, &whole, all);
 }

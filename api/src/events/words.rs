@@ -20,12 +20,12 @@ fn single_spaces(text: &str) -> String {
 }
 
 /// A category: in small letters, without spaces around it.
-pub(super) fn category(text: &str) -> Box<str> {
+pub fn category(text: &str) -> Box<str> {
     single_spaces(text).to_lowercase().into()
 }
 
 /// Tags as they were written first, each once, however it is written.
-pub(super) fn tags(tags: &[Box<str>]) -> Vec<Box<str>> {
+pub fn tags(tags: &[Box<str>]) -> Vec<Box<str>> {
     let mut seen = BTreeSet::new();
     let tags = tags.iter().map(|tag| single_spaces(tag));
     // An empty one stays, for the rules to name it.
@@ -51,7 +51,7 @@ pub(super) fn languages(tags: &[Box<str>]) -> Result<Vec<Box<str>>, Problem> {
 
 /// A well-formed language tag (RFC 5646, section 2.1) with its usual letters: language, extended languages, script,
 /// region, variants, extensions, private use.
-fn language(text: &str) -> Option<String> {
+pub fn language(text: &str) -> Option<String> {
     let parts: Vec<&str> = text.split('-').collect();
     let alnum = |p: &str| !p.is_empty() && p.len() <= 8 && p.bytes().all(|b| b.is_ascii_alphanumeric());
     let alpha = |p: &str| p.bytes().all(|b| b.is_ascii_alphabetic());
@@ -130,37 +130,4 @@ pub(crate) async fn categories(Shared(app): Shared<App>, reading: Reading) -> Re
     }
     let items = all.into_values().map(|(name, events)| CategoryJson { category: name.to_owned(), events });
     Ok(Reply::ok(&query.of_short(items)?)?.at(state.index()).hashed())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn language_tags_are_written_as_the_rfc_writes_them() {
-        for (text, tag) in [
-            ("de", "de"),
-            ("DE-at", "de-AT"),
-            ("zh-hant-tw", "zh-Hant-TW"),
-            ("es-419", "es-419"),
-            ("zh-yue-HK", "zh-yue-HK"),
-            ("sl-rozaj-1994", "sl-rozaj-1994"),
-            ("en-u-ca-gregory-x-phone", "en-u-ca-gregory-x-phone"),
-            ("x-Sign", "x-sign"),
-        ] {
-            assert_eq!(language(text).as_deref(), Some(tag), "{text}");
-        }
-        for text in
-            ["", "d", "deutsch lang", "de_AT", "de-", "-de", "de-a", "de-DE-DE", "x", "123", "de-toolonggg", "dé"]
-        {
-            assert_eq!(language(text), None, "{text}");
-        }
-    }
-
-    #[test]
-    fn words_are_put_in_order() {
-        assert_eq!(&*category("  Musical  Theatre "), "musical theatre");
-        let given = ["Jazz ", "new  writing", "jazz", "New\u{a0}Writing"].map(Into::into);
-        assert_eq!(tags(&given), ["Jazz".into(), "new writing".into()] as [Box<str>; 2]);
-    }
 }

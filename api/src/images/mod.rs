@@ -3,7 +3,7 @@
 
 pub(crate) mod download;
 pub(crate) mod looks;
-mod sent;
+pub(crate) mod sent;
 
 pub(crate) use download::bytes;
 pub(crate) use sent::Sent;

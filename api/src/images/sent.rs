@@ -6,23 +6,23 @@ use std::sync::{Mutex, PoisonError};
 use bytes::Bytes;
 
 /// Bytes kept.
-const BYTES_MAX: usize = 32 << 20;
+pub const BYTES_MAX: usize = 32 << 20;
 
 /// See the module. What is named by its content is never stale.
 #[derive(Default)]
-pub(crate) struct Sent(Mutex<Kept>);
+pub struct Sent(pub Mutex<Kept>);
 
 #[derive(Default)]
-struct Kept {
+pub struct Kept {
     files: BTreeMap<[u8; 32], (Bytes, u64)>,
-    bytes: usize,
+    pub bytes: usize,
     /// Counts uses: the smallest is the longest ago.
     clock: u64,
 }
 
 impl Sent {
     /// A file that is kept.
-    pub(crate) fn find(&self, hash: &[u8; 32]) -> Option<Bytes> {
+    pub fn find(&self, hash: &[u8; 32]) -> Option<Bytes> {
         let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         kept.clock += 1;
         let clock = kept.clock;
@@ -32,7 +32,7 @@ impl Sent {
     }
 
     /// Keeps a file, and lets go of those that were not asked for the longest.
-    pub(crate) fn keep(&self, hash: [u8; 32], bytes: &Bytes) {
+    pub fn keep(&self, hash: [u8; 32], bytes: &Bytes) {
         let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         kept.clock += 1;
         let clock = kept.clock;
@@ -48,25 +48,5 @@ impl Sent {
                 kept.bytes -= gone.len();
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn those_not_asked_for_the_longest_go_first() {
-        let sent = Sent::default();
-        let third = Bytes::from(vec![0; BYTES_MAX / 3]);
-        for name in 1..=3 {
-            sent.keep([name; 32], &third);
-        }
-        assert!(sent.find(&[1; 32]).is_some());
-        sent.keep([4; 32], &third);
-        let here: Vec<u8> = (1..=4).filter(|name| sent.find(&[*name; 32]).is_some()).collect();
-        assert_eq!(here, [1, 3, 4]);
-        sent.keep([4; 32], &third);
-        assert_eq!(sent.0.lock().unwrap().bytes, third.len() * 3, "twice is once");
     }
 }

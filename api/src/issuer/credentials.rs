@@ -31,7 +31,7 @@ fn basic(headers: &HeaderMap) -> Option<Result<(String, String), Refusal>> {
 
 /// A value as a form has it: some programs write `_` as `%5F` there. Nothing in our names and secrets means something else when it
 /// stands for itself.
-fn of_form(text: &str) -> String {
+pub fn of_form(text: &str) -> String {
     let read: Result<Vec<(String, String)>, _> = serde_urlencoded::from_str(&format!("={text}"));
     match read.as_deref() {
         Ok([(_, value)]) => value.clone(),
@@ -67,18 +67,4 @@ pub(super) async fn client(app: &App, form: &Form) -> Result<Arc<Client>, Refusa
         (Some(_), None) | (None, Some(_)) => false,
     };
     if good { Ok(client) } else { Err(wrong()) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn name_and_secret_are_read_as_a_form_has_them() {
-        for (sent, meant) in
-            [("ucs_a-b", "ucs_a-b"), ("ucs%5Fa%2db", "ucs_a-b"), ("a+b%3A%25", "a b:%"), ("a&b", "a&b")]
-        {
-            assert_eq!(of_form(sent), meant);
-        }
-    }
 }

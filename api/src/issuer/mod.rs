@@ -18,7 +18,7 @@
 pub(crate) mod access;
 pub(crate) mod authorize;
 pub(crate) mod clients;
-mod credentials;
+pub(crate) mod credentials;
 pub(crate) mod discovery;
 mod form;
 #[cfg(feature = "fuzz")]
@@ -27,11 +27,11 @@ pub(crate) mod grants;
 pub(crate) mod identity;
 pub(crate) mod introspect;
 pub(crate) mod logout;
-mod page;
+pub(crate) mod page;
 pub(crate) mod revoke;
 pub(crate) mod ring;
 pub(crate) mod signing_keys;
-mod targets;
+pub(crate) mod targets;
 pub(crate) mod token;
 pub(crate) mod userinfo;
 

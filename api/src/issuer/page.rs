@@ -59,7 +59,7 @@ fn respond(status: StatusCode, html: String, forms: &str) -> Response {
 const NO_FORMS: &str = "form-action 'none'; ";
 
 /// Where the browser goes when the form is answered, for the user to read.
-fn place(redirect: &str) -> String {
+pub fn place(redirect: &str) -> String {
     match redirect.split_once("://") {
         Some((scheme @ ("https" | "http"), rest)) => {
             let host = rest.split(['/', '?']).next().unwrap_or_default();
@@ -111,16 +111,4 @@ pub(super) fn wrong(why: &str) -> Response {
 pub(super) fn signed_out() -> Response {
     let body = "<h1>You are signed out</h1><p><a href=\"/\">See what’s on</a></p>";
     respond(StatusCode::OK, whole("You are signed out", body), NO_FORMS)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_user_reads_where_the_answer_leads() {
-        assert_eq!(place("https://till.example:8443/cb?x=1"), "https://till.example:8443");
-        assert_eq!(place("http://[::1]:9/cb"), "http://[::1]:9");
-        assert_eq!(place("org.example.app:/cb"), "org.example.app:");
-    }
 }

@@ -88,7 +88,7 @@ impl Ring {
     }
 }
 
-fn open(sealing: &[u8; 32], key: &SigningKey) -> Option<EncodingKey> {
+pub fn open(sealing: &[u8; 32], key: &SigningKey) -> Option<EncodingKey> {
     let (nonce, sealed) = key.sealed.split_first_chunk::<NONCE_LEN>()?;
     let mut bytes = sealed.to_vec();
     let with = RandomizedNonceKey::new(&AES_256_GCM, sealing).ok()?;
@@ -100,7 +100,7 @@ fn open(sealing: &[u8; 32], key: &SigningKey) -> Option<EncodingKey> {
 }
 
 /// Makes a key and seals it. Takes some tenths of a second.
-fn make(sealing: &[u8; 32], id: SigningKeyId) -> Option<AddSigningKey> {
+pub fn make(sealing: &[u8; 32], id: SigningKeyId) -> Option<AddSigningKey> {
     let pair = KeyPair::generate(KeySize::Rsa2048).ok()?;
     let modulus = pair.public_key().modulus().big_endian_without_leading_zero().into();
     let der: Pkcs8V1Der<'_> = pair.as_der().ok()?;
@@ -163,30 +163,4 @@ fn is_due(app: &App) -> bool {
         // One that is sealed under a former secret is followed by another as soon as all nodes can open that.
         old || opened.signs.is_none() || (!opened.is_newest && app.tokens.is_newest(&app.tokens))
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_key_is_opened_by_who_sealed_it_under_its_own_name_only() {
-        let id = SigningKeyId(7);
-        let made = make(&[1; 32], id).unwrap();
-        assert_eq!(made.modulus.len(), 256);
-        let key = |id| SigningKey {
-            id,
-            modulus: made.modulus.clone(),
-            sealed: made.sealed.clone(),
-            made_at_ms: 0,
-            signs_from_ms: 0,
-            ends_at_ms: None,
-        };
-        assert!(open(&[1; 32], &key(id)).is_some());
-        assert!(open(&[2; 32], &key(id)).is_none(), "another secret");
-        assert!(open(&[1; 32], &key(SigningKeyId(8))).is_none(), "another key's");
-        // Nothing of the private part can be read in what is stored.
-        let again = make(&[1; 32], id).unwrap();
-        assert_ne!(again.sealed, made.sealed);
-    }
 }

@@ -5,13 +5,13 @@ use booking::State;
 use booking::ids::OrganizationId;
 
 /// The product's own colour.
-const HOUSE: Rgb = [0xc4, 0x20, 0x3c];
+pub const HOUSE: Rgb = [0xc4, 0x20, 0x3c];
 /// What a button lies on: the ground by light and by dark.
-const GROUNDS: [Rgb; 2] = [[0xff, 0xff, 0xff], [0x21, 0x17, 0x1c]];
+pub const GROUNDS: [Rgb; 2] = [[0xff, 0xff, 0xff], [0x21, 0x17, 0x1c]];
 const INKS: [Rgb; 2] = [[0xff, 0xff, 0xff], [0x15, 0x0e, 0x12]];
 /// Contrast of a button with the ground, and of its words with the button.
-const CONTROL: f64 = 3.0;
-const TEXT: f64 = 4.5;
+pub const CONTROL: f64 = 3.0;
+pub const TEXT: f64 = 4.5;
 /// Steps from the colour to black or white.
 const STEPS: u8 = 40;
 /// Widest and highest mark, in pixels.
@@ -21,9 +21,9 @@ type Rgb = [u8; 3];
 
 /// A button's colour and that of its words, as `#rrggbb`.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Button {
-    pub(super) ground: String,
-    pub(super) ink: String,
+pub struct Button {
+    pub ground: String,
+    pub ink: String,
 }
 
 /// An organization's mark.
@@ -38,7 +38,7 @@ pub(super) struct Logo {
 
 /// See the module.
 #[derive(Debug)]
-pub(super) struct Dress {
+pub struct Dress {
     /// By light and by dark.
     pub(super) buttons: [Button; 2],
     pub(super) logo: Option<Logo>,
@@ -46,7 +46,7 @@ pub(super) struct Dress {
 
 impl Dress {
     /// An organization's; the product's own if none.
-    pub(super) fn of(state: &State, organization: Option<OrganizationId>) -> Self {
+    pub fn of(state: &State, organization: Option<OrganizationId>) -> Self {
         let organization = organization.and_then(|id| state.organization(id));
         let accent = organization.and_then(|of| of.brand.accent).unwrap_or(HOUSE);
         let logo = organization.and_then(|of| {
@@ -76,13 +76,13 @@ fn luminance(colour: Rgb) -> f64 {
     0.2126 * red + 0.7152 * green + 0.0722 * blue
 }
 
-fn contrast(a: Rgb, b: Rgb) -> f64 {
+pub fn contrast(a: Rgb, b: Rgb) -> f64 {
     let (a, b) = (luminance(a), luminance(b));
     (a.max(b) + 0.05) / (a.min(b) + 0.05)
 }
 
 /// The colour, or the nearest to it towards black (by light) or white (by dark) that can be seen and written on.
-fn button(chosen: Rgb, ground: usize) -> Button {
+pub fn button(chosen: Rgb, ground: usize) -> Button {
     let (under, towards) = if ground == 0 { (GROUNDS[0], 0) } else { (GROUNDS[1], 255) };
     let steps = (0..=STEPS).map(|step| {
         let between =
@@ -96,27 +96,4 @@ fn button(chosen: Rgb, ground: usize) -> Button {
     let text = |[red, green, blue]: Rgb| format!("#{red:02x}{green:02x}{blue:02x}");
     let (colour, ink) = good.unwrap_or((INKS[1], INKS[0]));
     Button { ground: text(colour), ink: text(ink) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn whatever_colour_a_house_has_its_buttons_can_be_read() {
-        let read = |text: &str| {
-            let [_, red, green, blue] = u32::from_str_radix(&text[1..], 16).unwrap().to_be_bytes();
-            [red, green, blue]
-        };
-        let parts = [0, 90, 180, 255];
-        for colour in parts.into_iter().flat_map(|r| parts.into_iter().flat_map(move |g| parts.map(|b| [r, g, b]))) {
-            for (ground, under) in GROUNDS.into_iter().enumerate() {
-                let button = button(colour, ground);
-                let (on, ink) = (read(&button.ground), read(&button.ink));
-                assert!(contrast(on, under) >= CONTROL && contrast(on, ink) >= TEXT, "{colour:?} {button:?}");
-            }
-        }
-        let own = Button { ground: "#c4203c".to_owned(), ink: "#ffffff".to_owned() };
-        assert_eq!(button(HOUSE, 0), own, "what can be read stays as it is");
-    }
 }

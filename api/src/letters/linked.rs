@@ -9,7 +9,7 @@ use crate::programme::escape::markup;
 const BEHIND: &[char] = &['.', ',', ';', ':', '!', '?', ')', ']', '}', '\'', '"', '’', '”', '“', '»'];
 
 /// Paragraphs: what has an empty line between.
-pub(super) fn paragraphs(text: &str) -> Vec<String> {
+pub fn paragraphs(text: &str) -> Vec<String> {
     let mut paragraphs = vec![String::new()];
     for line in text.lines().map(str::trim_end) {
         match paragraphs.last_mut() {
@@ -27,7 +27,7 @@ pub(super) fn paragraphs(text: &str) -> Vec<String> {
 }
 
 /// A paragraph as markup.
-pub(super) fn html(paragraph: &str) -> String {
+pub fn html(paragraph: &str) -> String {
     let mut out = String::with_capacity(paragraph.len() + 64);
     let mut rest = paragraph;
     while let Some(at) = ["https://", "http://"].iter().filter_map(|scheme| rest.find(scheme)).min() {
@@ -46,29 +46,4 @@ pub(super) fn html(paragraph: &str) -> String {
     }
     out += &markup(rest);
     out.replace('\n', "<br>")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn paragraphs_are_what_has_an_empty_line_between() {
-        assert_eq!(paragraphs("\n\nOne\r\nline \n \n\nTwo\n"), ["One\nline", "Two"]);
-        assert_eq!(paragraphs(" \n"), Vec::<String>::new());
-    }
-
-    #[test]
-    fn addresses_are_links_and_say_where_they_lead() {
-        let link = |address: &str| format!("<a href=\"{address}\">{address}</a>");
-        for (text, shown) in [
-            ("See https://x.org/a?b=1&c=2.", format!("See {}.", link("https://x.org/a?b=1&amp;c=2"))),
-            ("(http://x.org/)\nBye", format!("({})<br>Bye", link("http://x.org/"))),
-            ("https://x.org/\"onclick=\"x", format!("{}&quot;onclick=&quot;x", link("https://x.org/"))),
-            ("http:// and https://.", "http:// and https://.".to_owned()),
-            ("javascript:alert(1) <b>", "javascript:alert(1) &lt;b&gt;".to_owned()),
-        ] {
-            assert_eq!(html(text), shown);
-        }
-    }
 }

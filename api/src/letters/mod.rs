@@ -18,25 +18,25 @@
 //! Deliberately not here: when one is written (`booking::letters`), and SMTP (`node`).
 
 mod desk;
-mod dress;
+pub(crate) mod dress;
 pub(crate) mod editor;
-mod linked;
-mod looks;
+pub(crate) mod linked;
+pub(crate) mod looks;
 pub(crate) mod messages;
 mod night;
-mod originals;
+pub(crate) mod originals;
 pub(crate) mod outbox;
 mod queue;
 pub(crate) mod quiet_hours;
 pub(crate) mod sale;
 pub(crate) mod settings;
-mod sheet;
+pub(crate) mod sheet;
 pub(crate) mod short;
-mod templates;
+pub(crate) mod templates;
 pub(crate) mod unsubscribing;
 mod waitlist;
 mod wording;
-mod words;
+pub(crate) mod words;
 
 use axum::extract::State as Shared;
 use booking::command::{FindOrders, ReportTemplate, SendTickets};

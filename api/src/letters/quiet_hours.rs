@@ -26,12 +26,12 @@ pub(crate) struct HoursJson {
     until: String,
 }
 
-fn written(minute: u16) -> String {
+pub fn written(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
 /// Minutes of the day from `hh:mm`.
-fn read_time(text: &str) -> Option<u16> {
+pub fn read_time(text: &str) -> Option<u16> {
     let number = |digits: &str| digits.parse::<u16>().ok().filter(|_| digits.len() == 2 && !digits.starts_with('+'));
     let (hour, minute) = text.split_once(':')?;
     let (hour, minute) = (number(hour)?, number(minute)?);
@@ -86,19 +86,4 @@ pub(crate) async fn update(
     }
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     Ok(Reply::ok(&HoursJson::of(&app.cluster.state(), id))?.answered(&answer))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn times_are_read_in_one_form() {
-        for (text, minute) in [("00:00", 0), ("08:05", 485), ("23:59", 1_439)] {
-            assert_eq!((read_time(text), written(minute)), (Some(minute), text.to_owned()));
-        }
-        for wrong in ["", "8:00", "24:00", "12:60", "+1:00", "12:00:00", "12", "1200", "éé:00"] {
-            assert_eq!(read_time(wrong), None, "{wrong}");
-        }
-    }
 }

@@ -48,42 +48,42 @@ pub(super) enum Links {
 
 /// A date that somebody has places for.
 #[derive(Debug, Default)]
-pub(super) struct Card {
-    pub(super) title: String,
+pub struct Card {
+    pub title: String,
     /// When, where, which places.
-    pub(super) lines: Vec<String>,
+    pub lines: Vec<String>,
     /// What it leads to.
-    pub(super) link: Option<String>,
+    pub link: Option<String>,
 }
 
 /// What an e-mail is made of.
 #[derive(Debug, Default)]
-pub(super) struct Sheet {
+pub struct Sheet {
     /// BCP 47.
-    pub(super) language: &'static str,
+    pub language: &'static str,
     /// An organizer's name, or empty.
-    pub(super) from: String,
+    pub from: String,
     /// In the product's words.
-    pub(super) subject: String,
+    pub subject: String,
     /// What templates can name; without a template it says `before`, and `after` in small print.
-    pub(super) facts: Vec<(&'static str, Fact)>,
-    pub(super) before: Vec<String>,
+    pub facts: Vec<(&'static str, Fact)>,
+    pub before: Vec<String>,
     /// What staff wrote, paragraph by paragraph: see `linked`.
-    pub(super) message: Vec<String>,
-    pub(super) cards: Vec<Card>,
+    pub message: Vec<String>,
+    pub cards: Vec<Card>,
     /// What was paid, by what for; the last is the total.
-    pub(super) sums: Vec<(String, String)>,
+    pub sums: Vec<(String, String)>,
     /// What to do, and the link to it.
-    pub(super) link: Option<(&'static str, String)>,
-    pub(super) after: Vec<String>,
+    pub link: Option<(&'static str, String)>,
+    pub after: Vec<String>,
     /// iCalendar.
-    pub(super) calendar: Option<String>,
+    pub calendar: Option<String>,
     /// What to do with a QR code for banking apps, and its text.
-    pub(super) qr: Option<(&'static str, String)>,
+    pub qr: Option<(&'static str, String)>,
     /// Attached as a PDF.
-    pub(super) invoice: Option<Arc<Invoice>>,
+    pub invoice: Option<Arc<Invoice>>,
     /// The way out of such letters, if one can do without them.
-    pub(super) exit: Option<Exit>,
+    pub exit: Option<Exit>,
 }
 
 /// What letters about an order are made with.

@@ -23,7 +23,7 @@ pub(super) const MARKS: [(&str, char); 3] = [("shows", '\u{e000}'), ("sums", '\u
 
 /// A value that templates can name.
 #[derive(Debug, Clone)]
-pub(super) enum Fact {
+pub enum Fact {
     Text(String),
     Number(usize),
     Is(bool),
@@ -52,12 +52,12 @@ impl From<bool> for Fact {
 
 /// What is wrong with a template, and where, counted from 1.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Mistake {
-    pub(super) line: usize,
-    pub(super) column: usize,
+pub struct Mistake {
+    pub line: usize,
+    pub column: usize,
     pub(super) why: String,
     /// The word that is not known.
-    pub(super) word: Option<String>,
+    pub word: Option<String>,
 }
 
 impl Mistake {
@@ -76,7 +76,7 @@ impl Mistake {
 }
 
 /// The single values that a template for an occasion can name.
-pub(super) fn names(occasion: Occasion) -> impl Iterator<Item = &'static str> {
+pub fn names(occasion: Occasion) -> impl Iterator<Item = &'static str> {
     let more: &'static [&'static str] = match occasion {
         Occasion::Tickets => &["order", "total", "entrance", "travel", "access"],
         Occasion::Reminder => &["doors", "entrance", "travel", "access"],
@@ -101,15 +101,15 @@ pub(super) fn names(occasion: Occasion) -> impl Iterator<Item = &'static str> {
 }
 
 /// The parts of an e-mail that a template for an occasion can put where it likes.
-pub(super) fn parts(occasion: Occasion) -> impl Iterator<Item = &'static str> {
+pub fn parts(occasion: Occasion) -> impl Iterator<Item = &'static str> {
     MARKS.into_iter().map(|(name, _)| name).filter(move |name| *name != "sums" || occasion == Occasion::Tickets)
 }
 
 /// What stands for which name.
-pub(super) type Values = BTreeMap<&'static str, Value>;
+pub type Values = BTreeMap<&'static str, Value>;
 
 /// The single values of an e-mail, each on one line; those that it does not have are empty.
-pub(super) fn values(occasion: Occasion, sheet: &Sheet) -> Values {
+pub fn values(occasion: Occasion, sheet: &Sheet) -> Values {
     let one_line = |text: &str| {
         let plain = text.chars().filter(|c| !MARKS.iter().any(|(_, mark)| mark == c));
         plain.map(|c| if c.is_control() { ' ' } else { c }).collect::<String>()
@@ -137,7 +137,7 @@ pub(super) fn marked(occasion: Occasion, sheet: &Sheet) -> Values {
 }
 
 /// Fills a template in; as a page, its values are escaped. Names only what the values have.
-pub(super) fn fill(source: &str, values: &Values, is_page: bool) -> Result<String, Mistake> {
+pub fn fill(source: &str, values: &Values, is_page: bool) -> Result<String, Mistake> {
     inspect(source, values)?;
     let mut environment = Environment::empty();
     environment.set_auto_escape_callback(move |_| if is_page { AutoEscape::Html } else { AutoEscape::None });
@@ -257,60 +257,4 @@ fn word<'s>(rest: &mut &'s str) -> &'s str {
     let (word, after) = rest.split_at(end);
     *rest = after;
     word
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn values() -> Values {
-        let texts =
-            [("name", "<b>{{ event }}</b>"), ("event", "A & B"), ("reason", "")].map(|(n, v)| (n, Value::from(v)));
-        texts
-            .into_iter()
-            .chain([("tickets", Value::from(2)), ("shows", Value::from_safe_string("<hr>".into()))])
-            .collect()
-    }
-
-    #[test]
-    fn values_are_put_in_once_and_escaped_by_where_they_stand() {
-        let source = "{{ name }} {% if tickets > 1 and not reason %}{{ tickets }}{% else %}one{% endif %}{{ shows }}";
-        assert_eq!(fill(source, &values(), false).unwrap(), "<b>{{ event }}</b> 2<hr>");
-        let page = fill(source, &values(), true).unwrap();
-        assert!(page.starts_with("&lt;b&gt;{{ event }}&lt;") && page.ends_with("2<hr>"), "{page}");
-        assert_eq!(fill("{# {{ nothing }} #}{{ '}}' }}{{- event -}} { }", &values(), false).unwrap(), "}}A & B{ }");
-    }
-
-    #[test]
-    fn mistakes_are_found_where_they_are() {
-        for (source, line, column, word) in [
-            ("Hello {{ nmae }}", 1, 10, Some("nmae")),
-            ("Ä\nÄÖ {% if event and ( evnt ) %}x{% endif %}", 2, 22, Some("evnt")),
-            ("{{ event.title }}", 1, 9, None),
-            ("{{ event|upper }}", 1, 9, None),
-            ("{{ event * 1000000 }}", 1, 10, None),
-            ("{% for c in event %}{% endfor %}", 1, 3, None),
-            ("\n{% set name = event ~ event %}", 2, 3, None),
-            ("{% include 'secrets' %}", 1, 3, None),
-            ("{{ range(9) }}", 1, 4, Some("range")),
-        ] {
-            let mistake = fill(source, &values(), false).unwrap_err();
-            assert_eq!((mistake.line, mistake.column, mistake.word.as_deref()), (line, column, word), "{source}");
-        }
-        for (source, line) in
-            [("a\n{{ event", 2), ("x\n{% if event %}\n\nx", 2), ("x\n{% endif %}", 2), ("{{ event event }}", 1)]
-        {
-            assert_eq!(fill(source, &values(), false).unwrap_err().line, line, "{source}");
-        }
-    }
-
-    #[test]
-    fn nothing_takes_long_or_gets_large() {
-        let deep = format!("{}x{}", "{% if event %}".repeat(5_000), "{% endif %}".repeat(5_000));
-        let within = format!("{{{{ {}event{} }}}}", "(".repeat(40_000), ")".repeat(40_000));
-        let large = Values::from([("name", Value::from("x".repeat(1_000)))]);
-        for (source, values) in [(deep, values()), (within, values()), ("{{ name }}".repeat(9_000), large)] {
-            assert!(fill(&source, &values, true).is_err());
-        }
-    }
 }

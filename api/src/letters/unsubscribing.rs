@@ -38,7 +38,7 @@ const TURKISH: Words =
 
 /// The way out at the end of an e-mail.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Exit {
+pub struct Exit {
     /// Why one might.
     pub(super) why: String,
     /// What the link says.

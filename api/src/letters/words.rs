@@ -2,9 +2,9 @@
 //! braces: see [`fill`]. Deliberately not here: dates, amounts, and what is also printed on tickets (`tickets::words`).
 
 /// The words of a language.
-pub(crate) struct Words {
+pub struct Words {
     /// BCP 47.
-    pub(super) language: &'static str,
+    pub language: &'static str,
     pub(super) greeting: &'static str,
     pub(super) open_tickets: &'static str,
     /// Why not to hand the link on.
@@ -135,7 +135,7 @@ const TURKISH: Words = Words {
 
 impl Words {
     /// Of a BCP 47 language tag; English if it is none of ours.
-    pub(super) fn of(language: Option<&str>) -> &'static Self {
+    pub fn of(language: Option<&str>) -> &'static Self {
         match language.and_then(|tag| tag.split(['-', '_']).next()).map(str::to_ascii_lowercase).as_deref() {
             Some("de") => &GERMAN,
             Some("tr") => &TURKISH,
@@ -145,7 +145,7 @@ impl Words {
 }
 
 /// Puts values where their names stand in braces. What is in a value stays as it is.
-pub(super) fn fill(text: &str, values: &[(&str, &str)]) -> String {
+pub fn fill(text: &str, values: &[(&str, &str)]) -> String {
     let mut out = String::with_capacity(text.len() + 64);
     let mut rest = text;
     while let Some((before, from)) = rest.split_once('{') {
@@ -155,16 +155,4 @@ pub(super) fn fill(text: &str, values: &[(&str, &str)]) -> String {
         rest = after;
     }
     out + rest
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn values_are_put_in_once() {
-        let filled = fill("{title} on {moment}.", &[("title", "{moment}"), ("moment", "Monday")]);
-        assert_eq!(filled, "{moment} on Monday.");
-        assert_eq!(Words::of(Some("tr-TR")).language, "tr");
-    }
 }

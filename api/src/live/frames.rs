@@ -10,7 +10,7 @@ use tokio_tungstenite::tungstenite::{Message, Utf8Bytes};
 
 /// What changed in a showtime during a tick: the last state of each place.
 #[derive(Debug)]
-pub(super) struct Frame {
+pub struct Frame {
     pub(super) showtime: ShowtimeId,
     pub(super) channel: u32,
     pub(super) epoch: u64,
@@ -25,7 +25,7 @@ pub(super) struct Frame {
 }
 
 impl Frame {
-    pub(super) fn new(
+    pub fn new(
         (showtime, channel, epoch): (ShowtimeId, u32, u64),
         (from, to): (u64, u64),
         (seats, areas): (BTreeMap<u32, u8>, BTreeMap<u16, u32>),
@@ -39,7 +39,7 @@ impl Frame {
     }
 
     /// The message in either form.
-    pub(super) fn message(&self, packed: bool) -> Message {
+    pub fn message(&self, packed: bool) -> Message {
         if packed {
             Message::Binary(self.packed.get_or_init(|| self.write_packed()).clone())
         } else {
@@ -113,23 +113,4 @@ pub(super) fn error(showtime: Option<&str>, code: &str, detail: &str) -> Message
         error.insert("showtime".to_owned(), showtime.into());
     }
     Message::Text(serde_json::json!({ "error": error }).to_string().into())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn both_forms_are_as_described() {
-        let seats = BTreeMap::from([(3, 1), (70_000, 2)]);
-        let frame = Frame::new((ShowtimeId(1), 9, 1), (5, 8), (seats, BTreeMap::from([(2, 40)])));
-        assert_eq!(
-            frame.message(false).into_text().unwrap().as_str(),
-            r#"{"channel":9,"showtime":"sht_00000000000000000000000001","epoch":1,"from":5,"to":8,"changes":[[3,1],[70000,2]],"areas":[[2,40]]}"#
-        );
-        let packed = frame.message(true).into_data();
-        assert_eq!(packed.len(), 40 + 8 + 8);
-        assert_eq!(&packed[..8], [1, 1, 0, 0, 9, 0, 0, 0]);
-        assert_eq!(&packed[40..48], [13, 0, 0, 0, 0xC2, 0x45, 4, 0]);
-    }
 }

@@ -4,7 +4,7 @@
 //! Invariant: a showtime's frames form a chain, each beginning where the one before ended; whoever missed one is told
 //! to start over. Deliberately not here: the snapshot a viewer begins with (see `seats`).
 
-mod frames;
+pub(crate) mod frames;
 mod hub;
 mod socket;
 

@@ -10,7 +10,7 @@ use crate::app::App;
 use crate::sealing::Slot;
 
 /// Where an account's key and its webhook secret belong.
-pub(super) fn slots(organization: OrganizationId, mode: Mode, reference: &str) -> [Slot; 2] {
+pub fn slots(organization: OrganizationId, mode: Mode, reference: &str) -> [Slot; 2] {
     ["key", "webhook"].map(|purpose| Slot(format!("{organization} {} {purpose} {reference}", mode.name())))
 }
 
@@ -36,25 +36,4 @@ pub(crate) fn outdated(app: &App) -> Vec<Command> {
         }
     }
     commands
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::tokens::Derived;
-
-    #[test]
-    fn a_key_opens_only_where_it_was_sealed() {
-        let (ours, other) = (Derived::new(b"one secret"), Derived::new(b"another secret"));
-        let [key, webhook] = slots(OrganizationId(1), Mode::Live, "acct_1");
-        let sealed = key.seal(&ours, "sk_live_1").ok().unwrap();
-        assert_eq!(key.open_with(&ours, &sealed).as_deref(), Some("sk_live_1"));
-        assert_eq!((key.open_with(&other, &sealed), webhook.open_with(&ours, &sealed)), (None, None));
-        for (organization, mode, account) in
-            [(2, Mode::Live, "acct_1"), (1, Mode::Test, "acct_1"), (1, Mode::Live, "acct_2")]
-        {
-            let [elsewhere, _] = slots(OrganizationId(organization), mode, account);
-            assert_eq!(elsewhere.open_with(&ours, &sealed), None);
-        }
-    }
 }

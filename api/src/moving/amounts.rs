@@ -1,7 +1,7 @@
 //! What was paid, as people and programs write it: `45`, `45,00`, `1.234,50 €`, `EUR 45.0000`.
 
 /// An amount in minor units of a currency with so many digits behind the point; none if it is none.
-pub(super) fn read(text: &str, digits: u32) -> Option<i64> {
+pub fn read(text: &str, digits: u32) -> Option<i64> {
     let is_sign = |c: char| c.is_alphabetic() || c.is_whitespace() || "€$£₺¥₹'’*".contains(c);
     let text: String = text.chars().filter(|c| !is_sign(*c)).collect();
     // "45,-" is what some houses write for round prices.
@@ -25,35 +25,4 @@ pub(super) fn read(text: &str, digits: u32) -> Option<i64> {
         return None;
     }
     format!("0{whole}{part:0<digits$}").parse().ok()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_amount_is_read_however_it_is_written() {
-        for (text, amount) in [
-            ("45", Some(4_500)),
-            ("45,00", Some(4_500)),
-            ("45.5", Some(4_550)),
-            ("1.234,50 €", Some(123_450)),
-            ("$1,234.50", Some(123_450)),
-            ("1.234", Some(123_400)),
-            ("EUR 45.0000", Some(4_500)),
-            ("1.234.567", Some(123_456_700)),
-            ("45,-", Some(4_500)),
-            ("0.00", Some(0)),
-            (",50", Some(50)),
-            ("45.555", Some(4_555_500)),
-            ("45.5555", None),
-            ("-5", None),
-            ("frei", None),
-            ("10/20", None),
-            ("", None),
-        ] {
-            assert_eq!(read(text, 2), amount, "{text}");
-        }
-        assert_eq!((read("1.500", 0), read("1.500", 3), read("1,500.0", 0)), (Some(1_500), Some(1_500), Some(1_500)));
-    }
 }

@@ -18,7 +18,7 @@ fn hash(text: &str) -> u128 {
 }
 
 /// The hash of a code; none if it says nothing.
-pub(crate) fn of(organization: OrganizationId, code: &str) -> Option<u128> {
+pub fn of(organization: OrganizationId, code: &str) -> Option<u128> {
     let code = plain(code);
     (!code.is_empty()).then(|| hash(&format!("{organization}\n{code}")))
 }
@@ -29,26 +29,8 @@ pub(super) fn without(organization: OrganizationId, showtime: ShowtimeId, ticket
 }
 
 /// Whether a spreadsheet took a code for a number and rounded it, such as `1.23457E+12`.
-pub(super) fn is_cut(code: &str) -> bool {
+pub fn is_cut(code: &str) -> bool {
     let code = code.trim().to_ascii_lowercase();
     let digits = |text: &str| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit() || matches!(b, b'.' | b','));
     code.split_once("e+").is_some_and(|(number, zeros)| digits(number) && digits(zeros))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_code_is_one_however_it_is_read() {
-        let of = |code| of(OrganizationId(1), code);
-        assert_eq!(of("AB-12 c"), of(" ab-12C\n"));
-        assert_eq!(of("0012345"), of("12345"));
-        assert_ne!(of("A012"), of("A12"));
-        assert_ne!(super::of(OrganizationId(2), "A12"), of("A12"));
-        assert_eq!((of(" "), of("000").is_some()), (None, true));
-        // What the pages reckon (`door-list.test.ts`).
-        assert_eq!(of("AB 12").map(|hash| format!("{hash:032x}")).unwrap(), "09f74c6cbb882b29d9fd8471721a00a1");
-        assert!(is_cut("1.23457E+12") && is_cut("1,2E+09") && !is_cut("1e+x") && !is_cut("e+12") && !is_cut("ABE+12"));
-    }
 }

@@ -11,10 +11,10 @@
 //! Deliberately not here: files of others, which the pages for staff take apart (`ui/src/admin/moving`); whether a ticket fits, which
 //! the rules say (`booking::moving`).
 
-mod amounts;
+pub(crate) mod amounts;
 pub(crate) mod codes;
 mod reading;
-mod seats;
+pub(crate) mod seats;
 
 use std::collections::{BTreeMap, BTreeSet};
 

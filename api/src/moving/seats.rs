@@ -37,7 +37,7 @@ const WORDS: [&str; 22] = [
 ];
 
 /// Names and numbers of a text, apart: `Reihe A12` is `a 12`.
-fn words(text: &str) -> String {
+pub fn words(text: &str) -> String {
     let text = key(text);
     let mut words: Vec<String> = Vec::new();
     let mut before = ' ';
@@ -118,23 +118,5 @@ impl Seats {
         let area = [place, section, row].into_iter().find_map(|name| self.areas.get(&key(name)));
         let is_free = place.trim().is_empty();
         area.copied().or(self.only.filter(|_| is_free)).map(TicketPlace::Area)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_seat_is_one_however_a_house_writes_it() {
-        for written in
-            ["Parkett, Reihe 5, Platz 12", "PARKETT 5-12", "parkett/05/012", "Parkett Row 5 Seat 12", "Parkett: 5 / 12"]
-        {
-            assert_eq!(words(written), "parkett 5 12", "{written}");
-        }
-        assert_eq!(
-            (words("Reihe A12"), words("Sıra 3 Koltuk 4"), words("Block 2b")),
-            ("a 12".into(), "3 4".into(), "block 2 b".into())
-        );
     }
 }

@@ -37,7 +37,7 @@ const COLUMNS: &str = "order,placed_at,state,name,email,phone,language,payment,c
     valid_tickets,showtimes,answers,note\r\n";
 
 /// A cell that no spreadsheet takes for a formula: what begins like one is led by an apostrophe.
-pub(crate) fn cell(line: &mut String, text: &str) {
+pub fn cell(line: &mut String, text: &str) {
     let formula = text.trim_start().starts_with(['=', '+', '-', '@']) || text.starts_with(['\t', '\r', '\n']);
     let quoted = formula || text.contains([',', '"', '\r', '\n', ';']) || text.starts_with(' ') || text.ends_with(' ');
     if !quoted {
@@ -209,20 +209,4 @@ pub(crate) async fn export(Shared(app): Shared<App>, reading: Reading) -> Result
         let state = app.cluster.state();
         sheet.lines(&state, order, &houses(&state, order).unwrap_or_default())
     }))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::cell;
-
-    #[test]
-    fn no_cell_is_a_formula_or_two() {
-        let mut line = String::new();
-        for text in ["", "Ada", "=1+1", " @SUM(A1)", "-1", "a,b", "say \"hi\"", "\tx", "two\nlines"] {
-            cell(&mut line, text);
-            line.push(',');
-        }
-        let expected = ",Ada,\"'=1+1\",\"' @SUM(A1)\",\"'-1\",\"a,b\",\"say \"\"hi\"\"\",\"'\tx\",\"two\nlines\",";
-        assert_eq!(line, expected);
-    }
 }

@@ -17,7 +17,7 @@ mod remote;
 pub(crate) mod reseating;
 pub(crate) mod sales;
 mod search;
-mod sheet;
+pub(crate) mod sheet;
 pub(crate) mod view;
 
 use std::sync::Arc;

@@ -76,7 +76,7 @@ enum Each {
 
 /// How a table is written.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Sheet {
+pub struct Sheet {
     locale: Locale,
     each: Each,
 }
@@ -111,7 +111,7 @@ fn together(texts: impl Iterator<Item = String>, between: &str) -> String {
 
 impl Sheet {
     /// As the query asks for it; none if it is for a program.
-    pub(super) fn wanted(language: Option<&str>, each: Option<&str>) -> Result<Option<Self>, Problem> {
+    pub fn wanted(language: Option<&str>, each: Option<&str>) -> Result<Option<Self>, Problem> {
         if language.is_none() && each.is_none() {
             return Ok(None);
         }
@@ -189,16 +189,5 @@ impl Sheet {
         line.text(&answers::text(order, houses));
         line.text(&order.note);
         line.end()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_table_is_for_people_if_a_language_or_a_kind_of_line_is_asked_for() {
-        assert!(Sheet::wanted(None, None).unwrap().is_none() && Sheet::wanted(Some("de"), None).unwrap().is_some());
-        assert!(Sheet::wanted(Some("xx"), None).is_err() && Sheet::wanted(None, Some("seat")).is_err());
     }
 }

@@ -84,7 +84,7 @@ impl Label {
 }
 
 #[derive(Debug, Default, Deserialize, Serialize)]
-pub(super) struct PlanForm {
+pub struct PlanForm {
     #[serde(default)]
     pub(super) name: Label,
     #[serde(default, deserialize_with = "or_absent")]

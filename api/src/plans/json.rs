@@ -77,7 +77,7 @@ fn without_fractions<'a>(labels: impl Iterator<Item = &'a mut Label>) {
 }
 
 /// Reads a plan; id, organization, venue and index are for the caller to set.
-pub(crate) fn read(text: &str) -> Result<(Plan, Vec<String>), Problem> {
+pub fn read(text: &str) -> Result<(Plan, Vec<String>), Problem> {
     let (mut form, within) = form(text)?;
     let zones = &mut form.zones;
     without_fractions(zones.iter_mut().flat_map(|z| &mut z.rows).map(|r| &mut r.row_number));

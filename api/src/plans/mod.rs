@@ -10,18 +10,18 @@
 //!
 //! A few at a time are read, by `readers`.
 
-mod csv;
-mod encoding;
+pub(crate) mod csv;
+pub(crate) mod encoding;
 pub(crate) mod export;
 mod form;
 pub(crate) mod generate;
 pub(crate) mod geometry;
 mod import;
-mod json;
+pub(crate) mod json;
 pub(crate) mod labels;
-mod names;
-mod numbers;
-mod order;
+pub(crate) mod names;
+pub(crate) mod numbers;
+pub(crate) mod order;
 mod runs;
 mod told;
 

@@ -7,7 +7,7 @@ use search::names::key;
 
 /// Names of one kind, numbered as they come.
 #[derive(Debug, Default)]
-pub(super) struct Names {
+pub struct Names {
     /// As they were written: nearly always as before.
     written: HashMap<Box<str>, usize>,
     by_key: HashMap<String, usize>,
@@ -16,7 +16,7 @@ pub(super) struct Names {
 
 /// What a name is.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Taken {
+pub enum Taken {
     /// One that was not there before.
     New(usize),
     /// One that is written as before.
@@ -35,7 +35,7 @@ impl Taken {
 
 impl Names {
     /// The number of a name, which it gets if it is new.
-    pub(super) fn take(&mut self, name: &str) -> Taken {
+    pub fn take(&mut self, name: &str) -> Taken {
         if let Some(known) = self.written.get(name) {
             return Taken::Known(*known);
         }
@@ -50,20 +50,7 @@ impl Names {
     }
 
     /// How it was written first.
-    pub(super) fn first(&self, number: usize) -> &str {
+    pub fn first(&self, number: usize) -> &str {
         self.first.get(number).map_or("", |name| name)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_first_way_to_write_a_name_stays() {
-        let mut names = Names::default();
-        let taken = ["Café", "Rang", "CAFE\u{301}", "CAFE\u{301}", "Café"].map(|name| names.take(name));
-        assert_eq!(taken, [Taken::New(0), Taken::New(1), Taken::Respelled(0), Taken::Known(0), Taken::Known(0)]);
-        assert_eq!((names.first(0), names.first(1)), ("Café", "Rang"));
     }
 }

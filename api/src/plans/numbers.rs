@@ -59,7 +59,7 @@ fn without(text: &str, unwanted: impl Fn(char) -> bool) -> String {
 
 /// How the numbers of a column are written.
 #[derive(Debug, Default)]
-pub(super) struct Habit {
+pub struct Habit {
     plain: Option<String>,
     /// The first that may be a thousand or one, with its line and mark.
     either: Option<(u32, String, char)>,
@@ -72,7 +72,7 @@ pub(super) struct Habit {
 
 impl Habit {
     /// Takes note of a value.
-    pub(super) fn see(&mut self, line: u32, text: &str) {
+    pub fn see(&mut self, line: u32, text: &str) {
         match shape(text) {
             Shape::Plain if self.plain.is_none() && text != "0" => self.plain = Some(text.to_owned()),
             Shape::Float => self.floats = true,
@@ -89,7 +89,7 @@ impl Habit {
     }
 
     /// The value that nothing in the column explains, with its line, and another that it stands beside.
-    pub(super) fn doubtful(&self) -> Option<(u32, &str, &str)> {
+    pub fn doubtful(&self) -> Option<(u32, &str, &str)> {
         let (line, text, mark) = self.either.as_ref()?;
         let explained = self.fractions.contains(mark) || self.groups.is_some();
         let plain = self.plain.as_deref();
@@ -97,13 +97,13 @@ impl Habit {
     }
 
     /// A text, or a number that is written as a fraction though its column has whole ones only: `1.0` is `1`.
-    pub(super) fn label<'a>(&self, text: &'a str) -> &'a str {
+    pub fn label<'a>(&self, text: &'a str) -> &'a str {
         let is_float = self.floats && self.fractions.is_empty() && shape(text) == Shape::Float;
         if is_float { text.get(..text.len() - 2).unwrap_or(text) } else { text }
     }
 
     /// A number.
-    pub(super) fn number(&self, text: &str) -> Option<f64> {
+    pub fn number(&self, text: &str) -> Option<f64> {
         let plain = match shape(text) {
             Shape::Either(mark) if self.parts_thousands(mark) => without(text, |c| c == mark),
             Shape::Groups => without(text, |c| !c.is_ascii_digit() && !matches!(c, '-' | '\u{2212}')),
@@ -117,7 +117,7 @@ impl Habit {
 }
 
 /// How many places an area has: `30`, `30.0`, and `1.000`, for nobody writes a part of a person.
-pub(super) fn count(text: &str) -> Option<u32> {
+pub fn count(text: &str) -> Option<u32> {
     if !text.starts_with(|c: char| c.is_ascii_digit()) {
         return None;
     }
@@ -130,62 +130,5 @@ pub(super) fn count(text: &str) -> Option<u32> {
             whole.parse().ok().filter(|_| rest.bytes().all(|b| b == b'0'))
         }
         Shape::Both(_) | Shape::Other => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn of(column: &[&str]) -> (Vec<Option<f64>>, bool) {
-        let mut habit = Habit::default();
-        for text in column {
-            habit.see(2, text);
-        }
-        (column.iter().map(|text| habit.number(text)).collect(), habit.doubtful().is_some())
-    }
-
-    #[test]
-    fn the_column_tells_what_a_mark_is() {
-        for (column, numbers, doubtful) in [
-            (&["980", "1.000", "1.020"][..], &[980.0, 1.0, 1.02][..], true),
-            (&["980", "1,000"], &[980.0, 1.0], true),
-            (&["980", "1.000", "10.5"], &[980.0, 1.0, 10.5], false),
-            (&["980", "1.000", "10,5"], &[980.0, 1000.0, 10.5], true),
-            (&["980", "1.000", "1.000,5"], &[980.0, 1000.0, 1000.5], false),
-            (&["980", "1,000", "1,000.5"], &[980.0, 1000.0, 1000.5], false),
-            (&["1.125", "2.250"], &[1.125, 2.25], false),
-            (&["0", "1.125", "0.500"], &[0.0, 1.125, 0.5], false),
-            (&["10,5", "50.5", "\u{2212}3,5", "1e3"], &[10.5, 50.5, -3.5, 1000.0], false),
-            (&["1 000", "1'000", "1.000.000", "-1\u{a0}000"], &[1000.0, 1000.0, 1_000_000.0, -1000.0], false),
-            (&["3.0", ".5", "5."], &[3.0, 0.5, 5.0], false),
-        ] {
-            assert_eq!(of(column), (numbers.iter().copied().map(Some).collect(), doubtful), "{column:?}");
-        }
-        for text in ["one", "1.0.0", "10 20", "inf", "NaN", "1,2,3", "1,0000.5", "", ".", "12 €"] {
-            assert_eq!(of(&[text]).0, [None], "{text}");
-        }
-    }
-
-    #[test]
-    fn whole_numbers_lose_a_fraction_that_only_a_program_added() {
-        let label = |column: &[&'static str]| {
-            let mut habit = Habit::default();
-            for text in column {
-                habit.see(2, text);
-            }
-            column.iter().map(|text| habit.label(text).to_owned()).collect::<Vec<_>>()
-        };
-        assert_eq!(label(&["1.0", "2.0", "12.0", "A"]), ["1", "2", "12", "A"]);
-        assert_eq!(label(&["1,0", "2,0"]), ["1", "2"]);
-        assert_eq!(label(&["1.0", "1.1", "2.0"]), ["1.0", "1.1", "2.0"]);
-        assert_eq!(label(&["1.00", "A.0", "1.000"]), ["1.00", "A.0", "1.000"]);
-    }
-
-    #[test]
-    fn capacities_are_whole() {
-        let counts = ["30", "30.0", "30,00", "1.000", "1,200", "1 500", "12.000.000"];
-        assert_eq!(counts.map(count), [30, 30, 30, 1_000, 1_200, 1_500, 12_000_000].map(Some));
-        assert_eq!(["30.5", "-5", "-1 000", "many", "", "1e3"].map(count), [None; 6]);
     }
 }

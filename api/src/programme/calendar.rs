@@ -25,13 +25,13 @@ const YEAR: u64 = 31_536_000;
 
 /// Which of its forms an entry has: calendars ignore one with a lower number than they know (RFC 5545, 3.8.7.4). In seconds, not in
 /// log indexes, which a restored backup counts anew; what it took back is newer by a year than what it was.
-fn sequence(changed_at_ms: u64, epoch: u64) -> u64 {
+pub fn sequence(changed_at_ms: u64, epoch: u64) -> u64 {
     let restored = epoch.saturating_sub(1).saturating_mul(YEAR);
     (changed_at_ms / 1_000).saturating_sub(YEAR_2020).saturating_add(restored).min(i32::MAX as u64)
 }
 
 /// A moment in UTC, such as `20261224T183000Z`.
-fn moment(ms: u64) -> String {
+pub fn moment(ms: u64) -> String {
     let text = Time(ms).to_string();
     let digits: String = text.chars().take(19).filter(|c| !matches!(c, '-' | ':')).collect();
     digits + "Z"
@@ -154,29 +154,4 @@ pub(crate) async fn read(
     };
     let text = calendar_of(&name, &events, (base(&app), epoch));
     Ok(Reply::bytes("text/calendar; charset=utf-8", text.into()).at(index).shared())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn moments_are_written_without_marks() {
-        assert_eq!(moment(1_798_135_199_999), "20261224T175959Z");
-    }
-
-    #[test]
-    fn sequences_rise_after_a_backup_was_restored() {
-        let day = 86_400_000;
-        let [made, lost] = [1_798_135_199_999, 1_798_135_199_999 + 30 * day];
-        assert!(sequence(made, 1) < sequence(lost, 1));
-        assert!(sequence(made, 2) > sequence(lost, 1), "what the backup took back");
-        assert!(
-            sequence(lost + day, 1) > sequence(lost, 1),
-            "a change after it, though the same backup was restored twice"
-        );
-        // An integer of iCalendar has 31 bits.
-        assert!(sequence(made + 20 * 365 * day, 20) < sequence(u64::MAX, u64::MAX));
-        assert_eq!(sequence(u64::MAX, u64::MAX), 2_147_483_647);
-    }
 }

@@ -1,7 +1,7 @@
 //! Escapes texts for XML, HTML, JSON within HTML, and calendars.
 
 /// Text or an attribute's value of XML or HTML. Characters that XML does not know become a replacement character.
-pub(crate) fn markup(text: &str) -> String {
+pub fn markup(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     for c in text.chars() {
         match c {
@@ -19,7 +19,7 @@ pub(crate) fn markup(text: &str) -> String {
 }
 
 /// JSON that stands in a `script` element: nothing in it can end the element.
-pub(crate) fn in_script(json: &str) -> String {
+pub fn in_script(json: &str) -> String {
     json.replace('<', "\\u003c")
         .replace('>', "\\u003e")
         .replace('&', "\\u0026")
@@ -28,7 +28,7 @@ pub(crate) fn in_script(json: &str) -> String {
 }
 
 /// A text value of a calendar (RFC 5545, section 3.3.11).
-pub(crate) fn calendar(text: &str) -> String {
+pub fn calendar(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -45,7 +45,7 @@ pub(crate) fn calendar(text: &str) -> String {
 }
 
 /// A line of a calendar, folded to 75 bytes without cutting a character, with its end.
-pub(crate) fn fold(line: &str, out: &mut String) {
+pub fn fold(line: &str, out: &mut String) {
     let mut room = 75;
     for c in line.chars() {
         if c.len_utf8() > room {
@@ -56,25 +56,4 @@ pub(crate) fn fold(line: &str, out: &mut String) {
         out.push(c);
     }
     out.push_str("\r\n");
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn texts_stay_texts() {
-        assert_eq!(markup("<b a='1'>\"&\u{1}"), "&lt;b a=&#39;1&#39;&gt;&quot;&amp;\u{fffd}");
-        assert_eq!(in_script("\"</script><!--&\u{2028}\""), "\"\\u003c/script\\u003e\\u003c!--\\u0026\\u2028\"");
-        assert_eq!(calendar("a;b,c\\d\r\ne\nf\u{7}"), "a\\;b\\,c\\\\d\\ne\\nf");
-    }
-
-    #[test]
-    fn long_lines_are_folded_between_characters() {
-        let line = format!("SUMMARY:{}", "ä€𝄞x".repeat(40));
-        let mut folded = String::new();
-        fold(&line, &mut folded);
-        assert!(folded.ends_with("\r\n") && folded.split("\r\n").all(|part| part.len() <= 75));
-        assert_eq!(folded.trim_end().replace("\r\n ", ""), line);
-    }
 }

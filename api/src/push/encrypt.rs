@@ -13,7 +13,7 @@ const RECORD_BYTES: u32 = 4_096;
 const LAST: u8 = 2;
 
 /// The message as it goes to the push service; none if the browser's key is none.
-pub(super) fn encrypt(text: &[u8], browser: (&[u8], &[u8; 16])) -> Option<Vec<u8>> {
+pub fn encrypt(text: &[u8], browser: (&[u8], &[u8; 16])) -> Option<Vec<u8>> {
     seal(text, browser, &PrivateKey::generate(&ECDH_P256).ok()?, draw().to_be_bytes())
 }
 
@@ -24,7 +24,7 @@ fn keyed(key: &[u8], parts: &[&[u8]]) -> [u8; 32] {
 }
 
 /// `own` and `salt` are drawn for each message.
-fn seal(text: &[u8], (theirs, auth): (&[u8], &[u8; 16]), own: &PrivateKey, salt: [u8; 16]) -> Option<Vec<u8>> {
+pub fn seal(text: &[u8], (theirs, auth): (&[u8], &[u8; 16]), own: &PrivateKey, salt: [u8; 16]) -> Option<Vec<u8>> {
     let ours = own.compute_public_key().ok()?;
     let peer = UnparsedPublicKey::new(&ECDH_P256, theirs);
     let shared = agree(own, peer, (), |secret| Ok(keyed(auth, &[secret]))).ok()?;
@@ -38,29 +38,4 @@ fn seal(text: &[u8], (theirs, auth): (&[u8], &[u8; 16]), own: &PrivateKey, salt:
         .ok()?;
     let length = u8::try_from(ours.as_ref().len()).ok()?;
     Some([salt.as_slice(), &RECORD_BYTES.to_be_bytes(), &[length], ours.as_ref(), &sealed].concat())
-}
-
-#[cfg(test)]
-mod tests {
-    use base64::Engine;
-    use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-
-    use super::*;
-
-    /// RFC 8291, section 5.
-    #[test]
-    fn a_message_is_encrypted_as_the_standard_shows() {
-        let bytes = |text: &str| URL_SAFE_NO_PAD.decode(text).unwrap();
-        let theirs = bytes("BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4");
-        let auth = bytes("BTBZMqHH6r4Tts7J_aSIgg").try_into().unwrap();
-        let own =
-            PrivateKey::from_private_key(&ECDH_P256, &bytes("yfWPiYE-n46HLnH0KqZOF1fJJU3MYrct3AELtAQ-oRw")).unwrap();
-        let salt = bytes("DGv6ra1nlYgDCS1FRnbzlw").try_into().unwrap();
-        let sealed = seal(b"When I grow up, I want to be a watermelon", (&theirs, &auth), &own, salt).unwrap();
-        assert_eq!(
-            URL_SAFE_NO_PAD.encode(sealed),
-            "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN"
-        );
-        assert_eq!(encrypt(b"text", (&theirs[1..], &auth)), None);
-    }
 }

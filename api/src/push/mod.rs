@@ -4,8 +4,8 @@
 //! https, both when a browser subscribes and each time before something is sent. `encrypt`: for the browser alone; `signer`: by
 //! whom. Deliberately not here: what a notification says (`letters::short`), and sending it (`node`).
 
-mod encrypt;
-mod signer;
+pub(crate) mod encrypt;
+pub(crate) mod signer;
 
 use axum::http::Uri;
 use booking::Command;
@@ -44,7 +44,8 @@ pub struct Endpoint {
 
 impl Push {
     /// An endpoint in parts; none if it is not one of a push service that we know.
-    pub(crate) fn endpoint(&self, url: &str) -> Option<Endpoint> {
+    #[doc(hidden)]
+    pub fn endpoint(&self, url: &str) -> Option<Endpoint> {
         let uri: Uri = url.parse().ok()?;
         let authority = uri.authority().filter(|authority| !authority.as_str().contains('@'))?;
         let (host, port) = (authority.host().to_ascii_lowercase(), authority.port_u16().unwrap_or(443));
@@ -107,44 +108,5 @@ pub(crate) async fn gone(app: &App, mail: &Mail) {
     if let Err(error) = app.cluster.propose(0, request).await {
         // The next notification to it tells the same.
         tracing::debug!(%error, "cannot remove an expired notification subscription yet");
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_push_services_that_are_named_are_ever_asked() {
-        let services = ["fcm.googleapis.com", "*.push.apple.com", "localhost:8443"].map(str::to_owned).to_vec();
-        let push = Push { services, contact: String::new() };
-        let host = |url: &str| push.endpoint(url).map(|endpoint| (endpoint.host, endpoint.port, endpoint.path));
-        for (url, port, path) in [
-            ("https://fcm.googleapis.com/fcm/send/a:b?c", 443, "/fcm/send/a:b?c"),
-            ("https://FCM.googleapis.com:443/x", 443, "/x"),
-            ("https://web.push.apple.com/Q", 443, "/Q"),
-            ("https://localhost:8443/1", 8443, "/1"),
-        ] {
-            assert_eq!(host(url).map(|(_, port, path)| (port, path)), Some((port, path.to_owned())), "{url}");
-        }
-        for url in [
-            "http://fcm.googleapis.com/x",
-            "https://fcm.googleapis.com:8443/x",
-            "https://fcm.googleapis.com.example/x",
-            "https://x.fcm.googleapis.com/x",
-            "https://push.apple.com/x",
-            "https://evilpush.apple.com/x",
-            "https://fcm.googleapis.com@example.org/x",
-            "https://me@fcm.googleapis.com/x",
-            "https://localhost/1",
-            "https://127.0.0.1:8443/1",
-            "https://[::1]:8443/1",
-            "//fcm.googleapis.com/x",
-            "https://fcm.googleapis.com/x y",
-            "https://fcm.googleapis.com/x\r\nhost: y",
-            "",
-        ] {
-            assert_eq!(host(url), None, "{url}");
-        }
     }
 }

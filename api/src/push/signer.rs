@@ -15,13 +15,13 @@ const GOOD_FOR_S: u64 = 12 * 3_600;
 const TRIES: usize = 4;
 
 /// Signs for one secret of the cluster.
-pub(crate) struct Signer {
+pub struct Signer {
     pair: EcdsaKeyPair,
     public: String,
 }
 
 impl Signer {
-    pub(crate) fn new(seed: [u8; 32]) -> Option<Self> {
+    pub fn new(seed: [u8; 32]) -> Option<Self> {
         let seeds = std::iter::successors(Some(seed), |seed| Some(Sha256::digest(seed).into()));
         seeds.take(TRIES).find_map(|seed| Self::read(&seed))
     }
@@ -35,44 +35,16 @@ impl Signer {
     }
 
     /// The public key, as browsers subscribe with it.
-    pub(crate) fn public(&self) -> &str {
+    pub fn public(&self) -> &str {
         &self.public
     }
 
     /// What an `Authorization` header says to a push service. `contact`: whom it writes to if we do something wrong.
-    pub(super) fn authorization(&self, service: &str, contact: &str, now_ms: u64) -> Option<String> {
+    pub fn authorization(&self, service: &str, contact: &str, now_ms: u64) -> Option<String> {
         let claims = json!({ "aud": service, "exp": now_ms / 1_000 + GOOD_FOR_S, "sub": contact }).to_string();
         let [head, claims] = [r#"{"typ":"JWT","alg":"ES256"}"#, &claims].map(|part| URL_SAFE_NO_PAD.encode(part));
         let signed = format!("{head}.{claims}");
         let signature = self.pair.sign(&SystemRandom::new(), signed.as_bytes()).ok()?;
         Some(format!("vapid t={signed}.{}, k={}", URL_SAFE_NO_PAD.encode(signature), self.public))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED, UnparsedPublicKey};
-    use serde_json::Value;
-
-    use super::*;
-
-    #[test]
-    fn push_services_can_check_who_sends() {
-        let signer = Signer::new([7; 32]).unwrap();
-        let said = signer.authorization("https://push.example", "mailto:a@b.example", 1_800_000_000_000).unwrap();
-        let (token, key) = said.strip_prefix("vapid t=").unwrap().split_once(", k=").unwrap();
-        let (claimed, signature) = token.rsplit_once('.').unwrap();
-        let bytes = |text: &str| URL_SAFE_NO_PAD.decode(text).unwrap();
-        UnparsedPublicKey::new(&ECDSA_P256_SHA256_FIXED, bytes(key))
-            .verify(claimed.as_bytes(), &bytes(signature))
-            .unwrap();
-        let claims: Value = serde_json::from_slice(&bytes(claimed.split_once('.').unwrap().1)).unwrap();
-        assert_eq!(
-            (claims["aud"].as_str(), claims["exp"].as_u64()),
-            (Some("https://push.example"), Some(1_800_043_200))
-        );
-        assert_eq!(Signer::new([7; 32]).unwrap().public(), key, "every node has the same");
-        // Zero is no private key.
-        assert!(Signer::new([0; 32]).is_some());
     }
 }

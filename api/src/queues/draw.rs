@@ -16,7 +16,7 @@ use crate::readers::Readers;
 /// Draws that wait to be worked out.
 const WAITING_MAX: usize = 200;
 /// How long a draw is kept after the last request for it, in ms.
-const KEPT_MS: u64 = 600_000;
+pub const KEPT_MS: u64 = 600_000;
 
 /// What is published of a seed before the draw.
 pub fn seed_hash(seed: &str) -> String {
@@ -49,7 +49,7 @@ struct Known {
 }
 
 /// The draws that somebody has asked this node about.
-pub(super) struct Draws {
+pub struct Draws {
     known: Mutex<HashMap<([u8; 32], Line), Known>>,
     workers: Readers,
 }
@@ -62,7 +62,7 @@ impl Default for Draws {
 
 impl Draws {
     /// The draw of a line; empty until somebody has worked it out.
-    fn of(&self, seed: [u8; 32], line: Line, now_ms: u64) -> Places {
+    pub fn of(&self, seed: [u8; 32], line: Line, now_ms: u64) -> Places {
         let mut all = self.known.lock().unwrap_or_else(PoisonError::into_inner);
         let known = all.entry((seed, line)).or_default();
         known.asked_at_ms = now_ms;
@@ -70,7 +70,7 @@ impl Draws {
     }
 
     /// Forgets those that nobody needs any more. People also ask about a queue that has just been turned off.
-    pub(super) fn sweep(&self, now_ms: u64) {
+    pub fn sweep(&self, now_ms: u64) {
         let mut all = self.known.lock().unwrap_or_else(PoisonError::into_inner);
         all.retain(|_, known| now_ms < known.asked_at_ms + KEPT_MS);
     }
@@ -99,41 +99,4 @@ pub(super) async fn place(app: &App, queue: &Queue, number: Number) -> Result<Op
     let (seed, line, people) = (queue.seed, number.line.name(), queue.line(number.line).drawn);
     let work = || app.lobby.draws.workers.read(move || places(&hex(&seed), line, people));
     Ok(place_among(draw.get_or_try_init(work).await?, number.nth))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_example_in_the_manual_holds() {
-        let manual = include_str!("../../../deploy/queue.md");
-        let seed = "ab".repeat(32);
-        let drawn: Vec<String> = places(&seed, "public", 5).iter().map(u32::to_string).collect();
-        assert!(manual.contains(&seed_hash(&seed)) && manual.contains(&drawn.join(", ")), "{drawn:?}");
-    }
-
-    #[test]
-    fn a_draw_is_kept_for_as_long_as_people_ask_about_it() {
-        let draws = Draws::default();
-        let is_known_at = |now_ms| {
-            draws.sweep(now_ms);
-            draws.of([1; 32], Line::Public, now_ms).set(vec![1]).is_err()
-        };
-        let times = [0, KEPT_MS - 1, 2 * KEPT_MS - 2, 3 * KEPT_MS];
-        assert_eq!(times.map(is_known_at), [false, true, true, false]);
-    }
-
-    #[test]
-    fn every_place_is_given_once_and_coming_early_gains_nothing() {
-        let people = 10_000;
-        let drawn = places("seed", "public", people);
-        let mut sorted = drawn.clone();
-        sorted.sort_unstable();
-        assert!(sorted.into_iter().eq(1..=people));
-        // Spearman's rank correlation.
-        let squares: f64 = (1..).zip(&drawn).map(|(number, place)| f64::from(place.abs_diff(number)).powi(2)).sum();
-        let correlation = 1.0 - 6.0 * squares / (f64::from(people).powi(3) - f64::from(people));
-        assert!(correlation.abs() < 0.05, "{correlation}");
-    }
 }

@@ -22,7 +22,7 @@ pub(crate) mod joining;
 pub(crate) mod links;
 pub(crate) mod pacing;
 pub(crate) mod plain;
-mod proofs;
+pub(crate) mod proofs;
 pub(crate) mod settings;
 pub(crate) mod shortcut;
 mod tickets;

@@ -17,7 +17,7 @@ const EVERY: Duration = Duration::from_secs(1);
 const SLOW: Duration = Duration::from_millis(250);
 const HEALTH_MIN: u8 = 10;
 
-fn health_after(before: u8, was_quick: bool) -> u8 {
+pub fn health_after(before: u8, was_quick: bool) -> u8 {
     if was_quick { (before + 10).min(100) } else { (before / 2).max(HEALTH_MIN) }
 }
 
@@ -40,16 +40,5 @@ pub(crate) async fn keep(app: &App) -> Infallible {
         // What failed is still due in a second.
         let all_moved = moved.await.iter().all(Result::is_ok);
         health = health_after(health, all_moved && began.elapsed() < SLOW);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_pace_drops_quickly_never_stops_and_recovers() {
-        let after = |from, steps, was_quick| (0..steps).fold(from, |health, _| health_after(health, was_quick));
-        assert_eq!([after(100, 2, false), after(100, 20, false), after(10, 9, true)], [25, 10, 100]);
     }
 }

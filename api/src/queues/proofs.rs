@@ -53,7 +53,7 @@ impl<const EACH_MS: u64, const MAX: u64> Recent<EACH_MS, MAX> {
 }
 
 /// What this node has seen of late.
-pub(super) struct Proofs {
+pub struct Proofs {
     hasher: RandomState,
     /// Challenges that each site has asked for.
     asked: Vec<Recent<10_000, 128>>,
@@ -74,12 +74,12 @@ impl Default for Proofs {
 }
 
 impl Proofs {
-    pub(super) fn note_refusal(&self, now_ms: u64) {
+    pub fn note_refusal(&self, now_ms: u64) {
         self.refused.add(now_ms);
     }
 
     /// Whether refusals have been coming faster than ten a second.
-    pub(super) fn is_under_attack(&self, now_ms: u64) -> bool {
+    pub fn is_under_attack(&self, now_ms: u64) -> bool {
         self.refused.count(now_ms) > 300
     }
 }
@@ -158,19 +158,5 @@ impl Demand<'_> {
             Ok(None) => Kind::Internal.problem(),
             Err(busy) => busy,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_attack_is_noticed_and_forgotten() {
-        let proofs = Proofs::default();
-        (0..1_000).for_each(|nth| proofs.note_refusal(200 * nth));
-        assert!(!proofs.is_under_attack(200_000), "five a second are people who make mistakes");
-        (0..100_000).for_each(|_| proofs.note_refusal(200_000));
-        assert!(proofs.is_under_attack(220_000) && !proofs.is_under_attack(230_000));
     }
 }

@@ -79,7 +79,7 @@ pub(crate) struct Rule {
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct SeriesBody {
+pub struct SeriesBody {
     /// What the showtimes have in common: the body of a showtime without `starts_at`, `ends_at` and `on_sale_until`.
     #[schema(value_type = Object)]
     showtime: Map<String, Value>,
@@ -159,13 +159,13 @@ fn time(text: &str, pointer: &str) -> Result<WallTime, Problem> {
     text.parse().ok().filter(|_| plain).ok_or_else(|| wrong(pointer, "expected a time of day such as 19:30"))
 }
 
-fn date_time(text: &str, pointer: &str) -> Result<DateTime, Problem> {
+pub fn date_time(text: &str, pointer: &str) -> Result<DateTime, Problem> {
     let plain = text.len() == 16 && text.as_bytes().get(10) == Some(&b'T');
     text.parse().ok().filter(|_| plain).ok_or_else(|| wrong(pointer, "expected a local time such as 2026-12-24T19:30"))
 }
 
 /// Wall times by the rule, without exceptions; and the exceptions that left nothing out.
-fn wall_times(body: &SeriesBody) -> Result<(BTreeSet<DateTime>, Vec<String>), Problem> {
+pub fn wall_times(body: &SeriesBody) -> Result<(BTreeSet<DateTime>, Vec<String>), Problem> {
     let mut all = BTreeSet::new();
     let mut unused = Vec::new();
     if body.extra.len() > NAMED_MAX {
@@ -218,7 +218,7 @@ fn wall_times(body: &SeriesBody) -> Result<(BTreeSet<DateTime>, Vec<String>), Pr
 }
 
 /// The moment of a wall time in ms, and whether there is none or two of it.
-fn moment(at: DateTime, zone: &TimeZone) -> Result<(u64, Option<&'static str>), Problem> {
+pub fn moment(at: DateTime, zone: &TimeZone) -> Result<(u64, Option<&'static str>), Problem> {
     let ambiguous = zone.to_ambiguous_zoned(at);
     let odd = match ambiguous.offset() {
         AmbiguousOffset::Unambiguous { .. } => None,
@@ -322,75 +322,4 @@ pub(crate) async fn create(Shared(app): Shared<App>, Id(event): Id<EventId>, act
     let answer = app.propose(&action, organization.0, Command::CreateShowtimes(Box::new(command))).await?;
     let ids = answer.showtimes()?;
     Ok(Reply::created(&told(Some(ids)))?.answered(&answer))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn ms(wall: &str, zone: &str) -> (u64, Option<&'static str>) {
-        let zone = TimeZone::get(zone).unwrap();
-        moment(date_time(wall, "").map_err(|p| p.write("")).unwrap(), &zone).map_err(|p| p.write("")).unwrap()
-    }
-
-    #[test]
-    fn eight_in_the_evening_stays_so_when_clocks_change() {
-        let hours = |a: &str, b: &str| (ms(b, "Europe/Berlin").0 - ms(a, "Europe/Berlin").0) / 3_600_000;
-        assert_eq!(hours("2027-03-27T20:00", "2027-03-28T20:00"), 23);
-        assert_eq!(hours("2027-10-30T20:00", "2027-10-31T20:00"), 25);
-        let (skipped, why) = ms("2027-03-28T02:30", "Europe/Berlin");
-        assert_eq!((local(skipped, "Europe/Berlin").as_str(), why), ("2027-03-28T03:30:00+02:00", Some("skipped")));
-        let (first, why) = ms("2027-10-31T02:30", "Europe/Berlin");
-        assert_eq!((local(first, "Europe/Berlin").as_str(), why), ("2027-10-31T02:30:00+02:00", Some("repeated")));
-        // Half an hour, in the other half of the year.
-        let (skipped, why) = ms("2026-10-04T02:15", "Australia/Lord_Howe");
-        assert_eq!(
-            (local(skipped, "Australia/Lord_Howe").as_str(), why),
-            ("2026-10-04T02:45:00+11:00", Some("skipped"))
-        );
-    }
-
-    fn walls(body: &Value) -> Result<(Vec<String>, Vec<String>), Problem> {
-        let body: SeriesBody = serde_json::from_value(body.clone()).unwrap();
-        let (all, unused) = wall_times(&body)?;
-        Ok((all.iter().map(|at| at.strftime("%a %d %H:%M").to_string()).collect(), unused))
-    }
-
-    #[test]
-    fn a_rule_makes_its_days_less_the_exceptions_and_the_extra_ones() {
-        let body = serde_json::json!({"showtime": {}, "extra": ["2026-12-31T22:00", "2026-12-05T19:30"],
-            "rule": {"from": "2026-12-01", "until": "2026-12-13", "weekdays": ["sat", "sun"], "times": ["19:30", "15:00"],
-                "except": ["2026-12-06", "2026-12-12T15:00", "2026-12-24"]}});
-        let (all, unused) = walls(&body).map_err(|p| p.write("")).unwrap();
-        assert_eq!(
-            all,
-            ["Sat 05 15:00", "Sat 05 19:30", "Sat 12 19:30", "Sun 13 15:00", "Sun 13 19:30", "Thu 31 22:00"]
-        );
-        assert_eq!(unused, ["2026-12-24"]);
-    }
-
-    #[test]
-    fn a_rule_that_is_wrong_is_named_by_its_place() {
-        for (pointer, value) in [
-            ("/rule/from", "2026-13-01"),
-            ("/rule/from", "tomorrow"),
-            ("/rule/until", "2026-11-30"),
-            ("/rule/until", "2036-11-30"),
-            ("/rule/times/0", "25:00"),
-            ("/rule/times/0", "19:30:15"),
-            ("/rule/except/0", "24.12."),
-            ("/extra/0", "2026-12-31"),
-        ] {
-            let mut body = serde_json::json!({"showtime": {}, "extra": ["2026-12-31T22:00"],
-                "rule": {"from": "2026-12-01", "until": "2026-12-02", "times": ["19:30"], "except": ["2026-12-01"]}});
-            *body.pointer_mut(pointer).unwrap() = value.into();
-            let refused = walls(&body).err().unwrap();
-            assert_eq!(refused.member("errors").unwrap()[0]["pointer"], pointer, "{value}");
-        }
-        let nothing = serde_json::json!({"showtime": {}});
-        assert_eq!(walls(&nothing).err().unwrap().kind(), Kind::RuleViolated);
-        let many = serde_json::json!({"showtime": {},
-            "rule": {"from": "2026-01-01", "until": "2027-12-31", "times": ["10:00"]}});
-        assert_eq!(walls(&many).err().unwrap().kind(), Kind::RuleViolated);
-    }
 }

@@ -9,7 +9,7 @@ use booking::ids::{OrganizationId, ShowtimeId, TicketId};
 use crate::tokens::{Derived, Tokens};
 
 /// What codes begin with; it is signed too.
-pub(crate) const PREFIX: &str = "USHER1:";
+pub const PREFIX: &str = "USHER1:";
 /// Version, key, ticket, showtime, generation.
 const CLAIM: usize = 1 + 2 + 16 + 16 + 2;
 const SIGNATURE: usize = 64;
@@ -20,27 +20,27 @@ pub(crate) const KEYS_GOOD: u16 = 16;
 
 /// What a code claims.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Claim {
+pub struct Claim {
     /// What the key that signed it is named by.
-    pub(crate) key: u16,
-    pub(crate) ticket: TicketId,
-    pub(crate) showtime: ShowtimeId,
+    pub key: u16,
+    pub ticket: TicketId,
+    pub showtime: ShowtimeId,
     /// How often the ticket had been passed on.
-    pub(crate) generation: u16,
+    pub generation: u16,
 }
 
 /// A code that could be read; whether it is ours is another matter.
 #[derive(Debug)]
-pub(crate) struct Signed {
-    pub(crate) claim: Claim,
+pub struct Signed {
+    pub claim: Claim,
     /// What was signed.
-    message: Vec<u8>,
-    signature: [u8; SIGNATURE],
+    pub message: Vec<u8>,
+    pub signature: [u8; SIGNATURE],
 }
 
 impl Claim {
     /// What is signed.
-    fn bytes(&self) -> Vec<u8> {
+    pub fn bytes(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(PREFIX.len() + CLAIM + SIGNATURE);
         out.extend_from_slice(PREFIX.as_bytes());
         out.push(VERSION);
@@ -106,7 +106,7 @@ impl Signer {
 
 /// The public keys of codes that are good, by name; first the one that signs. Each name is of one key: those of the first
 /// secret that is good have their numbers, too.
-pub(crate) fn public_keys(tokens: &Tokens, organization: OrganizationId, newest: u16) -> Vec<(u16, [u8; 32])> {
+pub fn public_keys(tokens: &Tokens, organization: OrganizationId, newest: u16) -> Vec<(u16, [u8; 32])> {
     let signs = Signer::new(tokens, organization, newest).map(|signer| signer.name);
     let (mut all, mut first) = (Vec::new(), Vec::new());
     for from in tokens.good() {
@@ -120,7 +120,7 @@ pub(crate) fn public_keys(tokens: &Tokens, organization: OrganizationId, newest:
 }
 
 /// A ticket's code, signed with the organization's key whose number the claim has.
-pub(crate) fn write(tokens: &Tokens, organization: OrganizationId, claim: &Claim) -> Option<String> {
+pub fn write(tokens: &Tokens, organization: OrganizationId, claim: &Claim) -> Option<String> {
     let signer = Signer::new(tokens, organization, claim.key)?;
     let mut bytes = Claim { key: signer.name, ..*claim }.bytes();
     let signature = signer.sign(&bytes)?;
@@ -131,7 +131,7 @@ pub(crate) fn write(tokens: &Tokens, organization: OrganizationId, claim: &Claim
 }
 
 /// Reads a code; none if it cannot be one.
-pub(crate) fn read(text: &str) -> Option<Signed> {
+pub fn read(text: &str) -> Option<Signed> {
     let bytes = from_base45(text.trim().strip_prefix(PREFIX)?)?;
     let (claim, signature) = bytes.split_first_chunk::<CLAIM>()?;
     let claim = Claim::read(claim)?;
@@ -152,7 +152,7 @@ impl Signed {
     }
 
     /// Whether the organization signed it with one of its newest keys.
-    pub(crate) fn is_of(&self, tokens: &Tokens, organization: OrganizationId, newest: u16) -> bool {
+    pub fn is_of(&self, tokens: &Tokens, organization: OrganizationId, newest: u16) -> bool {
         self.keys(tokens, newest)
             .filter_map(|(from, number)| public_key(from, organization, number))
             .any(|key| UnparsedPublicKey::new(&ED25519, key).verify(&self.message, &self.signature).is_ok())
@@ -160,9 +160,9 @@ impl Signed {
 }
 
 /// The letters of RFC 9285: those of a QR code's alphanumeric mode.
-const LETTERS: &[u8; 45] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
+pub const LETTERS: &[u8; 45] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 
-fn base45(bytes: &[u8], out: &mut String) {
+pub fn base45(bytes: &[u8], out: &mut String) {
     for pair in bytes.chunks(2) {
         let (mut value, letters) = match *pair {
             [high, low] => (u32::from(high) << 8 | u32::from(low), 3),
@@ -177,7 +177,7 @@ fn base45(bytes: &[u8], out: &mut String) {
 }
 
 /// None for other letters, for lengths that nothing has, and for values that no bytes have.
-fn from_base45(text: &str) -> Option<Vec<u8>> {
+pub fn from_base45(text: &str) -> Option<Vec<u8>> {
     if text.len() > (CLAIM + SIGNATURE).div_ceil(2) * 3 {
         return None;
     }
@@ -195,114 +195,4 @@ fn from_base45(text: &str) -> Option<Vec<u8>> {
         }
     }
     Some(out)
-}
-
-#[cfg(test)]
-mod tests {
-    use std::sync::Arc;
-    use std::sync::atomic::{AtomicBool, Ordering};
-
-    use raft::ManualClock;
-
-    use super::*;
-    use crate::app::WallClock;
-
-    const SHOP: OrganizationId = OrganizationId(1);
-
-    fn tokens() -> Tokens {
-        Tokens::new(b"sixteen bytes or more")
-    }
-
-    fn claim(key: u16) -> Claim {
-        Claim { key, ticket: TicketId(0x1234_5678_9abc), showtime: ShowtimeId(0xdef0), generation: 2 }
-    }
-
-    /// The examples of RFC 9285, section 4.
-    #[test]
-    fn base45_as_in_the_standard() {
-        for (bytes, text) in [(&b"AB"[..], "BB8"), (b"Hello!!", "%69 VD92EX0"), (b"base-45", "UJCLQE7W581"), (b"", "")]
-        {
-            let mut out = String::new();
-            base45(bytes, &mut out);
-            assert_eq!((out.as_str(), from_base45(text).unwrap().as_slice()), (text, bytes));
-        }
-        assert_eq!(from_base45("QED8WEX0").unwrap(), b"ietf!");
-        for bad in ["A", "GGW", "::", "ab8", "BB8A"] {
-            assert_eq!(from_base45(bad), None, "{bad}");
-        }
-    }
-
-    #[test]
-    fn a_code_says_what_it_claims_and_who_signed_it() {
-        let text = write(&tokens(), SHOP, &claim(3)).unwrap();
-        assert_eq!(text.len(), PREFIX.len() + 152);
-        assert!(text.bytes().all(|letter| LETTERS.contains(&letter)), "a code of few squares: {text}");
-        let read = read(&format!(" {text}\n")).unwrap();
-        assert_eq!(read.claim, claim(3));
-        assert!(read.is_of(&tokens(), SHOP, 3) && read.is_of(&tokens(), SHOP, 18));
-        assert!(!read.is_of(&tokens(), SHOP, 2), "a key that is not made yet");
-        assert!(!read.is_of(&tokens(), SHOP, 19), "a key that is too old");
-        assert!(!read.is_of(&tokens(), OrganizationId(2), 3));
-        assert!(!read.is_of(&Tokens::new(b"another secret of a cluster"), SHOP, 3));
-    }
-
-    /// As a door does without a network: by the name of the key alone.
-    fn door_takes(tokens: &Tokens, newest: u16, text: &str) -> bool {
-        let (read, keys) = (read(text).unwrap(), public_keys(tokens, SHOP, newest));
-        let names: std::collections::BTreeMap<_, _> = keys.iter().copied().collect();
-        assert_eq!(names.len(), keys.len(), "each name is of one key");
-        names
-            .get(&read.claim.key)
-            .is_some_and(|key| UnparsedPublicKey::new(&ED25519, key).verify(&read.message, &read.signature).is_ok())
-    }
-
-    #[test]
-    fn doors_take_codes_of_every_secret_that_is_good() {
-        let (until_ms, secrets) = (1_000, [&b"the first secret"[..], b"the second secret"]);
-        let wall = Arc::new(ManualClock::new(until_ms - 1));
-        let secret = raft::Secret::new(secrets[0]).unwrap();
-        let former = raft::FormerSecret { secret, until_ms };
-        let shared = Arc::new(AtomicBool::new(false));
-        let clock = WallClock(Arc::<ManualClock>::clone(&wall));
-        let between = Tokens::of(secrets[1], &[former], shared.clone(), clock);
-        let [before, after] = secrets.map(Tokens::new);
-        let old = write(&before, SHOP, &claim(3)).unwrap();
-        assert_eq!(write(&between, SHOP, &claim(3)).unwrap(), old, "until all nodes know the new secret");
-        shared.store(true, Ordering::Relaxed);
-        let new = write(&between, SHOP, &claim(3)).unwrap();
-        assert_ne!(new, old);
-        let newest = read(&new).unwrap().claim.key;
-        assert_eq!(public_keys(&between, SHOP, 3)[0].0, newest, "the first key of the list signs");
-        for (tokens, takes_old, takes_new) in [(&before, true, false), (&between, true, true), (&after, false, true)] {
-            for (text, takes) in [(&old, takes_old), (&new, takes_new)] {
-                assert_eq!(read(text).unwrap().is_of(tokens, SHOP, 3), takes);
-                assert_eq!(door_takes(tokens, 3, text), takes);
-                assert_eq!(door_takes(tokens, 18, text), takes);
-                assert!(!door_takes(tokens, 19, text) && !read(text).unwrap().is_of(tokens, SHOP, 19), "too old");
-            }
-        }
-        wall.pass(1);
-        assert!(!read(&old).unwrap().is_of(&between, SHOP, 3) && !door_takes(&between, 3, &old));
-        assert!(read(&new).unwrap().is_of(&between, SHOP, 3) && door_takes(&between, 3, &new));
-        // Whatever this node writes from now on, the list of one that no longer has the old secret in its configuration knows, too.
-        for (writes, reads) in [(&between, &after), (&after, &between)] {
-            assert!(door_takes(reads, 3, &write(writes, SHOP, &claim(3)).unwrap()));
-        }
-    }
-
-    #[test]
-    fn what_was_changed_is_not_ours_and_what_is_no_code_cannot_be_read() {
-        let text = write(&tokens(), SHOP, &claim(0)).unwrap();
-        let bytes = from_base45(text.strip_prefix(PREFIX).unwrap()).unwrap();
-        for at in 0..bytes.len() {
-            let mut changed = bytes.clone();
-            changed[at] ^= 1;
-            let mut text = PREFIX.to_owned();
-            base45(&changed, &mut text);
-            assert!(read(&text).is_none_or(|read| !read.is_of(&tokens(), SHOP, 0)), "byte {at}");
-        }
-        for bad in ["", "USHER1:", "https://example.org", &text[..text.len() - 3], &format!("{text}000"), &text[7..]] {
-            assert!(read(bad).is_none(), "{bad}");
-        }
-    }
 }

@@ -15,7 +15,7 @@ const FOLDER_BYTES_MAX: usize = 128 << 20;
 const UNKNOWN: f32 = 0.6;
 
 /// A font, to be written into files, and what its letters measure.
-struct One {
+pub struct One {
     font: Font,
     face: Face<'static>,
 }
@@ -51,29 +51,29 @@ impl One {
 }
 
 /// Fonts of one weight, in the order in which they are asked for a letter.
-pub(crate) struct Letters(Vec<Arc<One>>);
+pub struct Letters(Vec<Arc<One>>);
 
 /// A part of a line that is set in one font and one direction.
-pub(crate) struct Piece<'a> {
-    pub(crate) text: &'a str,
+pub struct Piece<'a> {
+    pub text: &'a str,
     pub(crate) font: Font,
-    pub(crate) direction: TextDirection,
+    pub direction: TextDirection,
     /// In parts of the size.
-    pub(crate) width: f32,
+    pub width: f32,
 }
 
 impl Letters {
-    fn find(&self, c: char) -> Option<&Arc<One>> {
+    pub fn find(&self, c: char) -> Option<&Arc<One>> {
         self.0.iter().find(|one| one.has(c))
     }
 
     /// How wide a text is, without kerning and as if its letters stood alone: never less than it will be by more than a hair.
-    pub(crate) fn width(&self, text: &str, size: f32) -> f32 {
+    pub fn width(&self, text: &str, size: f32) -> f32 {
         text.chars().map(|c| self.find(c).map_or(UNKNOWN, |one| one.advance(c))).sum::<f32>() * size
     }
 
     /// A text in lines of a width; words that are wider are cut.
-    pub(crate) fn lines(&self, text: &str, size: f32, width: f32) -> Vec<String> {
+    pub fn lines(&self, text: &str, size: f32, width: f32) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         let mut line = String::new();
         for word in text.split_whitespace() {
@@ -101,7 +101,7 @@ impl Letters {
 
     /// What a line of a text is set of, from left to right (Unicode's bidirectional algorithm). Which way the text runs as a whole
     /// its first letter says, whatever this line begins with.
-    pub(crate) fn pieces<'a>(&self, line: &'a str, of: &str) -> Vec<Piece<'a>> {
+    pub fn pieces<'a>(&self, line: &'a str, of: &str) -> Vec<Piece<'a>> {
         if line.is_empty() {
             return Vec::new();
         }
@@ -151,9 +151,9 @@ impl Letters {
 }
 
 /// What tickets are set in.
-pub(crate) struct Fonts {
-    pub(crate) plain: Letters,
-    pub(crate) bold: Letters,
+pub struct Fonts {
+    pub plain: Letters,
+    pub bold: Letters,
 }
 
 /// Whether nobody sees it: what directs letters, or chooses how they look. Joiners stay, for some scripts need them.
@@ -164,7 +164,7 @@ fn is_unseen(c: char) -> bool {
 
 impl Fonts {
     /// Those of the program, and behind them those of a folder.
-    pub(crate) fn of(folder: Option<&Path>) -> Self {
+    pub fn of(folder: Option<&Path>) -> Self {
         let own = |fonts: &[&'static [u8]]| -> Vec<_> { fonts.iter().filter_map(|font| One::read(font)).collect() };
         let plain = own(&[include_bytes!("fonts/NotoSans-Regular.ttf"), include_bytes!("fonts/NotoMusic-Signs.ttf")]);
         let bold = own(&[
@@ -182,7 +182,7 @@ impl Fonts {
     }
 
     /// Puts a text as it can be set: in Latin letters where no font has its own. Says whether it is as it was.
-    pub(crate) fn spell(&self, text: &mut String) -> bool {
+    pub fn spell(&self, text: &mut String) -> bool {
         let (mut out, mut missing, mut is_whole) = (String::with_capacity(text.len()), String::new(), true);
         let latin = |missing: &mut String, out: &mut String| {
             let latin = any_ascii::any_ascii(missing);
@@ -237,77 +237,4 @@ fn read_folder(folder: &Path) -> Vec<Arc<One>> {
         fonts.extend(font);
     }
     fonts
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The program's own, and Hebrew.
-    fn with_hebrew() -> Fonts {
-        let folder = tempfile::tempdir().unwrap();
-        std::fs::write(folder.path().join("hebrew.TTF"), include_bytes!("fonts/for-tests-hebrew.ttf")).unwrap();
-        std::fs::write(folder.path().join("broken.ttf"), b"no font").unwrap();
-        std::fs::write(folder.path().join("README"), b"no font").unwrap();
-        Fonts::of(Some(folder.path()))
-    }
-
-    #[test]
-    fn letters_of_europe_and_signs_of_music_are_there() {
-        let fonts = Fonts::of(None);
-        for letters in [&fonts.plain, &fonts.bold] {
-            for c in "AzßçğİıŁőŞțΑωάἘΠриветЖЇѢ–—„“”’€₺₽… ♩♪♫♬♭♮♯𝄪𝄫".chars()
-            {
-                assert!(letters.find(c).is_some(), "{c}");
-            }
-        }
-        let mut title = "Sonata in C♯ minor, Trio in B♭".to_owned();
-        assert!(fonts.spell(&mut title));
-        let pieces = fonts.bold.pieces(&title, &title);
-        assert_eq!(pieces.iter().map(|piece| piece.text).collect::<String>(), title);
-        let signs = pieces.iter().filter(|piece| piece.text.contains(['♯', '♭']));
-        assert!(signs.map(|piece| piece.text.trim()).eq(["♯", "♭"]), "each in the font that has it");
-    }
-
-    #[test]
-    fn nothing_vanishes_that_no_font_has() {
-        let fonts = Fonts::of(None);
-        for (text, latin) in [
-            ("Ana თბილისი", "Ana tbilisi"),
-            ("中文 Abend", "ZhongWen Abend"),
-            ("שלום, עולם", "slvm, 'vlm"),
-            ("\u{202e}Ada\u{0}L.", "Ada L."),
-            ("\u{10ffff}", "?"),
-        ] {
-            let mut spelt = text.to_owned();
-            assert_eq!((fonts.spell(&mut spelt), spelt.as_str()), (text.contains("Ada"), latin), "{text}");
-        }
-    }
-
-    #[test]
-    fn right_to_left_letters_stand_in_their_order() {
-        let fonts = with_hebrew();
-        let set = |line: &str| -> Vec<(String, bool)> {
-            let mut spelt = line.to_owned();
-            assert!(fonts.spell(&mut spelt), "{line}");
-            let pieces = fonts.plain.pieces(line, line);
-            assert!(pieces.iter().all(|piece| piece.width > 0.0));
-            pieces.iter().map(|p| (p.text.to_owned(), p.direction == TextDirection::RightToLeft)).collect()
-        };
-        let piece = |text: &str, is_rtl| (text.to_owned(), is_rtl);
-        assert_eq!(set("Ada שלום עולם 2"), [piece("Ada ", false), piece("2", false), piece("שלום עולם ", true)]);
-        assert_eq!(set("שלום Ada!"), [piece("!", true), piece("Ada", false), piece("שלום ", true)]);
-        assert_eq!(set("Ada"), [piece("Ada", false)]);
-    }
-
-    #[test]
-    fn lines_fit_and_lose_nothing() {
-        let fonts = Fonts::of(None);
-        let text = "A very long title of a play, with Donaudampfschifffahrtsgesellschaftskapitänsmützen in it";
-        let lines = fonts.bold.lines(text, 20.0, 120.0);
-        assert!(lines.iter().all(|line| fonts.bold.width(line, 20.0) <= 120.0), "{lines:?}");
-        let without = |text: &str| text.replace(' ', "");
-        assert_eq!(without(&lines.concat()), without(text));
-        assert!(fonts.plain.lines("  ", 10.0, 100.0).is_empty());
-    }
 }

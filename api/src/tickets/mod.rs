@@ -7,8 +7,8 @@ pub(crate) mod code;
 pub(crate) mod csv;
 pub(crate) mod fonts;
 pub(crate) mod keys;
-mod paper;
-mod pdf;
+pub(crate) mod paper;
+pub(crate) mod pdf;
 pub(crate) mod qr;
 pub(crate) mod words;
 

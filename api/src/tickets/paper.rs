@@ -10,31 +10,31 @@ use crate::places::House;
 use crate::venues::notes;
 
 /// A ticket as it is printed.
-pub(crate) struct Paper {
-    pub(crate) organizer: String,
+pub struct Paper {
+    pub organizer: String,
     /// What it is: in the language of the buyer.
-    pub(crate) kind: &'static str,
-    pub(crate) title: String,
-    pub(crate) moment: String,
+    pub kind: &'static str,
+    pub title: String,
+    pub moment: String,
     /// The house, and where it stands.
-    pub(crate) venue: String,
-    pub(crate) address: String,
+    pub venue: String,
+    pub address: String,
     /// What to know at once, such as that the date is cancelled; may be empty.
-    pub(crate) notice: String,
+    pub notice: String,
     /// What a place is called, and which it is.
-    pub(crate) place: (&'static str, String),
+    pub place: (&'static str, String),
     /// Names and values: kind of ticket, price, entrance, holder, numbers.
-    pub(crate) facts: Vec<(String, String)>,
-    pub(crate) terms: Vec<String>,
+    pub facts: Vec<(String, String)>,
+    pub terms: Vec<String>,
     /// What visitors should know of the house, by what it is about: printed where there is room.
-    pub(crate) notes: Vec<(&'static str, String)>,
+    pub notes: Vec<(&'static str, String)>,
     /// Where it can be read as it was written, for one that is printed in other letters.
-    pub(crate) original: String,
+    pub original: String,
     /// The organizer's; none for the house colour.
-    pub(crate) color: Option<(u8, u8, u8)>,
-    pub(crate) squares: Squares,
+    pub color: Option<(u8, u8, u8)>,
+    pub squares: Squares,
     /// BCP 47.
-    pub(crate) language: String,
+    pub language: String,
 }
 
 impl Paper {

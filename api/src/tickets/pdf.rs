@@ -13,10 +13,10 @@ use crate::printing::{DIM, INK, LEFT, LINE, PAGE, RIGHT, Sheet};
 
 /// The part of the ticket that the code stands on.
 const STUB: f32 = 210.0;
-pub(crate) const CURTAIN: (u8, u8, u8) = (178, 30, 45);
+pub const CURTAIN: (u8, u8, u8) = (178, 30, 45);
 
 /// A colour as near to the given one as can be read on white (WCAG 2.2: a contrast of 4.5).
-fn legible((red, green, blue): (u8, u8, u8)) -> (u8, u8, u8) {
+pub fn legible((red, green, blue): (u8, u8, u8)) -> (u8, u8, u8) {
     let luminance = |[r, g, b]: [f32; 3]| {
         let [r, g, b] =
             [r, g, b].map(|part| if part <= 0.04045 { part / 12.92 } else { ((part + 0.055) / 1.055).powf(2.4) });
@@ -111,7 +111,7 @@ impl Sheet<'_, '_> {
 }
 
 /// Puts all that a ticket says as it can be set; where that is not as it was, the ticket says where it is.
-fn spell(fonts: &Fonts, paper: &mut Paper) {
+pub fn spell(fonts: &Fonts, paper: &mut Paper) {
     let texts = [&mut paper.organizer, &mut paper.title, &mut paper.moment, &mut paper.venue, &mut paper.address];
     let facts = paper.facts.iter_mut().map(|(_, value)| value);
     let notes = paper.notes.iter_mut().map(|(_, text)| text);
@@ -126,7 +126,7 @@ fn spell(fonts: &Fonts, paper: &mut Paper) {
 }
 
 /// Tickets as a file, a page each; none if that cannot be.
-pub(crate) fn write(fonts: &Fonts, mut papers: Vec<Paper>) -> Option<Vec<u8>> {
+pub fn write(fonts: &Fonts, mut papers: Vec<Paper>) -> Option<Vec<u8>> {
     let mut document = Document::new();
     let first = papers.first()?;
     let title = format!("{} · {}", first.title, first.moment);
@@ -147,60 +147,5 @@ pub(crate) fn write(fonts: &Fonts, mut papers: Vec<Paper>) -> Option<Vec<u8>> {
             tracing::error!(?error, "cannot write tickets as a PDF");
             None
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::tickets::qr::Squares;
-
-    fn paper(title: &str) -> Paper {
-        Paper {
-            organizer: "Théâtre Θέατρο Театр".to_owned(),
-            kind: "Ticket",
-            title: title.to_owned(),
-            moment: "Monday, 1 March 2027, 19:05".to_owned(),
-            venue: "Haus".to_owned(),
-            address: "Straße 1, Wien".to_owned(),
-            notice: String::new(),
-            place: ("Seat", "Stalls A-1".to_owned()),
-            facts: vec![("Order".to_owned(), "ord_0".to_owned())],
-            terms: vec!["One person.".to_owned()],
-            notes: vec![("Entrance", "Side door\n".repeat(20)), ("Access", "x".repeat(9_000))],
-            original: "The original is at https://example.org/o/ord_0.".to_owned(),
-            color: None,
-            squares: Squares::of("USHER1:0").unwrap(),
-            language: "en".to_owned(),
-        }
-    }
-
-    #[test]
-    fn colours_can_be_read_on_paper() {
-        assert_eq!([CURTAIN, (0, 0, 0)].map(legible), [CURTAIN, (0, 0, 0)]);
-        let (red, green, blue) = legible((255, 230, 0));
-        assert!(red > green && green > 80 && blue == 0, "a yellow stays one: {red} {green} {blue}");
-    }
-
-    #[test]
-    fn a_page_for_each_whatever_it_says() {
-        let hard = ["", "中文 العربية 🎭", &"W".repeat(500), "a\u{0}b\u{202e}c\n\td"];
-        let papers: Vec<Paper> = hard.into_iter().map(paper).collect();
-        let fonts = Fonts::of(None);
-        let file = write(&fonts, papers).unwrap();
-        assert!(file.starts_with(b"%PDF-") && file.len() < 200_000, "{}", file.len());
-        assert!(write(&fonts, Vec::new()).is_none());
-    }
-
-    #[test]
-    fn a_ticket_in_other_letters_than_its_own_says_where_they_are() {
-        let fonts = Fonts::of(None);
-        let terms = |title: &str| {
-            let mut paper = paper(title);
-            spell(&fonts, &mut paper);
-            paper.terms.join(" ")
-        };
-        assert_eq!(terms("Trio in B♭"), "One person.");
-        assert_eq!(terms("თბილისი"), "One person. The original is at https://example.org/o/ord_0.");
     }
 }

@@ -9,21 +9,21 @@ use qrcode::{Color, EcLevel, QrCode};
 pub(crate) const QUIET: usize = 4;
 
 /// The squares of a code.
-pub(crate) struct Squares {
+pub struct Squares {
     /// Squares of a side, without the empty ones around.
-    pub(crate) side: usize,
-    dark: Vec<Color>,
+    pub side: usize,
+    pub dark: Vec<Color>,
 }
 
 impl Squares {
     /// Of a text; none if it is too long for any.
-    pub(crate) fn of(text: &str) -> Option<Self> {
+    pub fn of(text: &str) -> Option<Self> {
         let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
         Some(Self { side: code.width(), dark: code.into_colors() })
     }
 
     /// The dark squares as rectangles of one square's height: column, row, width.
-    pub(crate) fn runs(&self) -> impl Iterator<Item = (usize, usize, usize)> {
+    pub fn runs(&self) -> impl Iterator<Item = (usize, usize, usize)> {
         self.dark.chunks(self.side.max(1)).enumerate().flat_map(|(row, squares)| {
             let mut column = 0;
             let runs = squares.chunk_by(|a, b| a == b).map(move |run| {
@@ -45,7 +45,7 @@ impl Squares {
     }
 
     /// As a picture of its own, a unit for a square.
-    pub(crate) fn svg(&self) -> String {
+    pub fn svg(&self) -> String {
         let side = self.side + 2 * QUIET;
         let mut out = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side} {side}\" shape-rendering=\"crispEdges\">\
@@ -57,24 +57,5 @@ impl Squares {
         }
         out.push_str("\"/></svg>\n");
         out
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_dark_square_is_in_one_run() {
-        let squares = Squares::of(&format!("USHER1:{}", "A".repeat(152))).unwrap();
-        assert_eq!(squares.side, 45, "as documented");
-        let dark = squares.dark.iter().filter(|color| **color == Color::Dark).count();
-        assert_eq!(squares.runs().map(|(.., width)| width).sum::<usize>(), dark);
-        let svg = squares.svg();
-        assert!(
-            svg.starts_with("<svg ") && svg.contains("viewBox=\"0 0 53 53\"") && svg.len() < 16_000,
-            "{}",
-            svg.len()
-        );
     }
 }

@@ -7,7 +7,7 @@ use crate::money::decimal;
 use crate::time::{self, which};
 
 /// The words of a language.
-pub(crate) struct Words {
+pub struct Words {
     /// BCP 47.
     pub(crate) language: &'static str,
     months: [&'static str; 12],
@@ -169,7 +169,7 @@ impl Words {
     }
 
     /// Of a BCP 47 language tag; English if it is none of ours.
-    pub(crate) fn of(language: Option<&str>) -> &'static Self {
+    pub fn of(language: Option<&str>) -> &'static Self {
         match language.and_then(|tag| tag.split(['-', '_']).next()).map(str::to_ascii_lowercase).as_deref() {
             Some("de") => &GERMAN,
             Some("tr") => &TURKISH,
@@ -183,14 +183,14 @@ impl Words {
     }
 
     /// A moment (ms) in full, in a time zone; in UTC, and saying so, if that is no place's.
-    pub(crate) fn moment_of(&self, ms: u64, zone: &str) -> String {
+    pub fn moment_of(&self, ms: u64, zone: &str) -> String {
         let known = time::of_place(zone).unwrap_or(jiff::tz::TimeZone::UTC);
         let at = i64::try_from(ms).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
         at.map_or_else(String::new, |at| self.moment(&at.to_zoned(known)) + &which(ms, zone))
     }
 
     /// A date in full with its time.
-    fn moment(&self, at: &Zoned) -> String {
+    pub fn moment(&self, at: &Zoned) -> String {
         let name = |names: &[&'static str], number: i8| {
             usize::try_from(number).ok().and_then(|n| names.get(n)).copied().unwrap_or_default()
         };
@@ -200,32 +200,5 @@ impl Words {
             .replace("{month}", name(&self.months, at.month() - 1))
             .replace("{year}", &at.year().to_string())
             .replace("{time}", &format!("{:02}:{:02}", at.hour(), at.minute()))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn dates_are_written_as_in_the_language() {
-        let at: Zoned = "2027-03-01T19:05[Europe/Berlin]".parse().unwrap();
-        for (language, text) in [
-            (None, "Monday, 1 March 2027, 19:05"),
-            (Some("fr"), "Monday, 1 March 2027, 19:05"),
-            (Some("de-AT"), "Montag, 1. März 2027, 19:05"),
-            (Some("TR"), "1 Mart 2027 Pazartesi, 19:05"),
-        ] {
-            assert_eq!(Words::of(language).moment(&at), text);
-        }
-    }
-
-    #[test]
-    fn a_time_that_there_is_twice_says_which_it_is() {
-        let of = |ms, zone| Words::of(None).moment_of(ms, zone);
-        assert_eq!(of(1_792_888_200_000, "Europe/Vienna"), "Sunday, 25 October 2026, 02:30 GMT+2");
-        assert_eq!(of(1_792_891_800_000, "Europe/Vienna"), "Sunday, 25 October 2026, 02:30 GMT+1");
-        assert_eq!(of(1_792_895_400_000, "Europe/Vienna"), "Sunday, 25 October 2026, 03:30");
-        assert_eq!(of(1_792_895_400_000, "Factory"), "Sunday, 25 October 2026, 02:30 UTC");
     }
 }

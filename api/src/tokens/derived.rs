@@ -22,7 +22,7 @@ const KEY_ID_LEN: usize = 8;
 const TICKET_SERIES: u16 = 0x8000;
 
 /// Makes and checks bearer secrets with keys that derive from one secret of the cluster.
-pub(crate) struct Derived {
+pub struct Derived {
     holds: Keyed,
     api_keys: Keyed,
     tickets: Keyed,
@@ -62,7 +62,7 @@ fn derive(secret: &[u8], purpose: &str) -> [u8; 32] {
 
 impl Derived {
     /// Derives the keys.
-    pub(crate) fn new(secret: &[u8]) -> Self {
+    pub fn new(secret: &[u8]) -> Self {
         let holds = derive(secret, "usher hold tokens 1");
         let id: [u8; 32] = Sha256::digest(holds).into();
         let key_id = hex(id.get(..KEY_ID_LEN / 2).unwrap_or_default());
@@ -108,7 +108,7 @@ impl Derived {
     }
 
     /// The token of a hold and of the order made from it.
-    pub(crate) fn hold(&self, id: HoldId) -> String {
+    pub fn hold(&self, id: HoldId) -> String {
         let mut text = String::with_capacity(60);
         text.push_str("uht_");
         text.push_str(&self.key_id);
@@ -123,19 +123,19 @@ impl Derived {
     }
 
     /// The token of whoever a ticket was passed on to; the next who gets it has another.
-    pub(crate) fn ticket(&self, id: TicketId, generation: u16) -> String {
+    pub fn ticket(&self, id: TicketId, generation: u16) -> String {
         let mut text = format!("utt_{}_", self.key_id);
         URL_SAFE_NO_PAD.encode_string(self.ticket_hash(id, generation), &mut text);
         text
     }
 
     /// Reads a ticket's token; none if it cannot be one of ours.
-    pub(super) fn read_ticket(&self, text: &str) -> Option<TicketToken> {
+    pub fn read_ticket(&self, text: &str) -> Option<TicketToken> {
         self.hash_of(text, "utt_").map(TicketToken)
     }
 
     /// Whether one of the tokens is this ticket's, as often as it was passed on; in constant time for each.
-    pub(super) fn opens_ticket(&self, shown: &[TicketToken], id: TicketId, generation: u16) -> bool {
+    pub fn opens_ticket(&self, shown: &[TicketToken], id: TicketId, generation: u16) -> bool {
         if shown.is_empty() {
             return false;
         }
@@ -150,24 +150,24 @@ impl Derived {
     }
 
     /// What a session is shown by: `uss_`, its id, a hash.
-    pub(crate) fn session(&self, id: SessionId) -> String {
+    pub fn session(&self, id: SessionId) -> String {
         named("uss_", &id.to_string(), &tag(&self.sessions, id.0))
     }
 
     /// The session that is shown; none if it cannot be one of ours. Whether it has ended is not looked at.
-    pub(super) fn read_session(&self, text: &str) -> Option<SessionId> {
+    pub fn read_session(&self, text: &str) -> Option<SessionId> {
         let (id, hash) = read_named(text, "uss_", SessionId::PREFIX)?;
         let id: SessionId = id.parse().ok()?;
         bool::from(tag(&self.sessions, id.0).ct_eq(&hash)).then_some(id)
     }
 
     /// What a link is followed by: `usl_`, its id, a hash.
-    pub(crate) fn link(&self, id: LinkId) -> String {
+    pub fn link(&self, id: LinkId) -> String {
         named("usl_", &id.to_string(), &tag(&self.links, id.0))
     }
 
     /// The link that is followed; none if it cannot be one of ours. Whether it was followed already is not looked at.
-    pub(super) fn read_link(&self, text: &str) -> Option<LinkId> {
+    pub fn read_link(&self, text: &str) -> Option<LinkId> {
         let (id, hash) = read_named(text, "usl_", LinkId::PREFIX)?;
         let id: LinkId = id.parse().ok()?;
         bool::from(tag(&self.links, id.0).ct_eq(&hash)).then_some(id)
@@ -180,12 +180,12 @@ impl Derived {
 
     /// The token of an entry on a waitlist: as whoever joined is shown it, or as it is mailed to the address, which proves that it
     /// is theirs.
-    pub(crate) fn entry(&self, id: EntryId, mailed: bool) -> String {
+    pub fn entry(&self, id: EntryId, mailed: bool) -> String {
         named("uwt_", &id.to_string(), &self.entry_hash(id, mailed))
     }
 
     /// The entry whose token is shown, and whether it is the one that was mailed; none if it cannot be one of ours.
-    pub(super) fn read_entry(&self, text: &str) -> Option<(EntryId, bool)> {
+    pub fn read_entry(&self, text: &str) -> Option<(EntryId, bool)> {
         let (id, hash) = read_named(text, "uwt_", EntryId::PREFIX)?;
         let id: EntryId = id.parse().ok()?;
         let same = |mailed: &bool| self.entry_hash(id, *mailed).ct_eq(&hash).into();
@@ -219,12 +219,12 @@ impl Derived {
     }
 
     /// The code of a grant.
-    pub(crate) fn code(&self, id: GrantId) -> String {
+    pub fn code(&self, id: GrantId) -> String {
         named("uac_", &id.to_string(), &tag(&self.codes, id.0))
     }
 
     /// The grant whose code is shown; none if it cannot be one of ours. Whether it was redeemed is not looked at.
-    pub(super) fn read_code(&self, text: &str) -> Option<GrantId> {
+    pub fn read_code(&self, text: &str) -> Option<GrantId> {
         let (id, hash) = read_named(text, "uac_", GrantId::PREFIX)?;
         let id: GrantId = id.parse().ok()?;
         bool::from(tag(&self.codes, id.0).ct_eq(&hash)).then_some(id)
@@ -236,12 +236,12 @@ impl Derived {
     }
 
     /// The refresh token of a grant by its number: `urt_`, the number, the grant, a hash.
-    pub(crate) fn refresh(&self, id: GrantId, generation: u32) -> String {
+    pub fn refresh(&self, id: GrantId, generation: u32) -> String {
         named(&format!("urt_{generation}_"), &id.to_string(), &self.refresh_hash(id, generation))
     }
 
     /// The grant and number of the refresh token that is shown; none if it cannot be one of ours.
-    pub(super) fn read_refresh(&self, text: &str) -> Option<(GrantId, u32)> {
+    pub fn read_refresh(&self, text: &str) -> Option<(GrantId, u32)> {
         let (number, rest) = text.strip_prefix("urt_")?.split_once('_')?;
         let generation: u32 = number.parse().ok()?;
         let (id, hash) = read_named(rest, "", GrantId::PREFIX)?;
@@ -261,14 +261,14 @@ impl Derived {
     }
 
     /// What a passkey of a user is asked to sign, or one of whoever signs in: a time, something drawn, and their hash.
-    pub(crate) fn challenge(&self, at_ms: u64, drawn: u128, user: Option<UserId>) -> String {
+    pub fn challenge(&self, at_ms: u64, drawn: u128, user: Option<UserId>) -> String {
         let mut bytes = [at_ms.to_be_bytes().as_slice(), &drawn.to_be_bytes()].concat();
         bytes.extend(self.challenge_hash(&bytes, user));
         URL_SAFE_NO_PAD.encode(bytes)
     }
 
     /// When it was asked for, in ms, if it was, for this user.
-    pub(super) fn read_challenge(&self, text: &str, user: Option<UserId>) -> Option<u64> {
+    pub fn read_challenge(&self, text: &str, user: Option<UserId>) -> Option<u64> {
         let bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
         let (asked, hash) = bytes.split_at_checked(24)?;
         same(&self.challenge_hash(asked, user), hash).then(|| asked.first_chunk().map(|at| u64::from_be_bytes(*at)))?
@@ -295,7 +295,7 @@ impl Derived {
     }
 
     /// A hash of a request with secrets in it, from which nobody who reads the log can find them by trying.
-    pub(super) fn request(&self, body: &[u8]) -> [u8; 32] {
+    pub fn request(&self, body: &[u8]) -> [u8; 32] {
         self.requests.clone().chain_update(body).finalize().into_bytes().into()
     }
 
@@ -307,12 +307,12 @@ impl Derived {
     }
 
     /// Reads a hold token; none if it cannot be one of ours.
-    pub(super) fn read_hold(&self, text: &str) -> Option<HoldToken> {
+    pub fn read_hold(&self, text: &str) -> Option<HoldToken> {
         self.hash_of(text, "uht_").map(HoldToken)
     }
 
     /// Whether one of the tokens is this hold's; in constant time for each.
-    pub(super) fn opens(&self, shown: &[HoldToken], id: HoldId) -> bool {
+    pub fn opens(&self, shown: &[HoldToken], id: HoldId) -> bool {
         if shown.is_empty() {
             return false;
         }
@@ -321,7 +321,7 @@ impl Derived {
     }
 
     /// The secret of an API key: shown once, derived again for a replay, kept nowhere.
-    pub(crate) fn api_key(&self, id: KeyId) -> String {
+    pub fn api_key(&self, id: KeyId) -> String {
         let hash = self.api_keys.clone().chain_update(b"key").chain_update(id.0.to_be_bytes()).finalize();
         format!("usk_{}", URL_SAFE_NO_PAD.encode(hash.into_bytes()))
     }
@@ -344,49 +344,4 @@ fn read_named(text: &str, prefix: &str, kind: &str) -> Option<(String, [u8; 32])
     let mut hash = [0; 32];
     let len = URL_SAFE_NO_PAD.decode_slice(rest.strip_prefix('_')?, &mut hash).ok()?;
     (len == hash.len()).then(|| (format!("{kind}_{digits}"), hash))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_token_opens_its_hold_only() {
-        let tokens = Derived::new(b"sixteen bytes or more");
-        let text = tokens.hold(HoldId(7));
-        let token = tokens.read_hold(&text).unwrap();
-        assert!(tokens.opens(&[token], HoldId(7)));
-        assert!(!tokens.opens(&[token], HoldId(8)));
-        assert!(!tokens.opens(&[], HoldId(7)));
-        assert_eq!(Derived::new(b"sixteen bytes or more").hold(HoldId(7)), text, "any node makes the same");
-        assert!(Derived::new(b"another secret of a cluster").read_hold(&text).is_none());
-        for bad in ["", "uht_", "usk_x", &text[..text.len() - 1], &format!("{text}A"), &text.replace("uht", "uhx")] {
-            assert!(tokens.read_hold(bad).is_none(), "{bad}");
-        }
-    }
-
-    #[test]
-    fn codes_and_refresh_tokens_are_read_back_and_cannot_be_made_up() {
-        let tokens = Derived::new(b"sixteen bytes or more");
-        assert_eq!(tokens.read_code(&tokens.code(GrantId(7))), Some(GrantId(7)));
-        let third = tokens.refresh(GrantId(7), 3);
-        assert_eq!(tokens.read_refresh(&third), Some((GrantId(7), 3)));
-        assert_eq!(tokens.read_refresh(&third.replace("urt_3_", "urt_4_")), None);
-        for bad in ["", "urt_", "urt_3_", "urt_-1_x", &tokens.code(GrantId(7)), &third[..third.len() - 1]] {
-            assert_eq!(tokens.read_refresh(bad), None, "{bad}");
-        }
-        assert_eq!(tokens.read_code(&third), None);
-        assert_eq!(Derived::new(b"another secret of a cluster").read_code(&tokens.code(GrantId(7))), None);
-    }
-
-    #[test]
-    fn a_tickets_token_is_of_the_one_who_has_it_now() {
-        let tokens = Derived::new(b"sixteen bytes or more");
-        let token = tokens.read_ticket(&tokens.ticket(TicketId(7), 1)).unwrap();
-        assert!(tokens.opens_ticket(&[token], TicketId(7), 1));
-        assert!(!tokens.opens_ticket(&[token], TicketId(7), 2) && !tokens.opens_ticket(&[token], TicketId(8), 1));
-        assert!(!tokens.opens_ticket(&[], TicketId(7), 1));
-        assert!(tokens.read_hold(&tokens.ticket(TicketId(7), 1)).is_none());
-        assert!(tokens.read_ticket(&tokens.hold(HoldId(7))).is_none());
-    }
 }

@@ -1,7 +1,7 @@
 //! Traces of requests, for OpenTelemetry. A request that is sampled leaves a few times behind; `spans` later turns them
 //! into a trace across all nodes. Deliberately not here: the wire format, and sending it (`node`).
 
-mod parent;
+pub(crate) mod parent;
 pub(crate) mod spans;
 
 use std::net::IpAddr;

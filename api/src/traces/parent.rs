@@ -4,10 +4,10 @@ use axum::http::HeaderMap;
 
 /// The caller's span.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Parent {
-    pub(super) trace: u128,
-    pub(super) span: u64,
-    pub(super) is_sampled: bool,
+pub struct Parent {
+    pub trace: u128,
+    pub span: u64,
+    pub is_sampled: bool,
 }
 
 impl Parent {
@@ -17,7 +17,7 @@ impl Parent {
         Self::read(only.to_str().ok()?)
     }
 
-    fn read(text: &str) -> Option<Self> {
+    pub fn read(text: &str) -> Option<Self> {
         let mut fields = text.split('-');
         let mut hex = |digits: usize| {
             let is_hex =
@@ -28,30 +28,5 @@ impl Parent {
         // Later versions may add fields.
         let is_valid = version != 0xff && trace != 0 && span != 0 && (version > 0 || fields.next().is_none());
         is_valid.then_some(Self { trace, span, is_sampled: flags & 1 == 1 })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_parent_is_read_only_if_it_is_valid() {
-        let header =
-            |version: &str, trace: u128, span: u64, rest: &str| format!("{version}-{trace:032x}-{span:016x}-{rest}");
-        let parent = |is_sampled| Some(Parent { trace: 0xab, span: 0xcd, is_sampled });
-        assert_eq!(Parent::read(&header("00", 0xab, 0xcd, "01")), parent(true));
-        assert_eq!(Parent::read(&header("00", 0xab, 0xcd, "02")), parent(false));
-        assert_eq!(Parent::read(&header("01", 0xab, 0xcd, "03-more")), parent(true));
-        for wrong in [
-            header("00", 0xab, 0xcd, "01-more"),
-            header("ff", 0xab, 0xcd, "01"),
-            header("00", 0, 0xcd, "01"),
-            header("00", 0xab, 0, "01"),
-            header("00", 0xab, 0xcd, "1"),
-            header("00", 0xab, 0xcd, "01").to_uppercase(),
-        ] {
-            assert_eq!(Parent::read(&wrong), None, "{wrong}");
-        }
     }
 }

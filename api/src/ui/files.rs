@@ -18,15 +18,15 @@ use crate::reading::languages;
 type Built = (&'static str, &'static [u8], Option<&'static [u8]>);
 
 /// All of `ui/dist`, by address.
-const BUILT: &[Built] = include!(concat!(env!("OUT_DIR"), "/ui.rs"));
+pub const BUILT: &[Built] = include!(concat!(env!("OUT_DIR"), "/ui.rs"));
 /// The page that a browser gets at each of the UI's addresses.
-const SHELL: &str = "/index.html";
+pub const SHELL: &str = "/index.html";
 /// Which files a page and a language need, as `ui/build/pieces.mjs` writes it.
 const PIECES: &str = "/pieces.json";
 /// Files with a hash of their content in their name lie here.
 const HASHED: &str = "/assets/";
 /// For files whose name changes with their content.
-const FOR_EVER: &str = "public, max-age=31536000, immutable";
+pub const FOR_EVER: &str = "public, max-age=31536000, immutable";
 /// The script that other websites load.
 const WIDGET: &str = "/widget.js";
 /// A browser that has it starts with its copy, so the widget also comes up while the node that served it is down.
@@ -34,26 +34,26 @@ const WIDGET_CACHE: &str = "public, max-age=300, stale-while-revalidate=86400";
 /// For all others.
 const REVALIDATE: &str = "no-cache";
 
-struct File {
-    bytes: &'static [u8],
-    packed: Option<&'static [u8]>,
-    etag: String,
-    media_type: &'static str,
-    cache: &'static str,
+pub struct File {
+    pub bytes: &'static [u8],
+    pub packed: Option<&'static [u8]>,
+    pub etag: String,
+    pub media_type: &'static str,
+    pub cache: &'static str,
 }
 
 /// Addresses of files: by the first word of a page's address those that it needs beside the first ones, and by language.
 #[derive(Default, Deserialize)]
-struct Pieces {
+pub struct Pieces {
     pages: BTreeMap<String, Vec<String>>,
     words: BTreeMap<String, Vec<String>>,
 }
 
 /// The built files, ready to be sent.
-pub(crate) struct Files {
-    by_path: BTreeMap<&'static str, File>,
-    shell: Option<&'static str>,
-    pieces: Pieces,
+pub struct Files {
+    pub by_path: BTreeMap<&'static str, File>,
+    pub shell: Option<&'static str>,
+    pub pieces: Pieces,
 }
 
 fn media_type(path: &str) -> &'static str {
@@ -109,7 +109,7 @@ impl Files {
 
     /// Links to what the page at an address loads next: its own pieces, and the words of the first language that the browser
     /// wants and the UI has. So they are fetched beside its program, and not after it: on a phone that saves round trips.
-    pub(super) fn links(&self, path: &str, headers: &HeaderMap) -> String {
+    pub fn links(&self, path: &str, headers: &HeaderMap) -> String {
         let word = path.trim_start_matches('/').split('/').next().unwrap_or_default();
         let words = languages(headers).find_map(|language| self.pieces.words.get(&language));
         let pieces = [words.or_else(|| self.pieces.words.get("en")), self.pieces.pages.get(word)];
@@ -122,7 +122,7 @@ impl Files {
     }
 
     /// The file at an address, in the form that the browser takes.
-    pub(super) fn at(&self, path: &str, headers: &HeaderMap) -> Option<Response> {
+    pub fn at(&self, path: &str, headers: &HeaderMap) -> Option<Response> {
         let file = self.by_path.get(path)?;
         let packed = file.packed.filter(|_| takes(headers, "br"));
         let mut response = Body::from(Bytes::from_static(packed.unwrap_or(file.bytes))).into_response();
@@ -149,102 +149,5 @@ impl Files {
             response.extensions_mut().insert(Packed(GZIPPED.get_or_init(|| compression::once(file.bytes)).clone()));
         }
         Some(response)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::path::{Path, PathBuf};
-
-    use super::*;
-
-    /// What the UI is built of; `ui/build/sources.mjs` reads the same.
-    const SOURCES: [&str; 7] =
-        ["build", "index.html", "package-lock.json", "package.json", "public", "src", "vite.config.ts"];
-
-    fn collect(at: &Path, files: &mut Vec<PathBuf>) {
-        if at.is_dir() {
-            for entry in std::fs::read_dir(at).unwrap() {
-                collect(&entry.unwrap().path(), files);
-            }
-        } else {
-            files.push(at.to_owned());
-        }
-    }
-
-    /// A hash of the sources: of each file in the order of its path its path, a zero and its content's hash.
-    fn sources() -> String {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../ui");
-        let mut files = Vec::new();
-        for name in SOURCES {
-            collect(&root.join(name), &mut files);
-        }
-        let mut named: Vec<(String, PathBuf)> =
-            files.into_iter().map(|f| (f.strip_prefix(&root).unwrap().to_str().unwrap().to_owned(), f)).collect();
-        named.sort();
-        let mut all = Sha256::new();
-        for (name, file) in named {
-            all.update(name.as_bytes());
-            all.update([0]);
-            all.update(Sha256::digest(std::fs::read(file).unwrap()));
-        }
-        let hash: [u8; 32] = all.finalize().into();
-        hex(&hash)
-    }
-
-    /// A UI that was built must be of the sources that lie beside it; `USHER_UI=required` asks for one.
-    #[test]
-    fn the_embedded_ui_is_neither_empty_nor_old() {
-        if BUILT.is_empty() && std::env::var_os("USHER_UI").is_none() {
-            return;
-        }
-        let paths: Vec<&str> = BUILT.iter().map(|(path, ..)| *path).collect();
-        assert!(
-            paths.len() > 5 && paths.contains(&SHELL),
-            "the web UI was not built: npm run build in ui/ ({paths:?})"
-        );
-        let of = BUILT.iter().find(|(path, ..)| *path == "/sources.txt").map(|(_, bytes, _)| *bytes);
-        assert_eq!(
-            std::str::from_utf8(of.unwrap()).unwrap().trim(),
-            sources(),
-            "older than its sources: build it again"
-        );
-    }
-
-    #[test]
-    fn hashed_files_are_kept_for_ever_and_packed_ones_sent_to_who_takes_them() {
-        let file = |cache| File { bytes: b"long", packed: Some(b"s"), etag: "e".into(), media_type: "text/css", cache };
-        let by_path = BTreeMap::from([("/assets/a.css", file(FOR_EVER))]);
-        let files = Files { by_path, shell: None, pieces: Pieces::default() };
-        let plain = files.at("/assets/a.css", &HeaderMap::new()).unwrap();
-        assert_eq!(
-            (&plain.headers()["etag"], plain.headers().get("content-encoding")),
-            (&"\"e\"".parse().unwrap(), None)
-        );
-        let takes = HeaderMap::from_iter([(header::ACCEPT_ENCODING, HeaderValue::from_static("gzip, br"))]);
-        let packed = files.at("/assets/a.css", &takes).unwrap();
-        assert_eq!(
-            (&packed.headers()["etag"], &packed.headers()["content-encoding"]),
-            (&"\"e.br\"".parse().unwrap(), &"br".parse().unwrap())
-        );
-        assert!(files.at("/assets/b.css", &takes).is_none());
-    }
-
-    #[test]
-    fn a_page_names_its_pieces_and_the_words_of_the_first_language_that_is_there() {
-        let pieces = serde_json::from_str(
-            r#"{"pages": {"s": ["/a/seats.js", "/a/seats.css"]}, "words": {"en": ["/a/en.js"], "de": ["/a/de.js"]}}"#,
-        );
-        let files = Files { pieces: pieces.unwrap(), ..Files::default() };
-        let links = |path, wanted: &str| {
-            let headers = HeaderMap::from_iter([(header::ACCEPT_LANGUAGE, HeaderValue::from_str(wanted).unwrap())]);
-            files.links(path, &headers)
-        };
-        let link = |kind, file| format!("<link rel=\"{kind}\" crossorigin href=\"/a/{file}\">");
-        let (module, style) = ("modulepreload", "preload\" as=\"style");
-        let seats = link(module, "seats.js") + &link(style, "seats.css");
-        assert_eq!(links("/s/sht_1", "fr-CA, de-AT;q=0.9, en;q=0.8"), link(module, "de.js") + &seats);
-        assert_eq!(links("/s/sht_1", "ü"), link(module, "en.js") + &seats);
-        assert_eq!(links("/", ""), link(module, "en.js"));
     }
 }

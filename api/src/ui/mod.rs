@@ -3,7 +3,7 @@
 //! is about the interface.
 //! Deliberately not here: what the pages do (see `ui/` of the repository).
 
-mod files;
+pub(crate) mod files;
 mod shell;
 
 use axum::extract::{Request, State as Shared};
@@ -36,7 +36,7 @@ const OF_THINGS: [(&str, &str); 10] = [
 const STAFF: &str = "admin";
 
 /// Whether the UI has a page at an address. Some mail filters write a link's `#` as `%23`: the page puts that right.
-fn is_page(path: &str) -> bool {
+pub fn is_page(path: &str) -> bool {
     let path = path.split_once("%23").map_or(path, |(path, _)| path);
     let mut parts = path.strip_prefix('/').unwrap_or(path).split('/');
     match (parts.next().unwrap_or_default(), parts.next(), parts.next()) {
@@ -83,24 +83,4 @@ pub(crate) async fn answer(Shared(app): Shared<App>, request: Request) -> Result
 /// The first page, if the UI was built.
 pub(crate) async fn home(app: &App, request: &axum::http::request::Parts) -> Option<Response> {
     shell::page(app, request, true).await
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pages_are_known_by_their_address() {
-        let by_filter = ["/o/ord_01%23uht_01", "/t/tkt_01%23utt_01", "/w/wle_01%23uwt_01", "/account%23usl_01"];
-        let of_things = ["/e/evt_01", "/o/ord_01", "/w/sht_01", "/w/wle_01", "/unsubscribe/uns_01"];
-        let pages = ["/", "/account", "/find", "/admin", "/admin/house/sht_01"];
-        for page in pages.into_iter().chain(of_things).chain(by_filter) {
-            assert!(is_page(page), "{page}");
-        }
-        for none in
-            ["//", "//find", "/e", "/e/", "/e/sht_01", "/e/evt_1/x", "/wp-admin", "/administrator", "/assets/a.js"]
-        {
-            assert!(!is_page(none), "{none}");
-        }
-    }
 }

@@ -3,7 +3,7 @@
 
 pub(crate) mod deliveries;
 pub(crate) mod secrets;
-mod target;
+pub(crate) mod target;
 
 use std::sync::Arc;
 

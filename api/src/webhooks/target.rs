@@ -10,7 +10,7 @@ use crate::peer::Network;
 
 /// The parts of IPv4, and of IPv6's global range, that IANA's special-purpose registries reserve, and multicast. Those
 /// of IPv6 include 6to4 and Teredo, which lead to an IPv4 address of the caller's choice.
-const RESERVED: [&str; 18] = [
+pub const RESERVED: [&str; 18] = [
     "0.0.0.0/8",
     "10.0.0.0/8",
     "100.64.0.0/10",
@@ -31,7 +31,7 @@ const RESERVED: [&str; 18] = [
     "3fff::/20",
 ];
 
-fn is_public(address: IpAddr) -> bool {
+pub fn is_public(address: IpAddr) -> bool {
     static NETWORKS: LazyLock<Vec<Network>> =
         LazyLock::new(|| RESERVED.iter().filter_map(|network| network.parse().ok()).collect());
     match address.to_canonical() {
@@ -59,7 +59,8 @@ pub struct Target {
 
 impl Target {
     /// Reads a URL, or says what is wrong with it.
-    pub(crate) fn of(url: &str) -> Result<Self, &'static str> {
+    #[doc(hidden)]
+    pub fn of(url: &str) -> Result<Self, &'static str> {
         let wrong = "expected a URL such as https://example.org/usher";
         if !url.is_ascii() {
             return Err("write the host in its xn-- form, and percent-encode other letters");
@@ -108,33 +109,3 @@ impl Target {
 }
 
 const NEEDS_TLS: &str = "use https://, because changes contain personal data";
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_public_addresses_are_public_however_they_are_written() {
-        assert!(RESERVED.iter().all(|network| network.parse::<Network>().is_ok()));
-        let public = |text: &str| is_public(text.parse().unwrap());
-        let private = "0.0.0.0 10.1.2.3 100.127.0.1 127.0.0.2 169.254.0.1 172.31.0.1 192.168.0.1 224.0.0.1 255.255.255.255 \
-            :: ::1 ::7f00:1 ::ffff:10.0.0.1 64:ff9b::a00:1 64:ff9b:1::1 2002:a00:1:: 2001::1 fc00::1 fe80::1 ff02::1";
-        assert_eq!(private.split(' ').filter(|one| public(one)).collect::<Vec<_>>(), [""; 0]);
-        for one in ["11.0.0.1", "172.32.0.1", "100.128.0.1", "::ffff:11.0.0.1", "64:ff9b::b00:1", "2a00::1"] {
-            assert!(public(one), "{one}");
-        }
-    }
-
-    #[test]
-    fn urls_are_read_or_refused() {
-        let target = |tls, host: &str, port, path: &str| Ok(Target { tls, host: host.into(), port, path: path.into() });
-        assert_eq!(Target::of("HTTPS://Example.org"), target(true, "example.org", 443, "/"));
-        assert_eq!(Target::of("https://example.org?a=b#c"), target(true, "example.org", 443, "/?a=b"));
-        assert_eq!(Target::of("http://[::1]:81/a"), target(false, "::1", 81, "/a"));
-        for url in
-            ["example.org", "ftp://a", "https://u:p@a", "https://a:70000", "https://:80", "https://a b", "https://ä"]
-        {
-            assert!(Target::of(url).is_err(), "{url}");
-        }
-    }
-}

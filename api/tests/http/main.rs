@@ -1,4 +1,5 @@
-//! The interface from outside: the real router over a real cluster of one node, on a disk in memory.
+//! The interface from outside: the real router over a real cluster of one node, on a disk in memory. The unit
+//! tests (`unit/`) are in this program too, so that only one is linked.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test may stop where it stands")]
 
@@ -55,6 +56,7 @@ mod templates;
 mod tickets;
 mod tls;
 mod transfers;
+mod unit;
 mod upgrading;
 mod vouchers;
 mod waitlist;

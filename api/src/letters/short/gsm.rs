@@ -15,7 +15,7 @@ fn places(c: char) -> usize {
     if TWO.contains(c) { 2 } else { 1 }
 }
 
-fn width(text: &str) -> usize {
+pub fn width(text: &str) -> usize {
     text.chars().map(places).sum()
 }
 
@@ -34,7 +34,7 @@ fn plain(text: &str) -> String {
 }
 
 /// A text with a link behind it, in two parts at most: of what is too long the end of the text is left out.
-pub(super) fn message(text: &str, link: &str) -> String {
+pub fn message(text: &str, link: &str) -> String {
     let (text, link) = (plain(text), plain(link));
     if width(&text) + 1 + width(&link) <= PLACES_MAX {
         return format!("{text} {link}");
@@ -49,21 +49,4 @@ pub(super) fn message(text: &str, link: &str) -> String {
         })
         .collect();
     format!("{}{MORE} {link}", kept.trim_end())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn messages_have_two_parts_at_most_and_letters_that_phones_have() {
-        let link = "https://tickets.example/o/ord_01#uht_a-b_c";
-        assert_eq!(message("Größe “für” €5", link), format!("Größe \"für\" €5 {link}"));
-        assert_eq!(message("Şehir Tiyatrosu için yer açıldı", link), format!("Sehir Tiyatrosu icin yer acildi {link}"));
-        assert_eq!(message("Чайка", link), format!("Chayka {link}"));
-        assert_eq!(message("a\r\nb\u{a0}c\td", "x").replace("  ", " "), "a b c d x");
-        let long = message(&"[Titel] ".repeat(60), link);
-        assert!(width(&long) <= 306 && width(&long) > 300, "{}", width(&long));
-        assert!(long.ends_with(&format!("... {link}")), "{long}");
-    }
 }

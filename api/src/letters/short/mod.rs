@@ -1,7 +1,7 @@
 //! Letters as text messages and notifications: one sentence, and the link that the e-mail has. `words`: in which words; `gsm`: letters
 //! that phones have. Deliberately not here: which letters go by which way (`booking::contacts`).
 
-mod gsm;
+pub(crate) mod gsm;
 mod words;
 
 use booking::State;

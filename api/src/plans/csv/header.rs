@@ -7,7 +7,7 @@ use crate::problem::Problem;
 use search::names;
 
 /// The columns there are.
-pub(super) const COLUMNS: [&str; 10] =
+pub const COLUMNS: [&str; 10] =
     ["section", "row", "seat", "x", "y", "category", "attributes", "area", "capacity", "id"];
 /// What else people call them, in English and German, as [`squeezed`] leaves it.
 const OTHER_NAMES: [(&str, &[&str]); 10] = [
@@ -58,11 +58,11 @@ fn column(name: &str) -> Option<(usize, bool)> {
 
 /// The line that names the columns.
 #[derive(Debug)]
-pub(super) struct Header {
+pub struct Header {
     /// Which field each of [`COLUMNS`] is.
-    pub(super) fields: [Option<usize>; COLUMNS.len()],
+    pub fields: [Option<usize>; COLUMNS.len()],
     /// Names that mean none of them, by their fields.
-    pub(super) unknown: Vec<(usize, String)>,
+    pub unknown: Vec<(usize, String)>,
     /// Fields without a name.
     pub(super) unnamed: Vec<usize>,
     /// How many fields it has.
@@ -125,11 +125,11 @@ impl Header {
 }
 
 /// A table whose columns are known.
-pub(super) struct Table<'a> {
-    pub(super) header: Header,
-    pub(super) delimiter: char,
+pub struct Table<'a> {
+    pub header: Header,
+    pub delimiter: char,
     /// The lines after the header.
-    pub(super) records: Records<'a>,
+    pub records: Records<'a>,
     /// Lines before it, with what they say.
     pub(super) titles: Vec<(u32, String)>,
 }
@@ -146,7 +146,7 @@ fn named_delimiter(text: &str) -> Option<(char, &str)> {
 }
 
 /// Finds the header. If there is none, what is wrong with the line that is most like one.
-pub(super) fn open(text: &str) -> Result<Table<'_>, Problem> {
+pub fn open(text: &str) -> Result<Table<'_>, Problem> {
     let named = named_delimiter(text);
     let (marks, text, line) = match &named {
         Some((mark, rest)) => (std::slice::from_ref(mark), *rest, 2),
@@ -185,52 +185,4 @@ pub(super) fn open(text: &str) -> Result<Table<'_>, Problem> {
         // Nothing but blanks, or a quote that is never closed.
         None => Records::new(text, line, ',').next().err().unwrap_or_else(|| refused(1, "", "the file is empty")),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn opened(text: &str) -> (char, Vec<&'static str>, Vec<String>, u32) {
-        let mut table = open(text).map_err(|p| p.says().to_owned()).unwrap();
-        let mut known: Vec<_> = table.header.fields.iter().zip(COLUMNS).filter_map(|(f, c)| Some(((*f)?, c))).collect();
-        known.sort_unstable();
-        let unknown = table.header.unknown.into_iter().map(|(_, name)| name).collect();
-        let line = table.records.next().unwrap().map_or(0, |(line, _)| line);
-        (table.delimiter, known.into_iter().map(|(_, c)| c).collect(), unknown, line)
-    }
-
-    #[test]
-    fn a_table_is_found_under_its_titles_whatever_parts_it() {
-        let plain = vec!["section", "row", "seat", "category"];
-        for (text, delimiter, line) in [
-            ("section,row,seat,category\nS", ',', 2),
-            ("Section ; ROW;Seat;category\rS", ';', 2),
-            ("section\trow\tseat\tcategory\r\n\r\nS", '\t', 3),
-            ("section|row|seat|category\nS", '|', 2),
-            ("sep=;\r\nsection;row;seat;category\r\nS", ';', 3),
-            ("\"sep=,\"\nsection,row,seat,category\nS", ',', 3),
-            ("Saal, groß; 2026;;\n;;;\nsection;row;seat;category\nS", ';', 4),
-            ("\"Saal\n2026\"\nsection,row,seat,category\nS", ',', 4),
-            ("Bereich;Reihe;Platz-Nr.;Preiskategorie\nS", ';', 2),
-        ] {
-            assert_eq!(opened(text), (delimiter, plain.clone(), Vec::new(), line), "{text:?}");
-        }
-    }
-
-    #[test]
-    fn columns_that_mean_nothing_are_named_and_own_names_come_first() {
-        let (_, known, unknown, _) = opened("section,Block,price,row,seat,category,\nS");
-        assert_eq!(
-            (known, unknown),
-            (vec!["section", "row", "seat", "category"], vec!["Block".into(), "price".into()])
-        );
-        let (_, known, unknown, _) = opened("Zone,row,seat,category,section\nS");
-        assert_eq!((known, unknown), (vec!["row", "seat", "category", "section"], vec!["Zone".to_owned()]));
-        let refused = |text| open(text).err().map(|problem| problem.says().to_owned()).unwrap();
-        assert!(refused("Block;Bereich;Reihe;Platz;Kategorie\n").contains("\"Block\" and \"Bereich\""));
-        assert!(refused("title\nsection,row,seat,price\n").contains("line 2: "));
-        assert!(refused("\n\n").contains("empty"));
-        assert!(refused("\"section,row").contains("not closed"));
-    }
 }

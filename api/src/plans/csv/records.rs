@@ -18,7 +18,7 @@ pub(super) type Record<'a> = (u32, Vec<Cow<'a, str>>);
 
 /// What is left of the text, and the line it is on.
 #[derive(Debug, Clone)]
-pub(super) struct Records<'a> {
+pub struct Records<'a> {
     rest: &'a str,
     line: u32,
     delimiter: char,
@@ -35,7 +35,7 @@ impl<'a> Records<'a> {
     }
 
     /// The next record; blank lines are none.
-    pub(super) fn next(&mut self) -> Result<Option<Record<'a>>, Problem> {
+    pub fn next(&mut self) -> Result<Option<Record<'a>>, Problem> {
         loop {
             if self.rest.is_empty() {
                 return Ok(None);

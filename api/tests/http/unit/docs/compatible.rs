@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::schemas::write_out;
+use api::internals::docs::schemas::write_out;
 
 /// All that such a program would notice; nothing if it would not.
 pub(super) fn noticed(old: &Value, new: &Value) -> Vec<String> {

@@ -11,7 +11,7 @@ use super::compatible::noticed;
 #[test]
 fn programs_of_released_versions_notice_nothing() {
     let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
-    let today: Value = serde_json::from_slice(&super::openapi()).unwrap();
+    let today: Value = serde_json::from_slice(&api::internals::docs::openapi()).unwrap();
     let folders = std::fs::read_dir(&released).unwrap().map(|entry| entry.unwrap().path());
     let mut compared = 0;
     for folder in folders.filter(|path| path.is_dir()) {

@@ -1,0 +1,5 @@
+//! Unit tests of `accounts`.
+
+mod attempts;
+mod factor;
+mod passwords;

@@ -1,0 +1,4 @@
+//! Unit tests of `books`.
+
+mod period;
+mod schedule;

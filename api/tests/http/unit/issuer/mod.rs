@@ -1,0 +1,6 @@
+//! Unit tests of `issuer`.
+
+mod credentials;
+mod page;
+mod ring;
+mod targets;

@@ -1,0 +1,3 @@
+//! Unit tests of `letters::short`.
+
+mod gsm;

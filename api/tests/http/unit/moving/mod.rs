@@ -1,0 +1,5 @@
+//! Unit tests of `moving`.
+
+mod amounts;
+mod codes;
+mod seats;

@@ -1,0 +1,4 @@
+//! Unit tests of `orders`.
+
+mod csv;
+mod sheet;

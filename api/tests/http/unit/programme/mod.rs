@@ -1,0 +1,4 @@
+//! Unit tests of `programme`.
+
+mod calendar;
+mod escape;

@@ -1,0 +1,5 @@
+//! Unit tests of `queues`.
+
+mod draw;
+mod pacing;
+mod proofs;

@@ -1,0 +1,7 @@
+//! Unit tests of `tickets`.
+
+mod code;
+mod fonts;
+mod pdf;
+mod qr;
+mod words;

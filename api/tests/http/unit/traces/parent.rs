@@ -1,0 +1,23 @@
+//! Unit tests of `traces::parent`.
+
+use api::internals::traces::parent::Parent;
+
+#[test]
+fn a_parent_is_read_only_if_it_is_valid() {
+    let header =
+        |version: &str, trace: u128, span: u64, rest: &str| format!("{version}-{trace:032x}-{span:016x}-{rest}");
+    let parent = |is_sampled| Some(Parent { trace: 0xab, span: 0xcd, is_sampled });
+    assert_eq!(Parent::read(&header("00", 0xab, 0xcd, "01")), parent(true));
+    assert_eq!(Parent::read(&header("00", 0xab, 0xcd, "02")), parent(false));
+    assert_eq!(Parent::read(&header("01", 0xab, 0xcd, "03-more")), parent(true));
+    for wrong in [
+        header("00", 0xab, 0xcd, "01-more"),
+        header("ff", 0xab, 0xcd, "01"),
+        header("00", 0, 0xcd, "01"),
+        header("00", 0xab, 0, "01"),
+        header("00", 0xab, 0xcd, "1"),
+        header("00", 0xab, 0xcd, "01").to_uppercase(),
+    ] {
+        assert_eq!(Parent::read(&wrong), None, "{wrong}");
+    }
+}

@@ -1,0 +1,3 @@
+//! Unit tests of `webhooks`.
+
+mod target;
