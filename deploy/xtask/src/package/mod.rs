@@ -18,7 +18,7 @@ use anyhow::{Context, Result, bail, ensure};
 use crate::lane::{Lane, Run};
 use crate::step;
 use architecture::Architecture;
-use program::Program;
+use program::{Program, debian_version};
 
 /// The image's user and group, as in its Dockerfile.
 const IMAGE_USER: u32 = 10_001;
@@ -130,7 +130,7 @@ fn image(program: &Program, usr: &Path, out: &Path) -> Result<String> {
 }
 
 fn debian(program: &Program, usr: &Path, out: &Path) -> Result<String> {
-    let (version, architecture) = (&program.version, program.architecture.name);
+    let (version, architecture) = (debian_version(&program.version), program.architecture.name);
     let (file, root) = (format!("usher_{version}_{architecture}.deb"), usr.with_file_name("debian"));
     link_all(usr, &root.join("usr"))?;
     // Debian's zsh looks elsewhere than all others.

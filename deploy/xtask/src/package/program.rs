@@ -17,7 +17,7 @@ const GLIBC_MIN: (u32, u32) = (2, 34);
 /// A static `usher` with its web UI.
 pub(super) struct Program {
     pub(super) file: PathBuf,
-    /// Such as `0.1.0+20261226.091500.55c7967c01`: later commits sort later.
+    /// Such as `0.3.0-dev+20261226.091500.55c7967c01`: later commits sort later.
     pub(super) version: String,
     /// The time of its commit in seconds since 1970, if git knows it.
     pub(super) committed: Option<u64>,
@@ -74,6 +74,11 @@ impl Program {
     }
 }
 
+/// dpkg reads a hyphen as the start of a revision, and would sort `0.3.0-dev` after 0.3.0. A tilde sorts before it.
+pub(super) fn debian_version(version: &str) -> String {
+    version.replace('-', "~")
+}
+
 /// Reads what `usher --version` prints.
 fn version_and_commit(said: &str) -> Option<(&str, Option<&str>)> {
     let said = said.trim().strip_prefix("usher ")?;
@@ -102,5 +107,11 @@ mod tests {
         assert_eq!(version_and_commit("usher 0.1.0 (commit 55c7967c01)\n"), Some(("0.1.0", Some("55c7967c01"))));
         assert_eq!(version_and_commit("usher 0.1.0\n"), Some(("0.1.0", None)));
         assert_eq!(version_and_commit("busybox 1.35\n"), None);
+    }
+
+    #[test]
+    fn a_debian_pre_release_has_a_tilde() {
+        assert_eq!(debian_version("0.3.0-dev+20261227.091500.55c7967c01"), "0.3.0~dev+20261227.091500.55c7967c01");
+        assert_eq!(debian_version("0.3.0"), "0.3.0");
     }
 }
