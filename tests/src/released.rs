@@ -49,16 +49,12 @@ fn unpack(program: &str, arguments: &[&str]) -> Vec<u8> {
 }
 
 impl Released {
-    /// The commits of all that are here.
+    /// The commits in the manual's table of releases, newest first. Each must have a folder in `released/`.
     pub fn commits() -> Vec<String> {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("released");
-        let entries = std::fs::read_dir(folder).unwrap().map(Result::unwrap);
-        let mut commits: Vec<String> = entries
-            .filter(|entry| entry.path().is_dir())
-            .map(|entry| entry.file_name().into_string().unwrap())
-            .collect();
-        commits.sort();
-        assert!(!commits.is_empty(), "no released version left anything behind");
+        let rows = include_str!("../../deploy/upgrade.md").lines().skip_while(|line| !line.starts_with("| release |"));
+        let rows = rows.take_while(|line| line.starts_with('|'));
+        let commits: Vec<String> = rows.filter_map(|row| row.split('`').nth(1)).map(str::to_owned).collect();
+        assert!(!commits.is_empty(), "deploy/upgrade.md has no table of releases");
         commits
     }
 
@@ -90,8 +86,11 @@ impl Released {
         }
     }
 
-    /// Moves the clock on before any node is started.
-    pub fn years_later(self, years: i64) -> Self {
+    /// Moves the clock on before any node is started. Reservations and waitlists end with their show, so they are no
+    /// longer compared.
+    pub fn years_later(mut self, years: i64) -> Self {
+        self.answers.retain(|path, _| !path.ends_with("/reservations") && !path.ends_with("/waitlist/entries"));
+        self.answers.values_mut().for_each(remove_lapsing);
         self.clock.jump(self.ahead_s + years * 365 * 86_400);
         self
     }
@@ -198,8 +197,24 @@ impl Released {
     }
 }
 
+/// Removes the members that change once a show is over: whether its waitlist is open, how many buyers of imported
+/// orders are still to be sent tickets, and the counts of places where some were held.
+fn remove_lapsing(answer: &mut Value) {
+    match answer {
+        Value::Object(members) => {
+            let has_holds = members.get("held").is_some_and(|held| held != 0);
+            let lapses =
+                |name: &str| matches!(name, "waitlist" | "untold") || (has_holds && matches!(name, "free" | "held"));
+            members.retain(|name, _| !lapses(name));
+            members.values_mut().for_each(remove_lapsing);
+        }
+        Value::Array(items) => items.iter_mut().for_each(remove_lapsing),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
+}
+
 /// Notes what differs and may not.
-fn compare(at: &str, old: &Value, new: &Value, wrong: &mut Vec<String>) {
+pub fn compare(at: &str, old: &Value, new: &Value, wrong: &mut Vec<String>) {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => {
             for (name, value) in old {
@@ -222,7 +237,18 @@ fn compare(at: &str, old: &Value, new: &Value, wrong: &mut Vec<String>) {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
+
+    /// The comparison of OpenAPI documents goes by the folders, so a release without one would not be compared.
+    #[test]
+    fn the_table_of_releases_names_exactly_the_folders() {
+        let entries = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("released")).unwrap();
+        let folders = entries.map(Result::unwrap).filter(|entry| entry.path().is_dir());
+        let folders: BTreeSet<String> = folders.map(|entry| entry.file_name().into_string().unwrap()).collect();
+        assert_eq!(folders, Released::commits().into_iter().collect());
+    }
 
     #[test]
     fn only_new_members_and_named_ones_may_differ() {
