@@ -4,10 +4,11 @@
 
 use axum::extract::State as Shared;
 use booking::Command;
-use booking::admission::{HOLDERS_ACT, Holder, Scanned, Verdict, Way};
+use booking::admission::{Holder, Scanned, Verdict, Way};
 use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
 use booking::orders::{Order, Payment};
+use booking::rules_version;
 use raft::Answer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -224,7 +225,7 @@ async fn transferring(
     (id, holder): (TicketId, Holder),
 ) -> Result<(OrganizationId, Command), Problem> {
     let order = app.must_find(|s| s.order_of_ticket(id).cloned()).await?;
-    let is_in_force = app.cluster.state().meta().rules_version >= HOLDERS_ACT;
+    let is_in_force = app.cluster.state().meta().rules_version >= rules_version::HOLDER_TRANSFERS;
     match (orders::acting(app, action, order.id).await, action.caller.held_ticket(app, id)) {
         (Ok((organization, lane)), _) => {
             Ok((lane, Command::TransferTicket(Box::new(TransferTicket { organization, ticket: id, holder }))))

@@ -14,8 +14,9 @@ use booking::command::{
 use booking::ids::{BlockId, EntryId, HoldId, PlanId, RoundId, ShowtimeId};
 use booking::orders::Buyer;
 use booking::rounds::{Audience, Message};
+use booking::rules_version;
 use booking::waitlist::Wishes;
-use booking::{Command, Idempotency, Reply, best_available, notices};
+use booking::{Command, Idempotency, Reply, best_available};
 
 use house::{House, SHOP, arena, hold_of, place_hold, sell};
 use measure::measure;
@@ -303,7 +304,8 @@ fn memory() {
 #[expect(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and says its figures")]
 fn feed() {
     let plan = arena(PLAN);
-    let mut sides = [notices::SINCE - 1, notices::SINCE].map(|rules| (House::new_under(rules), Duration::ZERO, 0));
+    let mut sides = [rules_version::CHANGE_FEED - 1, rules_version::CHANGE_FEED]
+        .map(|rules| (House::new_under(rules), Duration::ZERO, 0));
     for showtime in 0..20 {
         for (house, took, bytes) in &mut sides {
             let showtime = house.open(10 + showtime, &plan);

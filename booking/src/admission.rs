@@ -11,7 +11,7 @@ use crate::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
 use crate::letters;
 use crate::limits;
 use crate::orders::{OrderStep, Ticket};
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
@@ -19,9 +19,6 @@ use crate::text;
 
 pub(crate) use attendance::Attendances;
 pub use attendance::{Attendance, Gate};
-
-/// From these rules on, whoever a ticket was transferred to is told when it is void, and may transfer it.
-pub const HOLDERS_ACT: u32 = 2;
 
 /// Which way somebody goes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -141,7 +138,7 @@ pub struct Scanned {
 /// Scans a ticket. What is wrong with it is the answer, not a refusal: it is what the door wants to know.
 pub(crate) fn scan(state: &mut State, cx: &mut Context, actor: Actor, c: &ScanTicket) -> Result<Reply, Rejection> {
     text::at_most("gate", &c.gate, limits::LABEL_CHARS_MAX)?;
-    let mine = state.catalogue.showtimes.get(&c.showtime).is_some_and(|s| s.organization == c.organization);
+    let mine = state.showtime(c.showtime).is_some_and(|s| s.organization == c.organization);
     if !mine {
         return Err(Rejection::NotFound(Thing::Showtime));
     }
@@ -289,7 +286,7 @@ fn pass_on(
     });
     let part = order.parts.get(usize::from(ticket.part));
     cx.changes.extend(part.map(|part| Change::AttendanceChanged(part.showtime)));
-    change(state, cx, order.id, |order, now_ms| tell(order, now_ms, actor, OrderStep::Transferred(id)));
+    change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, OrderStep::Transferred(id)));
     letters::orders::passed_on(state, cx, order.id, id);
     find(state, order.id, organization).map(Reply::Order)
 }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::catalogue::moving::Renumbering;
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{AreaQuantity, BlockPlaces, UnblockPlaces};
 use crate::holds::{FromBlock, check_areas, check_seats, expire_due};
 use crate::ids::{BlockId, OrganizationId, PlanId, ShowtimeId};
@@ -15,7 +15,9 @@ use crate::limits;
 use crate::orders::TicketPlace;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// Places off sale.
@@ -41,8 +43,12 @@ pub struct Block {
     pub created_at_ms: u64,
 }
 
-/// All blocks.
-pub(crate) type Blocks = Table<Block, BlockIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Blocks {
+    all: Table<Block, BlockIndex>,
+}
+
+owner!(Blocks { all: Block });
 
 /// What blocks are found by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -66,19 +72,19 @@ impl Index<Block> for BlockIndex {
 impl State {
     /// A block.
     pub fn block(&self, id: BlockId) -> Option<&Arc<Block>> {
-        self.seating.blocks.get(&id)
+        self.blocks.all.get(&id)
     }
 
     /// The blocks of a showtime, the oldest first.
     pub fn blocks_of(&self, showtime: ShowtimeId) -> impl DoubleEndedIterator<Item = &Arc<Block>> {
         let range = (showtime, BlockId(0))..=(showtime, BlockId(u128::MAX));
-        self.seating.blocks.index().by_showtime.range(range).filter_map(|((_, id), ())| self.seating.blocks.get(id))
+        self.blocks.all.index().by_showtime.range(range).filter_map(|((_, id), ())| self.blocks.all.get(id))
     }
 }
 
 pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Result<Reply, Rejection> {
     expire_due(state, cx, c.showtime);
-    let showtime = state.catalogue.showtimes.get(&c.showtime).filter(|s| s.organization == c.organization);
+    let showtime = state.showtime(c.showtime).filter(|s| s.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
@@ -90,13 +96,13 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
     if c.seats.len().saturating_add(c.areas.len()) > limits::PLACES_PER_BLOCK_MAX {
         return Err(Rejection::TooManyPlaces { max: limits::PLACES_PER_BLOCK_MAX as u32 });
     }
-    if state.seating.blocks.contains(&c.id) {
+    if state.blocks.all.contains(&c.id) {
         return Err(Conflict::BlockIdTaken.into());
     }
     if state.blocks_of(c.showtime).count() >= limits::BLOCKS_PER_SHOWTIME_MAX {
         return Err(Violation::TooManyBlocks { max: limits::BLOCKS_PER_SHOWTIME_MAX }.into());
     }
-    let inventory = state.seating.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let inventory = state.inventory(c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     check_seats(inventory, &c.seats, |_| false)?;
     check_areas(inventory, &c.areas)?;
 
@@ -112,15 +118,15 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
         created_at_ms: cx.now_ms,
     });
     move_block(state, cx, &block, (PlaceState::Free, PlaceState::Blocked));
-    state.seating.blocks.insert(&mut cx.journal, c.id, block.clone());
+    state.blocks.all.insert(&mut cx.journal, c.id, block.clone());
     Ok(Reply::Block(block))
 }
 
 pub(crate) fn unblock(state: &mut State, cx: &mut Context, c: &UnblockPlaces) -> Result<Reply, Rejection> {
     let mine = |b: &&Arc<Block>| b.organization == c.organization && b.showtime == c.showtime;
-    let block = state.seating.blocks.get(&c.id).filter(mine).cloned().ok_or(Rejection::NotFound(Thing::Block))?;
+    let block = state.blocks.all.get(&c.id).filter(mine).cloned().ok_or(Rejection::NotFound(Thing::Block))?;
     move_block(state, cx, &block, (PlaceState::Blocked, PlaceState::Free));
-    state.seating.blocks.remove(&mut cx.journal, c.id);
+    state.blocks.all.remove(&mut cx.journal, c.id);
     Ok(Reply::Block(block))
 }
 
@@ -161,7 +167,7 @@ pub(crate) fn part_with(from: &mut Option<Box<FromBlock>>, place: TicketPlace) -
 
 /// Has places be none of their block's any more; the caller moves them.
 pub(crate) fn take_out(state: &mut State, cx: &mut Context, from: &FromBlock) {
-    state.seating.blocks.update(&mut cx.journal, from.block, |block| {
+    state.blocks.all.update(&mut cx.journal, from.block, |block| {
         block.seats = block.seats.iter().copied().filter(|seat| !from.seats.contains(seat)).collect();
         let left = block.areas.iter().filter_map(|of| {
             let held = from.areas.iter().find(|a| a.area == of.area).map_or(0, |a| a.quantity);
@@ -174,14 +180,14 @@ pub(crate) fn take_out(state: &mut State, cx: &mut Context, from: &FromBlock) {
 
 /// Moves places that somebody had back into the block that they came from; if staff have given that back meanwhile, they are free.
 pub(crate) fn give_back(state: &mut State, cx: &mut Context, showtime: ShowtimeId, from: &FromBlock, were: PlaceState) {
-    let known = state.seating.blocks.get(&from.block).is_some_and(|b| b.serial == from.serial);
+    let known = state.blocks.all.get(&from.block).is_some_and(|b| b.serial == from.serial);
     let (owner, to) = if known { (from.serial, PlaceState::Blocked) } else { (0, PlaceState::Free) };
     let places = (from.seats.iter().copied(), from.areas.iter().copied());
     state.move_places(cx, showtime, owner, places, (were, to));
     if !known {
         return;
     }
-    state.seating.blocks.update(&mut cx.journal, from.block, |block| {
+    state.blocks.all.update(&mut cx.journal, from.block, |block| {
         block.seats = block.seats.iter().chain(&from.seats).copied().collect();
         let mut areas = block.areas.to_vec();
         for back in &from.areas {
@@ -192,4 +198,22 @@ pub(crate) fn give_back(state: &mut State, cx: &mut Context, showtime: ShowtimeI
         }
         block.areas = areas.into();
     });
+}
+
+/// Gives the places of a showtime's blocks their numbers on another plan.
+pub(crate) fn renumber(state: &mut State, cx: &mut Context, showtime: ShowtimeId, to: &Renumbering<'_>) {
+    let blocks: Vec<BlockId> = state.blocks_of(showtime).map(|block| block.id).collect();
+    for id in blocks {
+        state.blocks.all.update(&mut cx.journal, id, |block| {
+            block.plan = to.plan();
+            to.plain(&mut block.seats, &mut block.areas);
+        });
+    }
+}
+
+pub(crate) fn showtime_deleted(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
+    let blocks: Vec<BlockId> = state.blocks_of(showtime).map(|block| block.id).collect();
+    for id in blocks {
+        state.blocks.all.remove(&mut cx.journal, id);
+    }
 }

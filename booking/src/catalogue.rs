@@ -11,9 +11,13 @@ use crate::images::EventImage;
 use crate::letters::showtime::Telling;
 use crate::limits;
 use crate::money::Currency;
+use crate::plan::Plan;
 use crate::prices::{PriceTier, Prices};
 use crate::refunds::RefundRule;
 use crate::refunds::showtime::Refunding;
+use crate::store::census::Census;
+use crate::store::table::Table;
+use crate::store::table::owner;
 
 pub mod briefings;
 pub mod completeness;
@@ -28,8 +32,6 @@ pub(crate) mod series;
 pub(crate) mod showtimes;
 pub(crate) mod venues;
 pub mod views;
-
-pub(crate) use index::Showtimes;
 
 /// What staff say of a venue.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -259,3 +261,28 @@ impl Showtime {
         self.details.on_sale_until_ms.unwrap_or(self.details.starts_at_ms)
     }
 }
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Catalogue {
+    venues: Table<Venue, Census>,
+    venue_notes: Table<notes::VenueNotes>,
+    venue_views: Table<views::VenueViews>,
+    plans: Table<Plan, Census>,
+    events: Table<Event, Census>,
+    intervals: Table<intervals::Intervals>,
+    showtimes: index::Showtimes,
+    briefings: Table<briefings::Briefing>,
+    old_prices: Table<Prices>,
+}
+
+owner!(Catalogue {
+    venues: Venue,
+    venue_notes: notes::VenueNotes,
+    venue_views: views::VenueViews,
+    plans: Plan,
+    events: Event,
+    intervals: intervals::Intervals,
+    showtimes: Showtime,
+    briefings: briefings::Briefing,
+    old_prices: Prices
+});

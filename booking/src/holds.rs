@@ -10,13 +10,12 @@ use crate::alerts;
 use crate::bank::{credits, reminders};
 use crate::blocks;
 use crate::books::{following, schedule};
+use crate::catalogue::moving::Renumbering;
 use crate::catalogue::{EventState, Showtime, ShowtimeState};
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{
     Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, PlaceQueuedHold, PlaceStaffHold, ReleaseHold,
 };
-use crate::deadlines::{Deadlines, Due};
 use crate::example;
 use crate::holds::choice::{Choice, Chooser};
 use crate::ids::{BlockId, HoldId, OrderId, OrganizationId, ShowtimeId};
@@ -32,9 +31,12 @@ use crate::refunds;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::reservations;
 use crate::rounds;
-use crate::shared::Shared;
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::deadlines::{Deadlines, Due};
+use crate::store::shared::Shared;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::vouchers::redemption::Redemption;
 use crate::waitlist::{inviting, joining};
 
@@ -109,8 +111,12 @@ impl Hold {
     }
 }
 
-/// All holds.
-pub(crate) type Holds = Table<Hold, HoldIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Holds {
+    all: Table<Hold, HoldIndex>,
+}
+
+owner!(Holds { all: Hold });
 
 /// What holds are found by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -152,17 +158,17 @@ impl State {
     /// A hold; one that ended is known for [`limits::ENDED_HOLD_KEPT_MS`]. One that is due may still say `Active`:
     /// compare its deadline.
     pub fn hold(&self, id: HoldId) -> Option<&Arc<Hold>> {
-        self.seating.holds.get(&id)
+        self.holds.all.get(&id)
     }
 
     /// How many holds are known, ended ones too.
     pub fn holds_len(&self) -> usize {
-        self.seating.holds.len()
+        self.holds.all.len()
     }
 
     /// The active holds of a showtime, those that end first first.
     pub fn active_holds(&self, showtime: ShowtimeId) -> impl Iterator<Item = HoldId> {
-        self.seating.holds.index().deadlines.at(showtime).map(|(_, id)| id)
+        self.holds.all.index().deadlines.at(showtime).map(|(_, id)| id)
     }
 }
 
@@ -214,18 +220,18 @@ fn place_with(
     overrides: Overrides,
 ) -> Result<Reply, Rejection> {
     expire_due(state, cx, c.showtime);
-    let showtime = state.catalogue.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime = state.showtime(c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     on_sale_with(state, &showtime, cx.now_ms, overrides)?;
     let allowance = turns::allowance(state, &showtime, (actor, entrance), cx.now_ms)?;
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
     }
-    if state.seating.holds.contains(&c.id) {
+    if state.holds.all.contains(&c.id) {
         return Err(Conflict::HoldIdTaken.into());
     }
     let redemption = Redemption::for_hold(state, &showtime, c.voucher.as_deref(), cx.now_ms)?;
     let chooser = Chooser {
-        inventory: state.seating.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?,
+        inventory: state.inventory(c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?,
         showtime: &showtime,
         now_ms: cx.now_ms,
         // Staff know what they do.
@@ -270,7 +276,7 @@ fn place_with(
 
 fn put(state: &mut State, cx: &mut Context, hold: Hold) -> Arc<Hold> {
     let hold = Arc::new(hold);
-    state.seating.holds.insert(&mut cx.journal, hold.id, hold.clone());
+    state.holds.all.insert(&mut cx.journal, hold.id, hold.clone());
     cx.changes.push(Change::HoldPlaced(hold.id));
     hold
 }
@@ -321,7 +327,7 @@ pub(crate) fn on_sale(state: &State, showtime: &Showtime, now_ms: u64) -> Result
 fn on_sale_with(state: &State, showtime: &Showtime, now_ms: u64, overrides: Overrides) -> Result<(), Rejection> {
     let is_late_sale =
         overrides.after_sale && now_ms < showtime.details.starts_at_ms.saturating_add(limits::OVER_AFTER_MS);
-    let event = state.catalogue.events.get(&showtime.event).ok_or(Rejection::NotFound(Thing::Event))?;
+    let event = state.event(showtime.event).ok_or(Rejection::NotFound(Thing::Event))?;
     match (event.details.state, showtime.details.state) {
         // A draft is nobody's business yet.
         (_, ShowtimeState::Draft) => return Err(Rejection::NotFound(Thing::Showtime)),
@@ -386,7 +392,7 @@ pub(crate) fn move_places(
 
 /// The hold, if the caller may act on it.
 pub(crate) fn find(state: &State, id: HoldId, organization: Option<OrganizationId>) -> Result<&Arc<Hold>, Rejection> {
-    let hold = state.seating.holds.get(&id).ok_or(Rejection::NotFound(Thing::Hold))?;
+    let hold = state.holds.all.get(&id).ok_or(Rejection::NotFound(Thing::Hold))?;
     if organization.is_some_and(|o| o != hold.organization) {
         return Err(Rejection::NotFound(Thing::Hold));
     }
@@ -398,7 +404,7 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
     expire_due(state, cx, showtime);
     let hold = find(state, c.id, c.organization)?;
     hold.must_be_active()?;
-    let of = state.catalogue.showtimes.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let of = state.showtime(showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     if of.details.state == ShowtimeState::Cancelled {
         return Err(Rejection::NotOnSale { from_ms: None });
     }
@@ -414,17 +420,39 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
     }
     let hold = hold.clone();
     end_at(state, cx, &hold, new);
-    state.seating.holds.update(&mut cx.journal, c.id, |hold| hold.extensions_left -= 1);
+    state.holds.all.update(&mut cx.journal, c.id, |hold| hold.extensions_left -= 1);
     reply(state, c.id)
 }
 
 /// Has an active hold end later, in ms.
 pub(crate) fn end_at(state: &mut State, cx: &mut Context, hold: &Hold, ends_at_ms: u64) {
-    state.seating.holds.update(&mut cx.journal, hold.id, |hold| hold.expires_at_ms = ends_at_ms);
+    state.holds.all.update(&mut cx.journal, hold.id, |hold| hold.expires_at_ms = ends_at_ms);
     if let Some(key) = hold.answer {
         state.answers.prolong(&mut cx.journal, key, ends_at_ms + limits::IDEMPOTENCY_HOLD_MS);
     }
     cx.changes.push(Change::HoldExtended(hold.id));
+}
+
+/// Sets the deadline of an active hold, in ms, and allows no extension beyond it.
+pub(crate) fn fix_deadline(state: &mut State, cx: &mut Context, hold: &Hold, ends_at_ms: u64) {
+    end_at(state, cx, hold, ends_at_ms);
+    state
+        .holds
+        .all
+        .update(&mut cx.journal, hold.id, |hold| (hold.extensions_left, hold.extended_until_ms) = (0, ends_at_ms));
+}
+
+/// Gives the places of a showtime's active holds their numbers on another plan.
+pub(crate) fn renumber(state: &mut State, cx: &mut Context, showtime: ShowtimeId, to: &Renumbering<'_>) {
+    let holds: Vec<HoldId> = state.active_holds(showtime).collect();
+    for id in holds {
+        state.holds.all.update(&mut cx.journal, id, |hold| {
+            to.places(&mut hold.places);
+            if let Some(from) = &mut hold.from_block {
+                to.plain(&mut from.seats, &mut from.areas);
+            }
+        });
+    }
 }
 
 pub(crate) fn release(state: &mut State, cx: &mut Context, c: &ReleaseHold) -> Result<Reply, Rejection> {
@@ -442,12 +470,12 @@ pub(crate) fn release(state: &mut State, cx: &mut Context, c: &ReleaseHold) -> R
 }
 
 fn reply(state: &State, id: HoldId) -> Result<Reply, Rejection> {
-    state.seating.holds.get(&id).map(|h| Reply::Hold(h.clone())).ok_or(Rejection::NotFound(Thing::Hold))
+    state.holds.all.get(&id).map(|h| Reply::Hold(h.clone())).ok_or(Rejection::NotFound(Thing::Hold))
 }
 
 /// Ends an active hold. Unless an order took it over, its places are free again, or back in their block.
 pub(crate) fn end(state: &mut State, cx: &mut Context, id: HoldId, how: HoldState) {
-    let Some(hold) = state.seating.holds.get(&id).cloned() else { return };
+    let Some(hold) = state.holds.all.get(&id).cloned() else { return };
     if !matches!(how, HoldState::Confirmed(_)) {
         let own = own(&hold.places, hold.from_block.as_deref());
         state.move_places(cx, hold.showtime, hold.serial, own, (PlaceState::Held, PlaceState::Free));
@@ -459,11 +487,11 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, id: HoldId, how: HoldStat
         state.count_use(cx, voucher, |voucher| voucher.held = voucher.held.saturating_sub(1));
     }
     drop(hold);
-    state.seating.holds.update(&mut cx.journal, id, |hold| {
+    state.holds.all.update(&mut cx.journal, id, |hold| {
         hold.state = how;
         hold.ended_at_ms = Some(cx.now_ms);
     });
-    state.seating.reservations.remove(&mut cx.journal, id);
+    reservations::hold_ended(state, cx, id);
     turns::hold_ended(state, cx, id, how);
     joining::offer_ended(state, cx, id, how);
 }
@@ -480,8 +508,8 @@ pub(crate) enum Timed {
 /// The earliest deadline anywhere: of a hold, or of an order that is to be paid.
 pub(crate) fn next_due(state: &State) -> Option<Due<Timed>> {
     let hold =
-        state.seating.holds.index().deadlines.first().map(|(at_ms, showtime, id)| (at_ms, showtime, Timed::Hold(id)));
-    let order = state.sales.orders.index().deadlines.first();
+        state.holds.all.index().deadlines.first().map(|(at_ms, showtime, id)| (at_ms, showtime, Timed::Hold(id)));
+    let order = state.payment_deadlines().first();
     let order = order.map(|(at_ms, showtime, id)| (at_ms, showtime, Timed::Order(id)));
     hold.into_iter().chain(order).min()
 }
@@ -502,10 +530,8 @@ fn expire(state: &mut State, cx: &mut Context, what: Timed) {
 pub(crate) fn expire_due(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
     // Mostly a tick came by, and nothing is due anywhere.
     while next_due(state).is_some_and(|(at_ms, ..)| at_ms <= cx.now_ms) {
-        let hold =
-            state.seating.holds.index().deadlines.at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Hold(id)));
-        let order =
-            state.sales.orders.index().deadlines.at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Order(id)));
+        let hold = state.holds.all.index().deadlines.at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Hold(id)));
+        let order = state.payment_deadlines().at(showtime).next().map(|(at_ms, id)| (at_ms, Timed::Order(id)));
         let due = hold.into_iter().chain(order).min().filter(|(at_ms, _)| *at_ms <= cx.now_ms);
         let Some((_, what)) = due else { return };
         expire(state, cx, what);
@@ -551,11 +577,11 @@ fn expire_earliest(state: &mut State, cx: &mut Context) -> Reply {
 /// Forgets ended holds whose time is over, and the oldest of too many: a bounded number.
 pub(crate) fn forget_ended(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let ended = &state.seating.holds.index().ended;
+        let ended = &state.holds.all.index().ended;
         let Some((until_ms, id)) = ended.first().map(|(k, ())| *k) else { return };
         if until_ms > cx.now_ms && ended.len() <= limits::ENDED_HOLDS_MAX {
             return;
         }
-        state.seating.holds.remove(&mut cx.journal, id);
+        state.holds.all.remove(&mut cx.journal, id);
     }
 }

@@ -6,12 +6,13 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::Idempotency;
 use crate::limits;
-use crate::record::{Record, RecordKey};
 use crate::rejection::Rejection;
-use crate::table::{HashedTable, Index, Journal};
+use crate::store::chunks::ChunkMap;
+use crate::store::record::{Record, RecordKey};
+use crate::store::table::owner;
+use crate::store::table::{HashedTable, Index, Journal};
 
 /// A recorded answer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -30,7 +31,12 @@ pub struct Answer {
 }
 
 /// All recorded answers, [`limits::IDEMPOTENCY_MAX`] of each of the two kinds at most.
-pub(crate) type Answers = HashedTable<Answer, AnswerIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Answers {
+    all: HashedTable<Answer, AnswerIndex>,
+}
+
+owner!(Answers { all: Answer });
 
 /// Keys of answers by when they end.
 type ByEnd = ChunkMap<(u64, u128), ()>;
@@ -58,14 +64,18 @@ impl Index<Answer> for AnswerIndex {
 impl Answers {
     /// The answer recorded for the request; a rejection if its key stands for another request.
     pub(crate) fn answer_to(&self, mark: Idempotency, now_ms: u64) -> Option<Result<&Arc<Answer>, Rejection>> {
-        let answer = self.get(&mark.key).filter(|a| a.until_ms > now_ms)?;
+        let answer = self.all.get(&mark.key).filter(|a| a.until_ms > now_ms)?;
         Some(if answer.fingerprint == mark.fingerprint { Ok(answer) } else { Err(Rejection::IdempotencyKeyReused) })
+    }
+
+    pub(crate) fn record(&mut self, journal: &mut Journal, key: u128, answer: Answer) {
+        self.all.insert(journal, key, Arc::new(answer));
     }
 
     /// Keeps an answer at least so long.
     pub(crate) fn prolong(&mut self, journal: &mut Journal, key: u128, until_ms: u64) {
-        if self.get(&key).is_some_and(|answer| answer.until_ms < until_ms) {
-            self.update(journal, key, |answer| answer.until_ms = until_ms);
+        if self.all.get(&key).is_some_and(|answer| answer.until_ms < until_ms) {
+            self.all.update(journal, key, |answer| answer.until_ms = until_ms);
         }
     }
 
@@ -73,12 +83,12 @@ impl Answers {
     pub(crate) fn clear(&mut self, journal: &mut Journal, now_ms: u64) {
         for lasting in [false, true] {
             for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-                let by_end = if lasting { &self.index().lasting } else { &self.index().brief };
+                let by_end = if lasting { &self.all.index().lasting } else { &self.all.index().brief };
                 let Some((until_ms, key)) = by_end.first().map(|(key, ())| *key) else { break };
                 if until_ms > now_ms && by_end.len() <= limits::IDEMPOTENCY_MAX {
                     break;
                 }
-                self.remove(journal, key);
+                self.all.remove(journal, key);
             }
         }
     }
@@ -89,9 +99,9 @@ impl crate::State {
     /// roughly their order in memory, and that of their holds and orders, so it misses the cache less often than key order.
     pub fn records_by_age(&self, each: &mut dyn FnMut(RecordKey, Record)) {
         Self { answers: Answers::default(), ..self.clone() }.records(each);
-        let AnswerIndex { brief, lasting } = self.answers.index();
+        let AnswerIndex { brief, lasting } = self.answers.all.index();
         for (&(_, key), ()) in brief.iter().chain(lasting.iter()) {
-            if let Some(answer) = self.answers.get(&key) {
+            if let Some(answer) = self.answers.all.get(&key) {
                 each(RecordKey::Answer(key), Record::Answer(answer.clone()));
             }
         }
@@ -100,5 +110,10 @@ impl crate::State {
     /// Whether a request with this mark would get a recorded answer.
     pub fn has_answered(&self, mark: Idempotency) -> bool {
         self.answers.answer_to(mark, self.now_ms()).is_some()
+    }
+
+    /// How many answers are recorded.
+    pub fn answers_len(&self) -> usize {
+        self.answers.all.len()
     }
 }

@@ -5,15 +5,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::census::Census;
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::AddImage;
 use crate::ids::{ImageId, OrganizationId};
 use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::census::Census;
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 pub(crate) mod looks;
@@ -68,17 +69,17 @@ pub struct EventImage {
 }
 
 pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     text::count("files", c.files.len(), 1, limits::FILES_PER_IMAGE_MAX)?;
     if !c.files.windows(2).all(|pair| matches!(pair, [a, b] if a.width < b.width)) {
         return Err(Violation::ImageWidths.into());
     }
-    if state.catalogue.images.contains(&c.id) {
+    if state.images.all.contains(&c.id) {
         return Err(Conflict::ImageIdTaken.into());
     }
-    state.catalogue.images.index().census.room_for::<Image>(c.organization, 1)?;
+    state.images.all.index().census.room_for::<Image>(c.organization, 1)?;
     let image = Arc::new(Image {
         id: c.id,
         organization: c.organization,
@@ -88,7 +89,7 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<R
         unused_since_ms: Some(cx.now_ms),
         created_at_ms: cx.now_ms,
     });
-    state.catalogue.images.insert(&mut cx.journal, c.id, image.clone());
+    state.images.all.insert(&mut cx.journal, c.id, image.clone());
     cx.changes.push(Change::ImageAdded(c.id));
     Ok(Reply::Image(image))
 }
@@ -102,7 +103,7 @@ pub(crate) fn check(state: &State, organization: OrganizationId, images: &[Event
 /// The same of one picture.
 pub(crate) fn check_one(state: &State, organization: OrganizationId, shown: &EventImage) -> Result<(), Rejection> {
     text::at_most("images.alt", &shown.alt, limits::NAME_CHARS_MAX * 2)?;
-    let image = state.catalogue.images.get(&shown.image).filter(|image| image.organization == organization);
+    let image = state.images.all.get(&shown.image).filter(|image| image.organization == organization);
     image.map(|_| ()).ok_or(Rejection::NotFound(Thing::Image))
 }
 
@@ -118,7 +119,7 @@ pub(crate) fn shown(state: &mut State, cx: &mut Context, before: &[EventImage], 
 
 fn count(state: &mut State, cx: &mut Context, id: ImageId, change: impl FnOnce(u32) -> u32) {
     let now_ms = cx.now_ms;
-    state.catalogue.images.update(&mut cx.journal, id, |image| {
+    state.images.all.update(&mut cx.journal, id, |image| {
         image.uses = change(image.uses);
         image.unused_since_ms = (image.uses == 0).then_some(now_ms);
     });
@@ -127,16 +128,20 @@ fn count(state: &mut State, cx: &mut Context, id: ImageId, change: impl FnOnce(u
 /// Forgets pictures that nothing has shown for long, a bounded number at a time.
 pub(crate) fn forget_unused(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let due =
-            state.catalogue.images.index().unused.first().and_then(|(&(at, id), ())| (at <= cx.now_ms).then_some(id));
-        let Some(image) = due.and_then(|id| state.catalogue.images.remove(&mut cx.journal, id)) else { return };
-        state.catalogue.image_looks.remove(&mut cx.journal, LookId(image.id));
+        let due = state.images.all.index().unused.first().and_then(|(&(at, id), ())| (at <= cx.now_ms).then_some(id));
+        let Some(image) = due.and_then(|id| state.images.all.remove(&mut cx.journal, id)) else { return };
+        state.images.looks.remove(&mut cx.journal, LookId(image.id));
         cx.changes.push(Change::ImageForgotten(image.id));
     }
 }
 
-/// All pictures.
-pub(crate) type Images = Table<Image, ImageIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Images {
+    all: Table<Image, ImageIndex>,
+    looks: Table<ImageLook>,
+}
+
+owner!(Images { all: Image, looks: ImageLook });
 
 /// What pictures are found and counted by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -177,27 +182,27 @@ impl Index<Image> for ImageIndex {
 impl State {
     /// A picture.
     pub fn image(&self, id: ImageId) -> Option<&Arc<Image>> {
-        self.catalogue.images.get(&id)
+        self.images.all.get(&id)
     }
 
     /// All pictures, the oldest first.
     pub fn images(&self) -> impl DoubleEndedIterator<Item = &Arc<Image>> {
-        self.catalogue.images.iter().map(|(_, image)| image)
+        self.images.all.iter().map(|(_, image)| image)
     }
 
     /// Whether a picture has a file with this SHA-256.
     pub fn names_file(&self, hash: &[u8; 32]) -> bool {
-        self.catalogue.images.index().files.contains(hash)
+        self.images.all.index().files.contains(hash)
     }
 
     /// The SHA-256 of every file of every picture.
     pub fn files(&self) -> impl Iterator<Item = [u8; 32]> {
-        self.catalogue.images.index().files.iter().map(|(hash, _)| *hash)
+        self.images.all.index().files.iter().map(|(hash, _)| *hash)
     }
 
     /// Another one whenever [`State::files`] are others, and equal when they are.
     pub fn files_digest(&self) -> u128 {
-        self.catalogue.images.index().files_digest
+        self.images.all.index().files_digest
     }
 }
 

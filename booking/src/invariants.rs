@@ -2,16 +2,27 @@
 
 use std::collections::BTreeMap;
 
-use crate::digest::Digest;
+use crate::blocks::Block;
+use crate::catalogue::Event;
+use crate::catalogue::Showtime;
+use crate::catalogue::views::VenueViews;
 use crate::holds::{Hold, HoldState};
 use crate::ids::{ImageId, ShowtimeId};
+use crate::images::Image;
+use crate::images::ImageLook;
 use crate::inventory::{Inventory, PlaceState};
+use crate::orders::Order;
 use crate::orders::{OrderPart, Payment, TicketPlace, answers};
+use crate::organizations::Organization;
 use crate::prices::places::PricedPlaces;
-use crate::record::{Record, RecordKey};
 use crate::rounds::timetable;
 use crate::state::State;
+use crate::store::digest::Digest;
+use crate::store::record::{Record, RecordKey};
+use crate::store::table::Stored;
+use crate::vouchers::Voucher;
 use crate::vouchers::redemption;
+use crate::waitlist::Waitlist;
 
 mod accounts;
 mod audit;
@@ -32,7 +43,7 @@ mod waitlist;
 pub fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     let owners = owners(state, &mut broken);
-    for (id, inventory) in state.seating.inventories.iter() {
+    for (id, inventory) in state.inventories.iter() {
         check_inventory(*id, inventory, owners.get(id), &mut broken);
     }
     check_indexes(state, &mut broken);
@@ -87,15 +98,12 @@ fn owners(state: &State, broken: &mut Vec<String>) -> BTreeMap<ShowtimeId, Owned
         (seats.into_iter(), areas.into_iter())
     };
     let mut plans = Vec::new();
-    for (_, hold) in state.seating.holds.iter().filter(|(_, h)| h.state == HoldState::Active) {
+    for (_, hold) in Hold::scan(state).filter(|(_, h)| h.state == HoldState::Active) {
         plans.push((hold.showtime, hold.places.plan));
         let (mut seats, mut areas) = priced(&hold.places);
         own(hold.showtime, &mut seats, &mut areas, PlaceState::Held, hold.serial);
     }
-    for (order, part, index) in state
-        .sales
-        .orders
-        .iter()
+    for (order, part, index) in Order::scan(state)
         .filter(|(_, o)| o.owns().is_some())
         .flat_map(|(_, o)| o.parts.iter().zip(0_u16..).map(move |(part, index)| (o, part, index)))
     {
@@ -113,21 +121,21 @@ fn owners(state: &State, broken: &mut Vec<String>) -> BTreeMap<ShowtimeId, Owned
             own(part.showtime, &mut seat.into_iter(), &mut area.into_iter(), PlaceState::Sold, part.serial);
         }
     }
-    for (_, block) in state.seating.blocks.iter() {
+    for (_, block) in Block::scan(state) {
         plans.push((block.showtime, block.plan));
         let mut seats = block.seats.iter().copied();
         let mut areas = block.areas.iter().map(|a| (a.area, a.quantity));
         own(block.showtime, &mut seats, &mut areas, PlaceState::Blocked, block.serial);
     }
-    for (_, list) in state.waitlists.lists.iter() {
+    for (_, list) in Waitlist::scan(state) {
         plans.push((list.showtime, list.plan));
         let mut seats = list.seats.iter().copied();
         let mut areas = list.areas.iter().map(|a| (a.area, a.quantity));
         own(list.showtime, &mut seats, &mut areas, PlaceState::Held, list.serial);
     }
     for (showtime, plan) in plans {
-        let of_showtime = state.catalogue.showtimes.get(&showtime).map(|s| s.details.plan);
-        let of_places = state.seating.inventories.get(&showtime).map(|i| i.plan().id);
+        let of_showtime = state.showtime(showtime).map(|s| s.details.plan);
+        let of_places = state.inventory(showtime).map(|i| i.plan().id);
         if of_showtime != Some(plan) || of_places != Some(plan) {
             broken.push(format!("places of {showtime} are numbered by {plan}, its plan is {of_showtime:?}"));
         }
@@ -157,7 +165,7 @@ fn check_inventory(id: ShowtimeId, inventory: &Inventory, owned: Option<&Owned>,
         Inventory::new(id, inventory.plan().clone(), 0),
         (0..inventory.chunks()).filter_map(|c| Some((c, inventory.cells_record(c)?.clone()))),
         inventory.areas_record().cloned(),
-        &mut crate::table::Journal::default(),
+        &mut crate::store::table::Journal::default(),
     );
     match &mut fresh {
         Err(why) => broken.push(why.clone()),
@@ -184,9 +192,8 @@ fn check_indexes(state: &State, broken: &mut Vec<String>) {
     if !timetable::agrees(state) {
         broken.push("what is due next of organizations is not what their schedules and showtimes say".to_owned());
     }
-    let with_places =
-        state.catalogue.showtimes.iter().filter(|(id, _)| state.seating.inventories.get(id).is_some()).count();
-    if with_places != state.catalogue.showtimes.len() || with_places != state.seating.inventories.len() {
+    let with_places = Showtime::scan(state).filter(|(id, _)| state.inventory(*id).is_some()).count();
+    if with_places != Showtime::scan(state).count() || with_places != state.inventories.len() {
         broken.push("showtimes without places, or places without a showtime".to_owned());
     }
 }
@@ -194,13 +201,13 @@ fn check_indexes(state: &State, broken: &mut Vec<String>) {
 /// Pictures are counted by what events, organizations and venues show, and what nothing shows will be forgotten.
 fn check_images(state: &State, broken: &mut Vec<String>) {
     let mut uses: BTreeMap<ImageId, u32> = BTreeMap::new();
-    let brands = state.tenants.organizations.iter().flat_map(|(_, organization)| organization.brand.images());
-    let views = state.catalogue.venue_views.iter().flat_map(|(_, views)| views.images());
-    for shown in state.catalogue.events.iter().flat_map(|(_, e)| &e.details.images).chain(brands).chain(views) {
+    let brands = Organization::scan(state).flat_map(|(_, organization)| organization.brand.images());
+    let views = VenueViews::scan(state).flat_map(|(_, views)| views.images());
+    for shown in Event::scan(state).flat_map(|(_, e)| &e.details.images).chain(brands).chain(views) {
         *uses.entry(shown.image).or_default() += 1;
     }
-    for (id, image) in state.catalogue.images.iter() {
-        let counted = uses.remove(id).unwrap_or(0);
+    for (id, image) in Image::scan(state) {
+        let counted = uses.remove(&id).unwrap_or(0);
         if image.uses != counted || image.unused_since_ms.is_some() != (counted == 0) {
             broken.push(format!("{id} is shown {counted} times, and says {}", image.uses));
         }
@@ -208,7 +215,7 @@ fn check_images(state: &State, broken: &mut Vec<String>) {
     if let Some((id, _)) = uses.first_key_value() {
         broken.push(format!("{id} is shown and not there"));
     }
-    for (id, _) in state.catalogue.image_looks.iter().filter(|(id, _)| !state.catalogue.images.contains(&id.0)) {
+    for (id, _) in ImageLook::scan(state).filter(|(id, _)| state.image(id.0).is_none()) {
         broken.push(format!("{} is not there and has a look", id.0));
     }
 }
@@ -219,12 +226,11 @@ fn check_prices(state: &State, broken: &mut Vec<String>) {
         state.prices_of(showtime, places.prices).is_some_and(|prices| places.agrees(&prices))
     };
     // What ended a moment ago outlives a showtime that was removed.
-    let known = |hold: &Hold| hold.state == HoldState::Active || state.catalogue.showtimes.contains(&hold.showtime);
-    for (id, hold) in state.seating.holds.iter().filter(|(_, hold)| known(hold) && !agrees(hold.showtime, &hold.places))
-    {
+    let known = |hold: &Hold| hold.state == HoldState::Active || state.showtime(hold.showtime).is_some();
+    for (id, hold) in Hold::scan(state).filter(|(_, hold)| known(hold) && !agrees(hold.showtime, &hold.places)) {
         broken.push(format!("the lines of {id} are not what its prices say: {:?}", hold.places));
     }
-    for (id, order) in state.sales.orders.iter() {
+    for (id, order) in Order::scan(state) {
         let comp = order.payment == Payment::Comp;
         let right = |part: &OrderPart| agrees(part.showtime, &part.places) && part.places.complimentary == comp;
         if !order.parts.iter().all(right) {
@@ -239,17 +245,17 @@ fn check_prices(state: &State, broken: &mut Vec<String>) {
 /// A voucher's uses are the active holds and the orders that use it.
 fn check_vouchers(state: &State, broken: &mut Vec<String>) {
     let (mut held, mut ordered) = (BTreeMap::<_, u32>::new(), BTreeMap::<_, u32>::new());
-    for (_, hold) in state.seating.holds.iter().filter(|(_, h)| h.state == HoldState::Active) {
+    for (_, hold) in Hold::scan(state).filter(|(_, h)| h.state == HoldState::Active) {
         if let Some(voucher) = hold.places.voucher() {
             *held.entry(voucher).or_default() += 1;
         }
     }
-    let owning = state.sales.orders.iter().filter(|(_, order)| order.owns().is_some());
+    let owning = Order::scan(state).filter(|(_, order)| order.owns().is_some());
     for voucher in owning.flat_map(|(_, order)| redemption::uses(&order.parts)) {
         *ordered.entry(voucher).or_default() += 1;
     }
-    for (id, voucher) in state.sales.vouchers.iter() {
-        let used = (held.remove(id).unwrap_or(0), ordered.remove(id).unwrap_or(0));
+    for (id, voucher) in Voucher::scan(state) {
+        let used = (held.remove(&id).unwrap_or(0), ordered.remove(&id).unwrap_or(0));
         if used != (voucher.held, voucher.ordered) {
             broken.push(format!("{id} says {} held, {} ordered; it is {used:?}", voucher.held, voucher.ordered));
         }
@@ -272,7 +278,7 @@ fn check_digest(state: &State, broken: &mut Vec<String>) {
             }
         }
         (RecordKey::Areas(id), _) => {
-            if let Some(inventory) = state.seating.inventories.get(&id) {
+            if let Some(inventory) = state.inventory(id) {
                 inventory.digest_areas(&mut digest);
             }
         }

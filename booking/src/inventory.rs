@@ -8,12 +8,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::{OrphanRule, Showtime};
 use crate::command::AreaQuantity;
-use crate::digest::Digest;
 use crate::ids::ShowtimeId;
 use crate::layout::Layout;
 use crate::plan::{Plan, Run};
-use crate::record::RecordKey;
-use crate::table::Journal;
+use crate::store::digest::Digest;
+use crate::store::record::RecordKey;
+use crate::store::table::Journal;
 
 mod all;
 

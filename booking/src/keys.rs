@@ -1,15 +1,21 @@
 //! API keys: what a program or a member of staff shows to act for an organization. Only a hash is kept.
-//! Deliberately not here: the secret itself, which `api` makes and compares; making and ending one (`organizations`).
+//! Deliberately not here: the secret itself, which `api` makes and compares.
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::census::Census;
-use crate::chunks::ChunkMap;
+use crate::change::{Change, Reply};
+use crate::command::{CreateApiKey, RevokeApiKey};
 use crate::ids::{KeyId, OrganizationId};
+use crate::rejection::{Conflict, Rejection, Thing, Violation};
+use crate::state::Context;
 use crate::state::State;
-use crate::table::{Index, Table};
+use crate::store::census::Census;
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
+use crate::{limits, text};
 
 /// What an API key may do. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -72,8 +78,12 @@ pub struct ApiKey {
     pub used_at_ms: Option<u64>,
 }
 
-/// All API keys.
-pub(crate) type ApiKeys = Table<ApiKey, KeyIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ApiKeys {
+    all: Table<ApiKey, KeyIndex>,
+}
+
+owner!(ApiKeys { all: ApiKey });
 
 /// What API keys are found and counted by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -99,16 +109,71 @@ impl Index<ApiKey> for KeyIndex {
 impl State {
     /// The API key whose secret has this SHA-256.
     pub fn api_key_by_hash(&self, hash: &[u8; 32]) -> Option<&Arc<ApiKey>> {
-        self.tenants.api_keys.index().by_hash.get(hash).and_then(|id| self.tenants.api_keys.get(id))
+        self.api_keys.all.index().by_hash.get(hash).and_then(|id| self.api_keys.all.get(id))
     }
 
     /// An API key.
     pub fn api_key(&self, id: KeyId) -> Option<&Arc<ApiKey>> {
-        self.tenants.api_keys.get(&id)
+        self.api_keys.all.get(&id)
     }
 
     /// API keys of an organization.
     pub fn api_keys(&self, organization: OrganizationId) -> impl DoubleEndedIterator<Item = &Arc<ApiKey>> {
-        self.tenants.api_keys.iter().map(|(_, k)| k).filter(move |k| k.organization == organization)
+        self.api_keys.all.iter().map(|(_, k)| k).filter(move |k| k.organization == organization)
+    }
+}
+
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateApiKey) -> Result<Reply, Rejection> {
+    if state.organization(c.organization).is_none() {
+        return Err(Rejection::NotFound(Thing::Organization));
+    }
+    text::name("name", &c.name)?;
+    if c.scopes.is_empty() {
+        return Err(Violation::NoScopes.into());
+    }
+    if state.api_keys.all.contains(&c.id) || state.api_key_by_hash(&c.hash).is_some() {
+        return Err(Conflict::ApiKeyIdTaken.into());
+    }
+    state.api_keys.all.index().census.room_for::<ApiKey>(c.organization, 1)?;
+    let mut scopes = c.scopes.clone();
+    scopes.sort_unstable();
+    scopes.dedup();
+    let key = ApiKey {
+        id: c.id,
+        organization: c.organization,
+        name: c.name.clone(),
+        scopes,
+        hash: c.hash,
+        expires_at_ms: c.expires_at_ms,
+        created_at_ms: cx.now_ms,
+        used_at_ms: None,
+    };
+    state.api_keys.all.insert(&mut cx.journal, c.id, Arc::new(key));
+    cx.changes.push(Change::ApiKeyChanged(c.id));
+    Ok(Reply::ApiKey(c.id))
+}
+
+pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeApiKey) -> Result<Reply, Rejection> {
+    let key = state.api_keys.all.get(&c.id).filter(|k| k.organization == c.organization);
+    key.ok_or(Rejection::NotFound(Thing::ApiKey))?;
+    state.api_keys.all.remove(&mut cx.journal, c.id);
+    cx.changes.push(Change::ApiKeyChanged(c.id));
+    Ok(Reply::ApiKey(c.id))
+}
+
+/// Keeps that keys were used, to the hour: other nodes may have told already.
+pub(crate) fn mark_used(state: &mut State, cx: &mut Context, keys: &[KeyId]) -> Reply {
+    for id in keys {
+        if state.api_keys.all.get(id).is_some_and(|key| key.is_use_news(cx.now_ms)) {
+            state.api_keys.all.update(&mut cx.journal, *id, |key| key.used_at_ms = Some(cx.now_ms));
+        }
+    }
+    Reply::Done
+}
+
+impl ApiKey {
+    /// Whether a use at a time, in ms, is worth telling.
+    pub fn is_use_news(&self, now_ms: u64) -> bool {
+        self.used_at_ms.is_none_or(|used_at_ms| used_at_ms.saturating_add(limits::KEY_USED_EACH_MS) <= now_ms)
     }
 }

@@ -37,10 +37,9 @@
 //! | `wallets` | passes in Apple Wallet and Google Wallet, and which are out of date |
 //! | `issuer/` | what tokens for programs rest on: signing keys, clients, grants |
 //! | `idempotency` | recorded answers |
-//! | `record` `stored` | all kinds of records and who owns them; the state from its records |
-//! | `table` `deadlines` | what owns the records of a kind, with what they are found by; what ends when |
-//! | `chunks` `buckets` `shared` `digest` | copy-on-write maps and values, and the hash over all records |
-//! | `invariants` `limits` `census` | what must always hold; every bound; what some of them are counted by |
+//! | `store/` | records, tables, indexes, the digest, and loading the state |
+//! | `rules_version` | which rules version brought which feature |
+//! | `invariants` `limits` | what must always hold; every bound |
 //! | `ids` `money` `text` | small values; checks of what staff enter |
 
 pub mod accounts;
@@ -51,15 +50,10 @@ pub mod bank;
 pub mod best_available;
 pub mod blocks;
 pub mod books;
-pub mod buckets;
 pub mod catalogue;
-mod census;
 pub mod change;
-pub mod chunks;
 pub mod command;
 pub mod contacts;
-mod deadlines;
-pub mod digest;
 pub mod example;
 pub mod holds;
 pub mod idempotency;
@@ -84,16 +78,14 @@ pub mod plan;
 pub mod prices;
 pub mod privacy;
 pub mod queues;
-pub mod record;
 pub mod refunds;
 pub mod rejection;
 pub mod reservations;
 pub mod rounds;
-pub mod shared;
+pub mod rules_version;
 pub mod sites;
 pub mod state;
-mod stored;
-mod table;
+pub mod store;
 pub mod tasks;
 mod text;
 pub mod vouchers;
@@ -103,7 +95,8 @@ pub mod webhooks;
 
 pub use change::{Applied, Change, Reply};
 pub use command::{Actor, Command, Idempotency, Proposal, Request};
-pub use record::{Record, RecordKey};
 pub use rejection::{Rejection, Thing};
-pub use state::{FIRST_RULES_VERSION, Position, RULES_VERSION, State};
-pub use stored::Loader;
+pub use rules_version::{FIRST_RULES_VERSION, RULES_VERSION};
+pub use state::{Position, State};
+pub use store::loader::Loader;
+pub use store::record::{Record, RecordKey};

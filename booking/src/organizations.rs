@@ -1,18 +1,19 @@
-//! Organizations (tenants): their names, looks and texts, and their API keys.
-//! Deliberately not here: members (see `accounts`).
+//! Organizations (tenants): their names, looks and texts.
+//! Deliberately not here: members (`accounts`), API keys (`keys`).
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
 use crate::change::{Change, Reply};
-use crate::command::{CreateApiKey, CreateOrganization, RevokeApiKey, RotateTicketKey, UpdateOrganization};
-use crate::ids::{KeyId, OrganizationId};
+use crate::command::{CreateOrganization, RotateTicketKey, UpdateOrganization};
+use crate::ids::OrganizationId;
 use crate::images::{self, EventImage};
-use crate::keys::ApiKey;
 use crate::limits;
-use crate::rejection::{Conflict, Rejection, Thing, Violation};
+use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
 
 /// A tenant: everything a venue owns belongs to one.
@@ -67,9 +68,16 @@ pub struct Texts {
     pub privacy: Box<str>,
 }
 
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Organizations {
+    all: Table<Organization>,
+}
+
+owner!(Organizations { all: Organization });
+
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization) -> Result<Reply, Rejection> {
     text::name("name", &c.name)?;
-    if state.tenants.organizations.contains(&c.id) {
+    if state.organizations.all.contains(&c.id) {
         return Err(Conflict::OrganizationIdTaken.into());
     }
     let organization = Organization {
@@ -80,13 +88,13 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization
         brand: Brand::default(),
         version: cx.at.index,
     };
-    state.tenants.organizations.insert(&mut cx.journal, c.id, Arc::new(organization));
+    state.organizations.all.insert(&mut cx.journal, c.id, Arc::new(organization));
     cx.changes.push(Change::OrganizationChanged(c.id));
     Ok(Reply::Organization(c.id))
 }
 
 pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization) -> Result<Reply, Rejection> {
-    let before = state.tenants.organizations.get(&c.id).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
+    let before = state.organizations.all.get(&c.id).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
     if before.version != c.expected {
         return Err(Rejection::VersionConflict { version: before.version });
     }
@@ -104,7 +112,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization
     let [was, now] = [&before.brand, &c.brand].map(|brand| brand.images().cloned().collect::<Vec<_>>());
     images::check(state, c.id, &now)?;
     images::shown(state, cx, &was, &now);
-    state.tenants.organizations.update(&mut cx.journal, c.id, |organization| {
+    state.organizations.all.update(&mut cx.journal, c.id, |organization| {
         organization.name.clone_from(&c.name);
         organization.brand.clone_from(&c.brand);
         organization.version = cx.at.index;
@@ -116,68 +124,25 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization
 /// Has new ticket codes signed with another key. Codes of the keys before stay good for as long as doors take them.
 pub(crate) fn rotate_ticket_key(state: &mut State, cx: &mut Context, c: &RotateTicketKey) -> Result<Reply, Rejection> {
     let mut organization =
-        state.tenants.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
+        state.organizations.all.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
     let after = Arc::make_mut(&mut organization);
     let used_up = || Rejection::from(Conflict::TooManyTicketKeys);
     after.ticket_key = after.ticket_key.checked_add(1).ok_or_else(used_up)?;
-    state.tenants.organizations.insert(&mut cx.journal, c.organization, organization);
+    state.organizations.all.insert(&mut cx.journal, c.organization, organization);
     if state.passes_of(c.organization, None).next().is_some() {
         cx.changes.push(Change::PassesChanged(c.organization));
     }
     Ok(Reply::Organization(c.organization))
 }
 
-pub(crate) fn create_key(state: &mut State, cx: &mut Context, c: &CreateApiKey) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
-        return Err(Rejection::NotFound(Thing::Organization));
+impl State {
+    /// An organization.
+    pub fn organization(&self, id: OrganizationId) -> Option<&Arc<Organization>> {
+        self.organizations.all.get(&id)
     }
-    text::name("name", &c.name)?;
-    if c.scopes.is_empty() {
-        return Err(Violation::NoScopes.into());
-    }
-    if state.tenants.api_keys.contains(&c.id) || state.api_key_by_hash(&c.hash).is_some() {
-        return Err(Conflict::ApiKeyIdTaken.into());
-    }
-    state.tenants.api_keys.index().census.room_for::<ApiKey>(c.organization, 1)?;
-    let mut scopes = c.scopes.clone();
-    scopes.sort_unstable();
-    scopes.dedup();
-    let key = ApiKey {
-        id: c.id,
-        organization: c.organization,
-        name: c.name.clone(),
-        scopes,
-        hash: c.hash,
-        expires_at_ms: c.expires_at_ms,
-        created_at_ms: cx.now_ms,
-        used_at_ms: None,
-    };
-    state.tenants.api_keys.insert(&mut cx.journal, c.id, Arc::new(key));
-    cx.changes.push(Change::ApiKeyChanged(c.id));
-    Ok(Reply::ApiKey(c.id))
-}
 
-pub(crate) fn revoke_key(state: &mut State, cx: &mut Context, c: &RevokeApiKey) -> Result<Reply, Rejection> {
-    let key = state.tenants.api_keys.get(&c.id).filter(|k| k.organization == c.organization);
-    key.ok_or(Rejection::NotFound(Thing::ApiKey))?;
-    state.tenants.api_keys.remove(&mut cx.journal, c.id);
-    cx.changes.push(Change::ApiKeyChanged(c.id));
-    Ok(Reply::ApiKey(c.id))
-}
-
-/// Keeps that keys were used, to the hour: other nodes may have told already.
-pub(crate) fn mark_keys_used(state: &mut State, cx: &mut Context, keys: &[KeyId]) -> Reply {
-    for id in keys {
-        if state.tenants.api_keys.get(id).is_some_and(|key| key.is_use_news(cx.now_ms)) {
-            state.tenants.api_keys.update(&mut cx.journal, *id, |key| key.used_at_ms = Some(cx.now_ms));
-        }
-    }
-    Reply::Done
-}
-
-impl ApiKey {
-    /// Whether a use at a time, in ms, is worth telling.
-    pub fn is_use_news(&self, now_ms: u64) -> bool {
-        self.used_at_ms.is_none_or(|used_at_ms| used_at_ms.saturating_add(limits::KEY_USED_EACH_MS) <= now_ms)
+    /// All organizations.
+    pub fn organizations(&self) -> impl DoubleEndedIterator<Item = &Arc<Organization>> {
+        self.organizations.all.iter().map(|(_, o)| o)
     }
 }

@@ -5,10 +5,10 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use crate::digest;
 use crate::ids::{OrganizationId, PlanId, VenueId};
 use crate::limits;
 use crate::rejection::PlanDefect;
+use crate::store::digest;
 
 /// What makes a seat special. Bits of [`Seat::attributes`].
 pub mod attribute {

@@ -18,8 +18,13 @@ use crate::orders::desk::{self, Holders};
 use crate::rejection::{Rejection, Thing, Violation};
 use crate::reservations;
 use crate::rounds::timetable::Turn;
-use crate::state::{Context, MESSAGES, State};
+use crate::rules_version;
+use crate::state::{Context, State};
+use crate::store::table::Stored;
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
+use crate::waitlist::Waitlist;
 use crate::waitlist::joining;
 
 /// A month, in ms: 30 days.
@@ -48,38 +53,45 @@ impl Retention {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RetentionId(pub OrganizationId);
 
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Privacy {
+    retentions: Table<Retention>,
+}
+
+owner!(Privacy { retentions: Retention });
+
 /// Staff say how long personal data is kept; without months, for as long as there are orders.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetRetention) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     let id = RetentionId(c.organization);
     let Some(months) = c.months else {
-        state.tenants.retentions.remove(&mut cx.journal, id);
+        state.privacy.retentions.remove(&mut cx.journal, id);
         return Ok(Reply::Done);
     };
     text::between("months", months, 1, limits::RETENTION_MONTHS_MAX)?;
     // From the first show on: a shorter time also holds for what is long over.
     let (upto, order) = ((0, ShowtimeId(0)), OrderId(0));
     let retention = Retention { organization: c.organization, months, upto, order };
-    state.tenants.retentions.insert(&mut cx.journal, id, Arc::new(retention));
+    state.privacy.retentions.insert(&mut cx.journal, id, Arc::new(retention));
     Ok(Reply::Done)
 }
 
 /// Erases whoever has an address, in what an organization knows: orders, tickets that were passed on to them, answers, notes, e-mails about
 /// them, places on waitlists. A bounded number of orders is looked at; the reply says where to go on.
 pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &EraseBuyer) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     if text::address_key(&c.email).is_none() {
         return Err(Violation::NotAnEmailAddress { member: "email".into() }.into());
     }
-    let rest = state.sales.orders.index().behind(c.organization, c.after);
+    let rest = state.order_ids_after(c.organization, c.after);
     let some: Vec<OrderId> = rest.take(limits::ORDERS_SEARCHED_MAX).collect();
     let mut rewritten = 0;
     for id in &some {
-        let Some(order) = state.sales.orders.get(id).cloned() else { continue };
+        let Some(order) = state.order(*id).cloned() else { continue };
         let bought = text::is_same_address(&order.buyer.email, &c.email);
         if bought || order.tickets.iter().any(|t| t.holder.as_ref().is_some_and(|holder| holder.has(&c.email))) {
             desk::blank(state, cx, actor, &order, (bought, Holders::With(&c.email)));
@@ -99,10 +111,8 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
 
 /// Whoever is erased waits for nothing.
 fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<(), Rejection> {
-    let here = |showtime: &ShowtimeId| {
-        state.catalogue.showtimes.get(showtime).is_some_and(|s| s.organization == c.organization)
-    };
-    let lists = state.waitlists.lists.iter().map(|(id, _)| id.0).filter(here);
+    let here = |showtime: &ShowtimeId| state.showtime(*showtime).is_some_and(|s| s.organization == c.organization);
+    let lists = Waitlist::scan(state).map(|(id, _)| id.0).filter(here);
     let entries: Vec<EntryId> =
         lists.filter_map(|showtime| state.waitlists.of_address(showtime, &c.email)).map(|entry| entry.id).collect();
     for id in entries {
@@ -115,29 +125,28 @@ fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<()
 
 /// Which showtime of an organization has its turn next, and when, in ms.
 fn next(state: &State, retention: &Retention) -> Option<(u64, Turn)> {
-    let turn = state.catalogue.showtimes.index().next_start(retention.organization, retention.upto)?;
+    let turn = state.next_start(retention.organization, retention.upto)?;
     Some((turn.0.saturating_add(retention.ms()), turn))
 }
 
 /// The order for a gift voucher that has its turn next, and when, in ms. It has no show, so its own age counts.
 fn next_gift(state: &State) -> Option<(u64, OrderId)> {
     let first = |retention: &Retention| {
-        let ids = (retention.organization, 0, OrderId(0))..=(retention.organization, u64::MAX, OrderId(u128::MAX));
-        let ((_, placed_at_ms, id), ()) = state.sales.orders.index().buyers.of_gifts.range(ids).next()?;
-        Some((placed_at_ms.saturating_add(retention.ms()), *id))
+        let (placed_at_ms, id) = state.oldest_gift_order(retention.organization)?;
+        Some((placed_at_ms.saturating_add(retention.ms()), id))
     };
-    state.tenants.retentions.iter().filter_map(|(_, retention)| first(retention)).min()
+    state.privacy.retentions.iter().filter_map(|(_, retention)| first(retention)).min()
 }
 
 /// When buyers are to be forgotten next, in ms.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
-    let of_shows = state.tenants.retentions.iter().filter_map(|(_, retention)| next(state, retention));
+    let of_shows = state.privacy.retentions.iter().filter_map(|(_, retention)| next(state, retention));
     of_shows.map(|(due_ms, _)| due_ms).chain(next_gift(state).map(|(due_ms, _)| due_ms)).min()
 }
 
 /// Forgets buyers whose time is over, a bounded number at a time.
 pub(crate) fn tick(state: &mut State, cx: &mut Context) {
-    if !state.follows(MESSAGES) {
+    if !state.follows(rules_version::MESSAGES) {
         return;
     }
     let mut left = limits::FORGOTTEN_PER_TICK_MAX;
@@ -150,7 +159,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
     }
     while left > 0 {
         let due = state
-            .tenants
+            .privacy
             .retentions
             .iter()
             .filter_map(|(id, of)| next(state, of).map(|(due_ms, turn)| (due_ms, *id, turn)));
@@ -161,20 +170,20 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
 
 /// Goes on with a showtime; answers how many orders were looked at.
 fn forget(state: &mut State, cx: &mut Context, id: RetentionId, turn: Turn, most: usize) -> usize {
-    let Some(retention) = state.tenants.retentions.get(&id).cloned() else { return 0 };
+    let Some(retention) = state.privacy.retentions.get(&id).cloned() else { return 0 };
     let from = OrderId(retention.order.0.saturating_add(1));
     let some: Vec<Arc<Order>> =
         state.orders_of_showtime_within(turn.1, from..=OrderId(u128::MAX)).take(most).cloned().collect();
     let over_ms = cx.now_ms.saturating_sub(retention.ms());
     for order in &some {
-        let showtimes = order.parts.iter().filter_map(|part| state.catalogue.showtimes.get(&part.showtime));
+        let showtimes = order.parts.iter().filter_map(|part| state.showtime(part.showtime));
         // An order for several shows waits for the last one.
         if showtimes.map(|showtime| showtime.details.starts_at_ms).max().is_some_and(|last| last <= over_ms) {
             desk::blank(state, cx, Actor::Node, order, (true, Holders::Go));
         }
     }
     let is_last = some.len() < most;
-    state.tenants.retentions.update(&mut cx.journal, id, |of| match some.last() {
+    state.privacy.retentions.update(&mut cx.journal, id, |of| match some.last() {
         Some(order) if !is_last => of.order = order.id,
         Some(_) | None => (of.upto, of.order) = (turn, OrderId(0)),
     });
@@ -185,6 +194,6 @@ fn forget(state: &mut State, cx: &mut Context, id: RetentionId, turn: Turn, most
 impl State {
     /// For how many months after a show an organization keeps personal data of buyers; none: as long as there are orders.
     pub fn retention_months(&self, organization: OrganizationId) -> Option<u8> {
-        self.tenants.retentions.get(&RetentionId(organization)).map(|of| of.months)
+        self.privacy.retentions.get(&RetentionId(organization)).map(|of| of.months)
     }
 }

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{Actor, Reserve};
 use crate::holds::{self, HoldState};
 use crate::ids::{HoldId, OrganizationId, ShowtimeId};
@@ -16,7 +15,9 @@ use crate::limits;
 use crate::orders::{Buyer, placing};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// Until when seats are kept. Append-only.
@@ -73,7 +74,12 @@ pub struct Message {
     pub told: Told,
 }
 
-pub(crate) type Reservations = Table<Reservation, ReservationIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Reservations {
+    all: Table<Reservation, ReservationIndex>,
+}
+
+owner!(Reservations { all: Reservation });
 
 /// What reservations are found by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -124,7 +130,7 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         return Err(Violation::DeadlineAfterShow.into());
     }
     let before = state.reservation(c.hold).cloned();
-    let count = state.seating.reservations.index().counts.get(&c.organization).copied().unwrap_or(0);
+    let count = state.reservations.all.index().counts.get(&c.organization).copied().unwrap_or(0);
     if before.is_none() && count as usize >= limits::RESERVATIONS_MAX {
         return Err(text::too_many("reservations", limits::RESERVATIONS_MAX));
     }
@@ -140,7 +146,7 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         remind_at_ms: before.as_ref().and_then(|before| before.remind_at_ms),
     };
     let is_news = before.is_none_or(|before| before.until != c.until || before.buyer.email != c.buyer.email);
-    state.seating.reservations.insert(&mut cx.journal, c.hold, Arc::new(reservation));
+    state.reservations.all.insert(&mut cx.journal, c.hold, Arc::new(reservation));
     if is_news {
         keep(state, cx, c.hold, ends_at_ms);
     }
@@ -151,15 +157,11 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
 /// Sets the deadline and the reminder, and tells the buyer.
 fn keep(state: &mut State, cx: &mut Context, id: HoldId, ends_at_ms: u64) {
     let Some(hold) = state.hold(id).cloned() else { return };
-    holds::end_at(state, cx, &hold, ends_at_ms);
-    state
-        .seating
-        .holds
-        .update(&mut cx.journal, id, |hold| (hold.extensions_left, hold.extended_until_ms) = (0, ends_at_ms));
+    holds::fix_deadline(state, cx, &hold, ends_at_ms);
     // A day before the end, or halfway there if that is later.
     let notice_ms = ((ends_at_ms - cx.now_ms) / 2).min(limits::RESERVATION_NOTICE_MS);
     let remind_at_ms = (notice_ms >= limits::RESERVATION_NOTICE_MIN_MS).then(|| ends_at_ms - notice_ms);
-    state.seating.reservations.update(&mut cx.journal, id, |of| of.remind_at_ms = remind_at_ms);
+    state.reservations.all.update(&mut cx.journal, id, |of| of.remind_at_ms = remind_at_ms);
     tell(state, cx, id, Told::Kept);
 }
 
@@ -189,6 +191,10 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, before: &Showtime) {
     }
 }
 
+pub(crate) fn hold_ended(state: &mut State, cx: &mut Context, hold: HoldId) {
+    state.reservations.all.remove(&mut cx.journal, hold);
+}
+
 /// Somebody is erased: their reservations end.
 pub(crate) fn erase(state: &mut State, cx: &mut Context, organization: OrganizationId, email: &str) {
     let all = state.reservations_of(organization, HoldId(0));
@@ -202,15 +208,15 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, organization: Organizat
 
 /// When the next reminder is due, in ms.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
-    state.seating.reservations.index().reminders.first().map(|((at_ms, _), ())| *at_ms)
+    state.reservations.all.index().reminders.first().map(|((at_ms, _), ())| *at_ms)
 }
 
 /// Writes the reminders that are due, a bounded number at a time.
 pub(crate) fn tick(state: &mut State, cx: &mut Context) {
-    let due = state.seating.reservations.index().reminders.range(..=(cx.now_ms, HoldId(u128::MAX)));
+    let due = state.reservations.all.index().reminders.range(..=(cx.now_ms, HoldId(u128::MAX)));
     let due: Vec<HoldId> = due.take(limits::TOLD_PER_TICK_MAX).map(|((_, id), ())| *id).collect();
     for id in due {
-        state.seating.reservations.update(&mut cx.journal, id, |of| of.remind_at_ms = None);
+        state.reservations.all.update(&mut cx.journal, id, |of| of.remind_at_ms = None);
         tell(state, cx, id, Told::Ending);
     }
 }
@@ -219,18 +225,18 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
 impl State {
     /// Whom a hold is kept for.
     pub fn reservation(&self, hold: HoldId) -> Option<&Arc<Reservation>> {
-        self.seating.reservations.get(&hold)
+        self.reservations.all.get(&hold)
     }
 
     /// The reservations of an organization from one on, oldest first.
     pub fn reservations_of(&self, of: OrganizationId, from: HoldId) -> impl Iterator<Item = &Arc<Reservation>> {
-        let ids = self.seating.reservations.index().by_organization.range((of, from)..=(of, HoldId(u128::MAX)));
+        let ids = self.reservations.all.index().by_organization.range((of, from)..=(of, HoldId(u128::MAX)));
         ids.filter_map(|((_, id), ())| self.reservation(*id))
     }
 
     /// The same for a showtime.
     pub fn reservations_at(&self, at: ShowtimeId, from: HoldId) -> impl Iterator<Item = &Arc<Reservation>> {
-        let ids = self.seating.reservations.index().by_showtime.range((at, from)..=(at, HoldId(u128::MAX)));
+        let ids = self.reservations.all.index().by_showtime.range((at, from)..=(at, HoldId(u128::MAX)));
         ids.filter_map(|((_, id), ())| self.reservation(*id))
     }
 }

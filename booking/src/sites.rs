@@ -5,14 +5,16 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::SetSites;
-use crate::digest;
 use crate::ids::OrganizationId;
 use crate::limits;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::Index;
+use crate::store::chunks::ChunkMap;
+use crate::store::digest;
+use crate::store::table::Index;
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
 
 /// The origins of an organization's sites; never empty.
@@ -37,15 +39,22 @@ impl Index<Sites> for SiteIndex {
     }
 }
 
+#[derive(Debug, Clone, Default)]
+pub(crate) struct WidgetSites {
+    all: Table<Sites, SiteIndex>,
+}
+
+owner!(WidgetSites { all: Sites });
+
 /// Replaces the list.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSites) -> Result<Reply, Rejection> {
     state.organization(c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
     text::count("origins", c.origins.len(), 0, limits::SITES_MAX)?;
     c.origins.iter().try_for_each(|origin| text::at_most("origins", origin, limits::ORIGIN_CHARS_MAX))?;
     if c.origins.is_empty() {
-        state.tenants.sites.remove(&mut cx.journal, c.organization);
+        state.sites.all.remove(&mut cx.journal, c.organization);
     } else {
-        state.tenants.sites.insert(&mut cx.journal, c.organization, Arc::new(Sites(c.origins.clone())));
+        state.sites.all.insert(&mut cx.journal, c.organization, Arc::new(Sites(c.origins.clone())));
     }
     Ok(Reply::Done)
 }
@@ -54,13 +63,13 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSites) -> Result<R
 impl State {
     /// The origins that may embed an organization's widget.
     pub fn sites(&self, organization: OrganizationId) -> &[Box<str>] {
-        self.tenants.sites.get(&organization).map_or(&[], |sites| &sites.0)
+        self.sites.all.get(&organization).map_or(&[], |sites| &sites.0)
     }
 
     /// The organizations that list an origin.
     pub fn organizations_on_site(&self, origin: &str) -> impl Iterator<Item = OrganizationId> {
         let hash = digest::hash(origin);
-        let found = self.tenants.sites.index().0.range((hash, OrganizationId(0))..=(hash, OrganizationId(u128::MAX)));
+        let found = self.sites.all.index().0.range((hash, OrganizationId(0))..=(hash, OrganizationId(u128::MAX)));
         found.map(|((_, id), ())| *id).filter(move |id| self.sites(*id).iter().any(|listed| **listed == *origin))
     }
 }

@@ -2,7 +2,6 @@
 //! Deliberately not here: rules (one file each), reading (`state/reading`), I/O, clocks, threads. Apply cannot fail.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
@@ -12,21 +11,19 @@ use crate::accounts::users;
 use crate::accounts::{factor, members, passkeys};
 use crate::admission;
 use crate::alerts;
-use crate::audit::{self, Deeds};
+use crate::audit;
 use crate::bank::{self, Bank, credits};
 use crate::blocks;
-use crate::books::{self, Books, following, gifts, invoices, schedule, settling, shop, tills};
+use crate::books::{Books, following, gifts, invoices, schedule, settling, shop, tills};
 use crate::catalogue::{briefings, deleting, events, intervals, notes, series, showtimes, venues, views};
 use crate::change::{Applied, Change, Reply};
-use crate::command::{AreaQuantity, Command, Proposal};
+use crate::command::{Command, Proposal};
 use crate::contacts;
-use crate::digest::Digest;
 use crate::example;
 use crate::holds::{self, HoldState};
 use crate::idempotency::{Answer, Answers};
 use crate::ids::ShowtimeId;
 use crate::images;
-use crate::inventory::{Cell, PlaceState};
 use crate::issuer::clients;
 use crate::issuer::grants;
 use crate::issuer::signing;
@@ -43,38 +40,26 @@ use crate::organizations;
 use crate::payments::reports;
 use crate::privacy;
 use crate::queues::{self, Queues};
-use crate::record::RecordKey;
 use crate::refunds;
 use crate::rejection::Rejection;
 use crate::reservations;
 use crate::rounds;
+use crate::rules_version;
+use crate::rules_version::FIRST_RULES_VERSION;
 use crate::sites;
-use crate::table::{Journal, Table};
-use crate::tasks::{self, Task};
+use crate::store::digest::Digest;
+use crate::store::record::RecordKey;
+use crate::store::table::Journal;
+use crate::tasks::{self};
 use crate::vouchers;
 use crate::waitlist::extra::ExtraDates;
 use crate::waitlist::sharing::{self, CameBack};
 use crate::waitlist::{Waitlists, delaying, inviting, joining};
 use crate::wallets::{self, Wallets};
 use crate::webhooks::{self, Webhooks, deliveries};
+use crate::{accounts, catalogue, inventory, issuer, keys, orders};
 
-mod owners;
 mod reading;
-
-use owners::{Accounts, Catalogue, Issuer, Messages, Sales, Seating, Tenants};
-
-/// The newest rules version that this program knows.
-pub const RULES_VERSION: u32 = 8;
-/// From these rules on, what a voucher's bearer had out of a block goes back there when a ticket is given back.
-pub(crate) const BLOCKS_GET_BACK: u32 = 2;
-/// From these rules on there are waitlists.
-pub(crate) const WAITLISTS: u32 = 2;
-/// From these rules on there are messages by occasion, to audiences and by other ways than e-mail.
-pub(crate) const MESSAGES: u32 = 3;
-/// From these rules on, the reason for a rejection is recorded as a value and not as a sentence.
-const REASONS: u32 = 4;
-/// The rules that every log begins under, whatever program reads it: newer ones come into force by a logged command.
-pub const FIRST_RULES_VERSION: u32 = 1;
 
 /// Where a proposal stands in the log: the entry and its place in it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -127,24 +112,38 @@ pub(crate) struct Context {
     pub(crate) to_share: BTreeMap<ShowtimeId, CameBack>,
 }
 
-/// All that must be true: the owners of all records. A clone is cheap (copy on write in chunks): it is how snapshots are taken.
+/// All records, grouped by the module that owns them. Each module keeps its tables private and offers functions to
+/// read and change them. A clone is cheap (copy on write in chunks), which is how snapshots are taken.
 #[derive(Debug, Clone, Default)]
 pub struct State {
     pub(crate) meta: Meta,
     /// Digest of all records but `meta`.
     pub(crate) digest: Digest,
-    pub(crate) tenants: Tenants,
-    pub(crate) catalogue: Catalogue,
-    pub(crate) seating: Seating,
-    pub(crate) sales: Sales,
+    pub(crate) organizations: organizations::Organizations,
+    pub(crate) api_keys: keys::ApiKeys,
+    pub(crate) privacy: privacy::Privacy,
+    pub(crate) examples: example::Examples,
+    pub(crate) sites: sites::WidgetSites,
+    pub(crate) catalogue: catalogue::Catalogue,
+    pub(crate) images: images::Images,
+    pub(crate) inventories: inventory::Inventories,
+    pub(crate) blocks: blocks::Blocks,
+    pub(crate) holds: holds::Holds,
+    pub(crate) reservations: reservations::Reservations,
+    pub(crate) orders: orders::Orders,
+    pub(crate) vouchers: vouchers::Vouchers,
+    pub(crate) imports: moving::Imports,
     pub(crate) books: Books,
     pub(crate) bank: Bank,
     pub(crate) answers: Answers,
-    pub(crate) tasks: Table<Task>,
-    pub(crate) accounts: Accounts,
-    pub(crate) issuer: Issuer,
-    pub(crate) deeds: Deeds,
-    pub(crate) messages: Messages,
+    pub(crate) tasks: tasks::Tasks,
+    pub(crate) accounts: accounts::Accounts,
+    pub(crate) issuer: issuer::Issuer,
+    pub(crate) audit: audit::AuditLogs,
+    pub(crate) letters: letters::Letters,
+    pub(crate) contacts: contacts::Contacts,
+    pub(crate) alerts: alerts::Alerts,
+    pub(crate) rounds: rounds::Rounds,
     pub(crate) waitlists: Waitlists,
     pub(crate) extra_dates: ExtraDates,
     pub(crate) merchants: Merchants,
@@ -193,7 +192,8 @@ impl State {
         }
         let draft = audit::drafts::draft(self, &request.command);
         let reply = self.dispatch(&mut cx, request.actor, &request.command);
-        let reply = if self.follows(REASONS) { reply } else { reply.map_err(Rejection::for_older_rules) };
+        let reply =
+            if self.follows(rules_version::REASONS) { reply } else { reply.map_err(Rejection::for_older_rules) };
         sharing::settle(self, &mut cx);
         following::changes(self, &mut cx, request.actor, &request.command);
         if let Some(draft) = draft {
@@ -209,7 +209,7 @@ impl State {
             };
             let fingerprint = mark.fingerprint;
             let answer = Answer { fingerprint, until_ms, lasting, index: at.index, reply: reply.clone() };
-            self.answers.insert(&mut cx.journal, mark.key, Arc::new(answer));
+            self.answers.record(&mut cx.journal, mark.key, answer);
         }
         self.applied(cx, reply, false)
     }
@@ -234,8 +234,8 @@ impl State {
             }
             Command::RaiseRulesVersion(version) => Ok(self.raise_rules_version(cx, *version)),
             Command::CreateOrganization(c) => organizations::create(self, cx, c),
-            Command::CreateApiKey(c) => organizations::create_key(self, cx, c),
-            Command::RevokeApiKey(c) => organizations::revoke_key(self, cx, c),
+            Command::CreateApiKey(c) => keys::create(self, cx, c),
+            Command::RevokeApiKey(c) => keys::revoke(self, cx, c),
             Command::CreateVenue(c) => venues::create(self, cx, c),
             Command::UpdateVenue(c) => venues::update(self, cx, c),
             Command::DeleteVenue(c) => venues::delete(self, cx, c),
@@ -304,7 +304,7 @@ impl State {
             Command::RemovePasskey(c) => passkeys::remove(self, cx, c),
             Command::RemoveSecondFactor(c) => factor::remove(self, cx, c),
             Command::TransferOwnership(c) => members::transfer(self, cx, c),
-            Command::MarkKeysUsed(keys) => Ok(organizations::mark_keys_used(self, cx, keys)),
+            Command::MarkKeysUsed(keys) => Ok(keys::mark_used(self, cx, keys)),
             Command::ReportAction(c) => audit::report(c),
             Command::ForgetDeeds(until_ms) => Ok(audit::forget(self, cx, *until_ms)),
             Command::JoinWaitlist(c) => joining::join(self, cx, c),
@@ -372,10 +372,10 @@ impl State {
     }
 
     fn raise_rules_version(&mut self, cx: &mut Context, version: u32) -> Reply {
-        if version >= books::SINCE && !self.follows(books::SINCE) {
+        if version >= rules_version::BOOKS && !self.follows(rules_version::BOOKS) {
             following::open(self, cx);
         }
-        if version >= notices::SINCE && !self.follows(notices::SINCE) {
+        if version >= rules_version::CHANGE_FEED && !self.follows(rules_version::CHANGE_FEED) {
             notices::open(self, cx);
         }
         // A node that does not know the version stops before it gets here (`raft::machine`).
@@ -391,41 +391,6 @@ impl State {
     pub(crate) fn next_serial(&mut self) -> u64 {
         self.meta.serial += 1;
         self.meta.serial
-    }
-
-    /// Moves places of one owner from one state to another and says so. The caller has checked that they are in it. What is free
-    /// then is shared out among those who wait for it before the command ends.
-    pub(crate) fn move_places(
-        &mut self,
-        cx: &mut Context,
-        showtime: ShowtimeId,
-        owner: u64,
-        (seats, areas): (impl Iterator<Item = u32> + Clone, impl Iterator<Item = AreaQuantity>),
-        (from, to): (PlaceState, PlaceState),
-    ) {
-        let Some(inventory) = self.seating.inventories.get_mut(&showtime) else { return };
-        for seat in seats.clone() {
-            inventory.set_seat(&mut cx.journal, cx.at.index, seat, Cell::new(to, owner));
-        }
-        let mut came_back = Vec::new();
-        for AreaQuantity { area, quantity } in areas {
-            if to == PlaceState::Free {
-                came_back.push(AreaQuantity { area, quantity });
-            }
-            inventory.move_area(&mut cx.journal, cx.at.index, (area, quantity), from, to);
-            let free = inventory.area(area).map_or(0, |a| a.free);
-            cx.changes.push(Change::AreaChanged { showtime, area, free });
-        }
-        let seats: Vec<_> = seats.map(|seat| (seat, to)).collect();
-        if to == PlaceState::Free && self.waitlists.waiting_count(showtime) > 0 {
-            sharing::came_back(self, cx, showtime, (seats.iter().map(|(seat, _)| *seat), came_back));
-        }
-        if to == PlaceState::Free {
-            inviting::look_again_to(self, cx, showtime);
-        }
-        if !seats.is_empty() {
-            cx.changes.push(Change::SeatsChanged { showtime, seats });
-        }
     }
 }
 

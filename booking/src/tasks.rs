@@ -12,6 +12,7 @@ use crate::change::{Change, Reply};
 use crate::command::{Actor, ReportTrouble, ResolveTask, RetryTask};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId};
 use crate::limits;
+use crate::orders;
 use crate::orders::OrderStep;
 use crate::orders::tickets::nth;
 use crate::payments::Input;
@@ -19,6 +20,8 @@ use crate::payments::reports;
 use crate::refunds;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
+use crate::store::table::Table;
+use crate::store::table::owner;
 
 /// What is to be done. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -63,6 +66,13 @@ pub struct Task {
     pub trouble: Option<Trouble>,
 }
 
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Tasks {
+    all: Table<Task>,
+}
+
+owner!(Tasks { all: Task });
+
 /// Puts a task into the outbox.
 pub(crate) fn add(
     state: &mut State,
@@ -74,24 +84,24 @@ pub(crate) fn add(
     let id = TaskId(nth(cx.now_ms, cx.at, cx.tasks_made));
     cx.tasks_made += 1;
     let task = Task { id, organization, order, duty, since_ms: cx.now_ms, trouble: None };
-    state.tasks.insert(&mut cx.journal, id, Arc::new(task));
+    state.tasks.all.insert(&mut cx.journal, id, Arc::new(task));
     cx.changes.push(Change::TaskAdded(id));
     id
 }
 
 /// Takes a task out: it is done, or no longer to be done.
 pub(crate) fn end(state: &mut State, cx: &mut Context, id: TaskId) {
-    if state.tasks.remove(&mut cx.journal, id).is_some() {
+    if state.tasks.all.remove(&mut cx.journal, id).is_some() {
         cx.changes.push(Change::TaskEnded(id));
     }
 }
 
 fn find(state: &State, id: TaskId, organization: OrganizationId) -> Result<&Arc<Task>, Rejection> {
-    state.tasks.get(&id).filter(|t| t.organization == organization).ok_or(Rejection::NotFound(Thing::Task))
+    state.tasks.all.get(&id).filter(|t| t.organization == organization).ok_or(Rejection::NotFound(Thing::Task))
 }
 
 pub(crate) fn report_trouble(state: &mut State, cx: &mut Context, c: &ReportTrouble) -> Result<Reply, Rejection> {
-    let Some(task) = state.tasks.get(&c.id) else { return Ok(Reply::Done) };
+    let Some(task) = state.tasks.all.get(&c.id) else { return Ok(Reply::Done) };
     let known = task.trouble.as_ref();
     let why: Box<str> = c.why.chars().take(limits::REASON_CHARS_MAX).collect();
     // What waits for staff is theirs: a late word of whoever tried before does not take it back.
@@ -99,7 +109,7 @@ pub(crate) fn report_trouble(state: &mut State, cx: &mut Context, c: &ReportTrou
         return Ok(Reply::Done);
     }
     let since_ms = known.map_or(cx.now_ms, |t| t.since_ms);
-    state.tasks.update(&mut cx.journal, c.id, |task| {
+    state.tasks.all.update(&mut cx.journal, c.id, |task| {
         task.trouble = Some(Trouble { since_ms, why, for_good: c.for_good });
     });
     cx.changes.push(Change::TaskChanged(c.id));
@@ -112,7 +122,7 @@ pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryTask) -> Resul
         let order = task.order;
         refunds::reports::try_again(state, cx, order, refund)?;
     }
-    state.tasks.update(&mut cx.journal, c.id, |task| {
+    state.tasks.all.update(&mut cx.journal, c.id, |task| {
         task.trouble = None;
         task.since_ms = cx.now_ms;
     });
@@ -141,7 +151,7 @@ pub(crate) fn resolve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
     };
     let note: Box<str> = c.note.chars().take(limits::REASON_CHARS_MAX).collect();
     let said = OrderStep::Resolved(c.done, note);
-    reports::change(state, cx, order, |order, now_ms| reports::tell(order, now_ms, actor, said));
+    orders::change(state, cx, order, |order, now_ms| orders::add_step(order, now_ms, actor, said));
     match (fate, task.duty) {
         (Some((input, why)), _) => reports::take(state, cx, actor, order, input, why),
         (None, Duty::Refund(refund)) => {
@@ -150,4 +160,21 @@ pub(crate) fn resolve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         (None, Duty::CreateIntent | Duty::Capture | Duty::Settle | Duty::Void) => {}
     }
     Ok(Reply::Task(task))
+}
+
+pub(crate) fn set_trouble(state: &mut State, cx: &mut Context, id: TaskId, trouble: Trouble) {
+    state.tasks.all.update(&mut cx.journal, id, |task| task.trouble = Some(trouble));
+    cx.changes.push(Change::TaskChanged(id));
+}
+
+impl State {
+    /// A task of the outbox.
+    pub fn task(&self, id: TaskId) -> Option<&Arc<Task>> {
+        self.tasks.all.get(&id)
+    }
+
+    /// The tasks from an id on, all organizations', the oldest first.
+    pub fn tasks(&self, from: TaskId) -> impl DoubleEndedIterator<Item = &Arc<Task>> {
+        self.tasks.all.range(from..).map(|(_, task)| task)
+    }
 }

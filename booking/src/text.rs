@@ -1,8 +1,8 @@
 //! Checks of texts and numbers that staff enter: each names the member that is wrong.
 
-use crate::digest;
 use crate::limits;
 use crate::rejection::{Rejection, Violation};
+use crate::store::digest;
 
 /// E-mail addresses by which they are found, whatever the case of their letters and the blanks around them; none if it is
 /// empty. Two may have the same: compare them.

@@ -10,16 +10,17 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::ShowtimeState;
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{ChangePass, ChangeWallet, PassChange, WalletChange};
-use crate::digest;
 use crate::ids::{OrganizationId, ShowtimeId, TicketId};
 use crate::limits;
 use crate::merchants::Sealed;
 use crate::orders::Ticket;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::digest;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// Whose wallet. Append-only.
@@ -108,9 +109,11 @@ pub struct Pass {
 /// The owners of these records.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Wallets {
-    pub(crate) all: Table<Wallet>,
-    pub(crate) passes: Table<Pass, PassIndex>,
+    all: Table<Wallet>,
+    passes: Table<Pass, PassIndex>,
 }
+
+owner!(Wallets { all: Wallet, passes: Pass });
 
 /// What passes are found by.
 #[derive(Debug, Clone, Default, PartialEq)]

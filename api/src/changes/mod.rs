@@ -12,6 +12,7 @@ use std::time::Duration;
 use axum::extract::State as Shared;
 use booking::ids::{NoticeId, OrganizationId};
 use booking::notices::{self, Notice, Point};
+use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 use utoipa::ToSchema;
@@ -82,7 +83,7 @@ fn limit(asked: Option<usize>) -> Result<usize, Problem> {
 async fn open(app: &App, reading: &Reading, consistency: Option<Consistency>) -> Result<OrganizationId, Problem> {
     let organization = reading.caller.authorized()?.organization;
     fresh(app, consistency.unwrap_or(Consistency::Linearizable)).await?;
-    if app.cluster.state().meta().rules_version < notices::SINCE {
+    if app.cluster.state().meta().rules_version < rules_version::CHANGE_FEED {
         return Err(Problem::upgrading("the change feed starts once every node of the cluster has been upgraded"));
     }
     Ok(organization)

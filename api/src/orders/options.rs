@@ -6,6 +6,7 @@ use booking::ids::HoldId;
 use booking::keys::Scope;
 use booking::orders::Quote;
 use booking::payments::remote;
+use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -82,7 +83,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, action: Action) -> Result<Rep
         total: total.into(),
         gifts: gifts.collect(),
         due: money(total.amount - tenders.iter().map(|tender| tender.amount).sum::<i64>()),
-        takes_gifts: state.meta().rules_version >= remote::SINCE && state.has_gifts(organization),
+        takes_gifts: state.meta().rules_version >= rules_version::REMOTE_PAYMENTS && state.has_gifts(organization),
         transfer: state.transfer_for(organization, total.currency, &parts, now_ms).map(OfferedTransfer::from),
     };
     Ok(Reply::ok(&options)?.at(state.index()))

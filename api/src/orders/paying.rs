@@ -5,6 +5,7 @@ use booking::books::tenders::Method;
 use booking::command::{Offered, Pay, PayRest};
 use booking::ids::{HoldId, OrganizationId, PaymentId};
 use booking::keys::Scope;
+use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -82,7 +83,7 @@ pub(super) async fn pay(
                 let tendering = tendering(tenders, currency);
                 // While a cluster is being upgraded, the desk can still take cash, as it always could.
                 let is_cash = matches!(&*tendering.offered, [Offered { method: Method::Cash, amount: None, .. }]);
-                let is_upgraded = app.cluster.state().meta().rules_version >= booking::books::SINCE;
+                let is_upgraded = app.cluster.state().meta().rules_version >= rules_version::BOOKS;
                 if is_cash && !is_upgraded { Pay::Cash } else { Pay::Desk(Box::new(tendering)) }
             }
             (None | Some(_), _) => {
@@ -94,7 +95,9 @@ pub(super) async fn pay(
     let (gifts, rest) = remote(app, body, method::seller(app, hold).await?)?;
     let pay = match rest {
         PayRest::Online { id, return_url, token } if gifts.is_empty() => Pay::Online { id, return_url, token },
-        PayRest::Nothing if gifts.is_empty() && app.cluster.state().meta().rules_version >= Pay::FREE_SINCE => {
+        PayRest::Nothing
+            if gifts.is_empty() && app.cluster.state().meta().rules_version >= rules_version::FREE_ORDERS =>
+        {
             Pay::Free
         }
         PayRest::Nothing if gifts.is_empty() => {

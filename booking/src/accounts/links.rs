@@ -5,14 +5,14 @@ use std::sync::Arc;
 
 use crate::accounts::{Link, Purpose, Role, User, check_email, members, sessions, users};
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{AskLink, FollowLink, Invite, RevokeInvitation};
 use crate::ids::{LinkId, OrganizationId};
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// Sends a link. The answer is the same whether there is an account, and whether too many links are on their way already.
@@ -31,7 +31,7 @@ pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskLink) -> Result<Re
 }
 
 pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<Reply, Rejection> {
-    state.tenants.organizations.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
+    state.organization(c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
     check_email("email", &c.email)?;
     if state.user_by_address(&c.email).is_some_and(|user| user.role(c.organization).is_some()) {
         return Err(Conflict::AlreadyMember.into());
@@ -92,7 +92,7 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Res
         }
         (Purpose::Account, None) => users::make(state, cx, &link.email, c)?,
         (Purpose::Invitation(organization, role), known) => {
-            let organization = state.tenants.organizations.get(&organization).map(|of| of.id);
+            let organization = state.organization(organization).map(|of| of.id);
             let organization = organization.ok_or(Rejection::NotFound(Thing::Organization))?;
             let user = match known {
                 Some(user) => user.id,

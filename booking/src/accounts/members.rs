@@ -100,16 +100,12 @@ impl State {
     /// Whether whoever asks may do this for the organization.
     pub fn may(&self, actor: Actor, organization: OrganizationId, scope: Scope) -> bool {
         match actor {
-            Actor::Key(id) => self
-                .tenants
-                .api_keys
-                .get(&id)
-                .is_some_and(|key| key.organization == organization && key.scopes.contains(&scope)),
+            Actor::Key(id) => {
+                self.api_key(id).is_some_and(|key| key.organization == organization && key.scopes.contains(&scope))
+            }
             Actor::User(id) => self.accounts.users.get(&id).is_some_and(|user| user.may(organization, scope)),
             Actor::Client(id) => self
-                .issuer
-                .clients
-                .get(&id)
+                .client(id)
                 .is_some_and(|client| client.organization == organization && client.details.scopes.contains(&scope)),
             Actor::Node | Actor::Buyer => false,
         }
@@ -120,9 +116,9 @@ impl State {
     /// Whether whoever asks works for the organization, whatever the task.
     pub(crate) fn works_for(&self, actor: Actor, organization: OrganizationId) -> bool {
         match actor {
-            Actor::Key(id) => self.tenants.api_keys.get(&id).is_some_and(|key| key.organization == organization),
+            Actor::Key(id) => self.api_key(id).is_some_and(|key| key.organization == organization),
             Actor::User(id) => self.accounts.users.get(&id).is_some_and(|user| user.role(organization).is_some()),
-            Actor::Client(id) => self.issuer.clients.get(&id).is_some_and(|client| client.organization == organization),
+            Actor::Client(id) => self.client(id).is_some_and(|client| client.organization == organization),
             Actor::Node | Actor::Buyer => false,
         }
     }

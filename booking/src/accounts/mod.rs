@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::ids::{LinkId, OrganizationId, SessionId, UserId};
 use crate::limits;
 use crate::rejection::{Rejection, Violation};
+use crate::store::table::owner;
 use crate::text;
 
 pub(crate) mod factor;
@@ -104,6 +105,15 @@ pub struct Link {
     /// Good until, in ms.
     pub ends_at_ms: u64,
 }
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Accounts {
+    users: users::Users,
+    sessions: sessions::Sessions,
+    links: links::Links,
+}
+
+owner!(Accounts { users: User, sessions: Session, links: Link });
 
 /// An address that something can be sent to, as far as can be told from its looks: it must be proved anyway.
 pub(crate) fn check_email(member: &str, email: &str) -> Result<(), Rejection> {

@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use crate::accounts::{Proof, Session, factor, passkeys};
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{BeginSession, EndSessions};
 use crate::ids::{SessionId, UserId};
 use crate::issuer::grants;
 use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 
 pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Result<Reply, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;

@@ -5,15 +5,16 @@ use std::sync::Arc;
 use crate::accounts::{Purpose, User, links, sessions};
 use crate::alerts;
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{Actor, DeleteUser, FollowLink, SetPassword, UpdateUser};
+use crate::ids::MailId;
 use crate::ids::{LinkId, OrganizationId, UserId};
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::orders::desk;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// Makes a user at an address that was proved.
@@ -146,10 +147,9 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, actor: Actor, c: &Dele
     for id in theirs {
         links::take_out(state, cx, id);
     }
-    let letters: Vec<_> =
-        state.messages.mails.iter().filter(|(_, mail)| user.has(&mail.to)).map(|(id, _)| *id).collect();
+    let letters: Vec<_> = state.mails(MailId(0)).filter(|mail| user.has(&mail.to)).map(|mail| mail.id).collect();
     for id in letters {
-        state.messages.mails.remove(&mut cx.journal, id);
+        letters::remove(state, cx, id);
     }
     alerts::forget(state, cx, &user.email, None);
     state.accounts.users.remove(&mut cx.journal, c.user);

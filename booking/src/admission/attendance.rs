@@ -2,11 +2,11 @@
 //! through them.
 
 use crate::admission::Way;
-use crate::chunks::ChunkMap;
-use crate::digest;
 use crate::ids::ShowtimeId;
 use crate::orders::{Order, Ticket};
 use crate::state::State;
+use crate::store::chunks::ChunkMap;
+use crate::store::digest;
 
 /// How many came.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -110,17 +110,17 @@ impl Attendances {
 impl State {
     /// How many came to a showtime.
     pub fn attendance(&self, showtime: ShowtimeId) -> Attendance {
-        self.sales.orders.index().attendances.tiers.get(&(showtime, None)).copied().unwrap_or_default()
+        self.attendances().tiers.get(&(showtime, None)).copied().unwrap_or_default()
     }
 
     /// The same by the index of the price tier; tiers without a ticket are left out.
     pub fn attendance_by_tier(&self, showtime: ShowtimeId) -> impl Iterator<Item = (u16, Attendance)> {
-        let tiers = self.sales.orders.index().attendances.tiers.range((showtime, Some(0))..=(showtime, Some(u16::MAX)));
+        let tiers = self.attendances().tiers.range((showtime, Some(0))..=(showtime, Some(u16::MAX)));
         tiers.filter_map(|((_, tier), counts)| Some(((*tier)?, *counts)))
     }
 
     /// The gates through which somebody came to a showtime, in no order that means anything.
     pub fn gates(&self, showtime: ShowtimeId) -> impl Iterator<Item = &Gate> {
-        self.sales.orders.index().attendances.gates.range((showtime, 0)..=(showtime, u128::MAX)).map(|(_, gate)| gate)
+        self.attendances().gates.range((showtime, 0)..=(showtime, u128::MAX)).map(|(_, gate)| gate)
     }
 }

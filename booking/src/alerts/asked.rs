@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use super::{Alert, AlertId};
-use crate::chunks::ChunkMap;
 use crate::ids::ShowtimeId;
-use crate::stored::Loading;
-use crate::table::{Journal, Owner, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::loader::Loading;
+use crate::store::table::{Journal, Owner, Table};
 
 /// See the module.
 #[derive(Debug, Clone, Default)]
@@ -104,8 +104,8 @@ impl Owner<Alert> for Alerts {
         self.get(id)
     }
 
-    fn each(&self, each: &mut dyn FnMut(AlertId, &Arc<Alert>)) {
-        self.table.each(each);
+    fn scan(&self) -> impl Iterator<Item = (AlertId, &Arc<Alert>)> {
+        self.table.scan()
     }
 
     fn load(&mut self, loading: &mut Loading, id: AlertId, alert: Arc<Alert>) {

@@ -58,21 +58,21 @@ pub enum Sale {
 pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskAlert) -> Result<Reply, Rejection> {
     check_email("email", &c.email)?;
     text::at_most("language", c.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
-    let showtime = state.catalogue.showtimes.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime = state.showtime(c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     match on_sale(state, showtime, cx.now_ms) {
         Err(Rejection::NotOnSale { from_ms: Some(_) }) => {}
         Ok(()) => return Err(Conflict::AlreadyOnSale.into()),
         Err(rejection) => return Err(rejection),
     }
-    let full = state.messages.alerts.count(c.showtime) >= limits::ALERTS_PER_SHOWTIME_MAX;
-    if full || state.messages.alerts.len() >= limits::ALERTS_MAX {
+    let full = state.alerts.count(c.showtime) >= limits::ALERTS_PER_SHOWTIME_MAX;
+    if full || state.alerts.len() >= limits::ALERTS_MAX {
         return Err(Conflict::TooManyAlerts.into());
     }
     let address = text::address_key(&c.email).ok_or(Rejection::NotFound(Thing::User))?;
     let id = AlertId { showtime: c.showtime, address };
-    if state.messages.alerts.get(id).is_none() {
+    if state.alerts.get(id).is_none() {
         let alert = Alert { to: c.email.clone(), language: c.language.clone(), asked_at_ms: cx.now_ms };
-        state.messages.alerts.put(&mut cx.journal, id, Arc::new(alert));
+        state.alerts.put(&mut cx.journal, id, Arc::new(alert));
         follow(state, c.showtime);
     }
     Ok(Reply::Done)
@@ -80,8 +80,8 @@ pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskAlert) -> Result<R
 
 /// When those who asked are told, or forgotten because there will be no sale, in ms. None while nobody knows.
 pub(crate) fn due_ms(state: &State, id: ShowtimeId) -> Option<u64> {
-    let Some(showtime) = state.catalogue.showtimes.get(&id) else { return Some(0) };
-    let event = state.catalogue.events.get(&showtime.event).map(|event| event.details.state);
+    let Some(showtime) = state.showtime(id) else { return Some(0) };
+    let event = state.event(showtime.event).map(|event| event.details.state);
     match showtime.details.state {
         ShowtimeState::Cancelled => Some(0),
         ShowtimeState::Postponed => None,
@@ -96,27 +96,26 @@ pub(crate) fn due_ms(state: &State, id: ShowtimeId) -> Option<u64> {
 
 /// A showtime or its event has changed, or is loaded.
 pub(crate) fn follow(state: &mut State, id: ShowtimeId) {
-    if state.messages.alerts.count(id) > 0 {
+    if state.alerts.count(id) > 0 {
         let due_ms = due_ms(state, id);
-        state.messages.alerts.plan(id, due_ms);
+        state.alerts.plan(id, due_ms);
     }
 }
 
 /// Forgets that somebody has asked about any sale, or any of an organization.
 pub(crate) fn forget(state: &mut State, cx: &mut Context, email: &str, of: Option<OrganizationId>) {
     let Some(address) = text::address_key(email) else { return };
-    let is_meant =
-        |id: &ShowtimeId| of.is_none() || state.catalogue.showtimes.get(id).map(|showtime| showtime.organization) == of;
-    let showtimes: Vec<ShowtimeId> = state.messages.alerts.showtimes().filter(is_meant).collect();
+    let is_meant = |id: &ShowtimeId| of.is_none() || state.showtime(*id).map(|showtime| showtime.organization) == of;
+    let showtimes: Vec<ShowtimeId> = state.alerts.showtimes().filter(is_meant).collect();
     for showtime in showtimes {
-        state.messages.alerts.remove(&mut cx.journal, AlertId { showtime, address });
+        state.alerts.remove(&mut cx.journal, AlertId { showtime, address });
     }
 }
 
 /// When the next are to be told, in ms. While many e-mails wait to be sent, nobody is: so that none of them has to be given up.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
-    let waiting = state.messages.mails.len().saturating_sub(state.messages.mails.index().over().len());
-    state.messages.alerts.next().map(|(due_ms, _)| due_ms).filter(|_| waiting < limits::MAILS_WAITING_MAX)
+    let waiting = state.mails_waiting();
+    state.alerts.next().map(|(due_ms, _)| due_ms).filter(|_| waiting < limits::MAILS_WAITING_MAX)
 }
 
 /// Tells the next of those whose time has come.
@@ -124,12 +123,11 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
     if next_ms(state).is_none_or(|due_ms| due_ms > cx.now_ms) {
         return;
     }
-    let Some((_, id)) = state.messages.alerts.next() else { return };
-    let opens = state.catalogue.showtimes.get(&id).is_some_and(|showtime| state.sale(showtime, cx.now_ms).is_some());
-    let turn: Vec<(AlertId, Arc<Alert>)> =
-        state.messages.alerts.of_showtime(id).take(limits::TOLD_PER_TICK_MAX).collect();
+    let Some((_, id)) = state.alerts.next() else { return };
+    let opens = state.showtime(id).is_some_and(|showtime| state.sale(showtime, cx.now_ms).is_some());
+    let turn: Vec<(AlertId, Arc<Alert>)> = state.alerts.of_showtime(id).take(limits::TOLD_PER_TICK_MAX).collect();
     for (alert_id, alert) in turn {
-        state.messages.alerts.remove(&mut cx.journal, alert_id);
+        state.alerts.remove(&mut cx.journal, alert_id);
         if opens {
             letters::write(state, cx, &alert.to, Letter::SaleOpens(id, alert.language.clone()));
         }
@@ -140,7 +138,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
 impl State {
     /// How many want to be told when the sale of a showtime opens.
     pub fn alerts(&self, showtime: ShowtimeId) -> usize {
-        self.messages.alerts.count(showtime)
+        self.alerts.count(showtime)
     }
 
     /// When the sale of a showtime opens, in ms, or that it is open; nothing if there is none, or not any more.

@@ -3,7 +3,6 @@
 
 use crate::accounts::{Purpose, Role};
 use crate::audit::{Action, CLUSTER};
-use crate::books;
 use crate::catalogue::ShowtimeState;
 use crate::command::{
     Actor, BeginSession, ChangeMerchant, ChangeWallet, ChangeWebhook, Command, FollowLink, MerchantChange, Overrides,
@@ -13,7 +12,8 @@ use crate::contacts::ContactId;
 use crate::holds::HoldState;
 use crate::ids::{BlockId, ClientId, EventId, GrantId, HoldId, OrderId, OrganizationId, ShowtimeId, UserId, VenueId};
 use crate::merchants::Mode;
-use crate::state::{MESSAGES, State};
+use crate::rules_version;
+use crate::state::State;
 
 /// A deed before it is done.
 pub(crate) struct Draft {
@@ -36,7 +36,7 @@ fn of(organization: OrganizationId, action: Action, object: impl ToString + Copy
 /// Of somebody with an account: where the user works, and in the cluster's row if she or he runs it. What buyers do with
 /// their accounts is nobody's business.
 fn about(state: &State, user: UserId, action: Action) -> Draft {
-    let known = state.accounts.users.get(&user);
+    let known = state.user(user);
     let works = known.into_iter().flat_map(|user| user.roles.iter().map(|(organization, _)| *organization));
     let runs = known.filter(|user| user.is_operator).map(|_| CLUSTER);
     Draft { whose: works.chain(runs).collect(), ..of(CLUSTER, action, user) }
@@ -58,15 +58,15 @@ impl Draft {
 
 impl State {
     fn title(&self, event: EventId) -> &str {
-        self.catalogue.events.get(&event).map_or("", |event| &event.details.title)
+        self.event(event).map_or("", |event| &event.details.title)
     }
 
     fn title_of(&self, showtime: ShowtimeId) -> &str {
-        self.catalogue.showtimes.get(&showtime).map_or("", |showtime| self.title(showtime.event))
+        self.showtime(showtime).map_or("", |showtime| self.title(showtime.event))
     }
 
     fn venue_name(&self, venue: VenueId) -> &str {
-        self.catalogue.venues.get(&venue).map_or("", |venue| &venue.details.name)
+        self.venue(venue).map_or("", |venue| &venue.details.name)
     }
 }
 
@@ -76,12 +76,14 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
     Some(match command {
         Command::CreateOrganization(c) => of(CLUSTER, Action::OrganizationCreated, c.id).named(&c.name),
         Command::CreateApiKey(c) => of(c.organization, Action::KeyCreated, c.id).named(&c.name),
-        Command::RevokeApiKey(c) => of(c.organization, Action::KeyRevoked, c.id)
-            .named(state.tenants.api_keys.get(&c.id).map_or("", |key| &key.name)),
+        Command::RevokeApiKey(c) => {
+            of(c.organization, Action::KeyRevoked, c.id).named(state.api_key(c.id).map_or("", |key| &key.name))
+        }
         Command::CreateVenue(c) => of(c.organization, Action::VenueCreated, c.id).named(&c.details.name),
         Command::UpdateVenue(c) => of(c.organization, Action::VenueChanged, c.id).named(&c.details.name),
-        Command::DeleteVenue(c) => of(c.organization, Action::VenueDeleted, c.id)
-            .named(state.catalogue.venues.get(&c.id).map_or("", |v| &v.details.name)),
+        Command::DeleteVenue(c) => {
+            of(c.organization, Action::VenueDeleted, c.id).named(state.venue(c.id).map_or("", |v| &v.details.name))
+        }
         Command::ImportPlan(plan) => of(plan.organization, Action::PlanImported, plan.id).named(&plan.name),
         Command::CreateEvent(c) => of(c.organization, Action::EventCreated, c.id).named(&c.details.title),
         Command::CreateEventWithIntervals(c, _) => {
@@ -113,7 +115,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         }
         Command::UpdateVoucher(c) => of(c.organization, Action::VoucherChanged, c.id).named(&c.details.note),
         Command::DeleteVoucher(c) => {
-            let note = state.sales.vouchers.get(&c.id).map_or("", |voucher| &voucher.details.note);
+            let note = state.voucher(c.id).map_or("", |voucher| &voucher.details.note);
             of(c.organization, Action::VoucherDeleted, c.id).named(note)
         }
         Command::PlaceOrder(c) => sale(state, c)?,
@@ -167,14 +169,14 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::UpdateClient(c) => of(c.organization, Action::ClientChanged, c.id).named(&c.details.name),
         Command::DeleteClient(c) => of(c.organization, Action::ClientDeleted, c.id).named(state.program(c.id)),
         Command::Authorize(c) => {
-            let user = state.accounts.sessions.get(&c.session)?.user;
+            let user = state.session(c.session)?.user;
             let program = about(state, user, Action::ProgramAllowed).named(state.program(c.client));
             Draft { object: c.client.to_string().into(), ..program }
         }
         Command::RedeemCode(c) => reused(state, c.client, c.id)?,
         Command::RefreshGrant(c) => reused(state, c.client, c.id)?,
         Command::EndGrant(c) => {
-            let grant = state.issuer.grants.get(&c.id).filter(|_| c.user.is_some())?;
+            let grant = state.grant(c.id).filter(|_| c.user.is_some())?;
             let program = about(state, grant.user, Action::ProgramEnded).named(state.program(grant.client));
             Draft { object: grant.client.to_string().into(), ..program }
         }
@@ -185,7 +187,8 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::SendTickets(c) => of(c.organization, Action::TicketsSent, c.order),
         Command::RetryLetter(c) => {
             // Staff may do it since there are messages.
-            let whose = state.mail(c.id).and_then(|mail| mail.organization).filter(|_| state.follows(MESSAGES));
+            let whose =
+                state.mail(c.id).and_then(|mail| mail.organization).filter(|_| state.follows(rules_version::MESSAGES));
             let retried = of(CLUSTER, Action::LetterRetried, c.id);
             Draft { whose: whose.into_iter().chain([CLUSTER]).collect(), ..retried }
         }
@@ -207,7 +210,7 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
             .named(state.title_of(c.showtime))
             .counting(c.message.people as usize),
         Command::StopMessage(c) => {
-            let showtime = state.messages.rounds.get(c.id)?.showtime;
+            let showtime = state.rounds.get(c.id)?.showtime;
             of(c.organization, Action::MessageStopped, showtime).named(state.title_of(showtime))
         }
         // Only that it was done, and once.
@@ -220,8 +223,9 @@ pub(crate) fn draft(state: &State, command: &Command) -> Option<Draft> {
         Command::SendImported(c) if !c.goes_on => of(c.organization, Action::ImportedTicketsSent, c.organization),
         Command::SetMessages(c) => of(c.organization, Action::MessagesChanged, c.organization),
         Command::DeleteShowtime(c) => of(c.organization, Action::ShowtimeDeleted, c.id).named(state.title_of(c.id)),
-        Command::DeletePlan(c) => of(c.organization, Action::PlanDeleted, c.id)
-            .named(state.catalogue.plans.get(&c.id).map_or("", |plan| &plan.name)),
+        Command::DeletePlan(c) => {
+            of(c.organization, Action::PlanDeleted, c.id).named(state.plan(c.id).map_or("", |plan| &plan.name))
+        }
         Command::MakeExample(c) => {
             of(c.organization, Action::ExampleMade, c.venue.id).named(&c.venue.details.name).counting(c.events.len())
         }
@@ -346,11 +350,11 @@ fn merchant(c: &ChangeMerchant) -> Option<Draft> {
 fn blocked(state: &State, id: BlockId) -> usize {
     let places =
         |areas: &[crate::command::AreaQuantity]| areas.iter().map(|area| area.quantity as usize).sum::<usize>();
-    state.seating.blocks.get(&id).map_or(0, |block| block.seats.len() + places(&block.areas))
+    state.block(id).map_or(0, |block| block.seats.len() + places(&block.areas))
 }
 
 fn showtime(state: &State, c: &UpdateShowtime) -> Draft {
-    let was = state.catalogue.showtimes.get(&c.id).map(|showtime| showtime.details.state);
+    let was = state.showtime(c.id).map(|showtime| showtime.details.state);
     let cancelled = c.details.state == ShowtimeState::Cancelled && was != Some(ShowtimeState::Cancelled);
     let action = if cancelled { Action::ShowtimeCancelled } else { Action::ShowtimeChanged };
     of(c.organization, action, c.id).named(state.title_of(c.id))
@@ -363,7 +367,7 @@ fn sale(state: &State, c: &PlaceOrder) -> Option<Draft> {
         Pay::Comp => Action::OrderGiven,
         Pay::Online { .. } | Pay::Free | Pay::Remote { .. } => Action::OrderPlaced,
     };
-    let overridden = if c.beyond_limit && state.follows(books::SINCE) { "beyond_limit" } else { "" };
+    let overridden = if c.beyond_limit && state.follows(rules_version::BOOKS) { "beyond_limit" } else { "" };
     Some(of(c.organization?, action, c.id).named(overridden))
 }
 
@@ -373,13 +377,13 @@ fn refund(c: &RefundOrder) -> Option<Draft> {
 
 /// What staff do to the hold of somebody else; whoever bears its token is its holder.
 fn hold(state: &State, organization: OrganizationId, id: HoldId, action: Action) -> Option<Draft> {
-    let hold = state.seating.holds.get(&id).filter(|hold| hold.state == HoldState::Active)?;
+    let hold = state.hold(id).filter(|hold| hold.state == HoldState::Active)?;
     Some(of(organization, action, id).named(state.title_of(hold.showtime)).counting(hold.places.count() as usize))
 }
 
 /// Whoever follows a link is nobody before, and the link's user after.
 fn followed(state: &State, c: &FollowLink) -> Option<Draft> {
-    let link = state.accounts.links.get(&c.link)?;
+    let link = state.link(c.link)?;
     let known = state.user_by_address(&link.email).map(|user| user.id);
     Some(match link.purpose {
         Purpose::Account => about(state, known?, Action::PasswordSet).by(known?),
@@ -393,12 +397,12 @@ fn followed(state: &State, c: &FollowLink) -> Option<Draft> {
 
 /// Written down only if it ends the grant.
 fn reused(state: &State, client: ClientId, grant: GrantId) -> Option<Draft> {
-    let organization = state.issuer.clients.get(&client)?.organization;
+    let organization = state.client(client)?.organization;
     Some(of(organization, Action::TokenReused, grant).named(state.program(client)))
 }
 
 impl State {
     fn program(&self, id: ClientId) -> &str {
-        self.issuer.clients.get(&id).map_or("", |client| &client.details.name)
+        self.client(id).map_or("", |client| &client.details.name)
     }
 }

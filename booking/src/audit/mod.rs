@@ -13,13 +13,14 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{Actor, ReportAction, Request};
 use crate::ids::{OrganizationId, VenueId};
 use crate::limits;
 use crate::rejection::{Rejection, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 mod action;
@@ -121,16 +122,20 @@ pub(crate) fn write(
             origin: request.origin.clone(),
             previous,
         };
-        state.deeds.insert(&mut cx.journal, id, Arc::new(deed));
+        state.audit.entries.insert(&mut cx.journal, id, Arc::new(deed));
         let first = state.deeds(organization).next().map_or(number, |first| first.id.number);
         if number - first >= limits::DEEDS_MAX {
-            state.deeds.remove(&mut cx.journal, DeedId { organization, number: first });
+            state.audit.entries.remove(&mut cx.journal, DeedId { organization, number: first });
         }
     }
 }
 
-/// All deeds.
-pub(crate) type Deeds = Table<Deed, DeedIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct AuditLogs {
+    entries: Table<Deed, DeedIndex>,
+}
+
+owner!(AuditLogs { entries: Deed });
 
 /// What is known by deeds.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -172,7 +177,7 @@ pub(crate) fn report(c: &ReportAction) -> Result<Reply, Rejection> {
 pub(crate) fn forget(state: &mut State, cx: &mut Context, until_ms: u64) -> Reply {
     for _ in 0..limits::DEEDS_FORGOTTEN_MAX {
         let Some(id) = state.deed_before(until_ms) else { break };
-        state.deeds.remove(&mut cx.journal, id);
+        state.audit.entries.remove(&mut cx.journal, id);
     }
     Reply::Done
 }
@@ -187,19 +192,19 @@ impl State {
     /// The same, up to a number.
     pub fn deeds_until(&self, organization: OrganizationId, last: u64) -> impl DoubleEndedIterator<Item = &Arc<Deed>> {
         let range = DeedId { organization, number: 0 }..=DeedId { organization, number: last };
-        self.deeds.range(range).map(|(_, deed)| deed)
+        self.audit.entries.range(range).map(|(_, deed)| deed)
     }
 
     /// When a venue was changed last, in ms; none if it never was, or so long ago that the audit log has forgotten it.
     pub fn venue_changed_at_ms(&self, venue: VenueId) -> Option<u64> {
-        self.deeds.index().venues.get(&venue).and_then(|id| self.deeds.get(id)).map(|deed| deed.at_ms)
+        self.audit.entries.index().venues.get(&venue).and_then(|id| self.audit.entries.get(id)).map(|deed| deed.at_ms)
     }
 
     /// A deed that is older than a time, in ms, and the first of its row.
     pub fn deed_before(&self, until_ms: u64) -> Option<DeedId> {
         let mut from = DeedId { organization: CLUSTER, number: 0 };
         loop {
-            let (id, first) = self.deeds.range(from..).next()?;
+            let (id, first) = self.audit.entries.range(from..).next()?;
             if first.at_ms < until_ms {
                 return Some(*id);
             }

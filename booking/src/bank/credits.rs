@@ -12,18 +12,18 @@ use crate::books::ledger::{Matter, Posting, post};
 use crate::books::must_exist;
 use crate::books::tenders::{Method, Tender};
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{Actor, Booked, DecideCredit, Decision, ImportCredits, RecordCredit};
 use crate::holds;
 use crate::ids::{self, CreditId, OrderId, OrganizationId};
 use crate::limits;
 use crate::money::Money;
 use crate::orders::{Order, OrderState, OrderStep};
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// Who sent a credit, as the bank says.
@@ -346,7 +346,7 @@ fn pay_invoice(state: &mut State, cx: &mut Context, actor: Actor, order: &Order,
     let posting = Posting::of(Matter::InvoicePaid(order.id), actor, order.total.currency);
     let posting = Posting { tenders: Tender::only(Method::Invoice, -amount), owed: -amount, ..posting };
     post(state, cx, order.organization, cx.now_ms, posting);
-    change(state, cx, order.id, |order, now_ms| tell(order, now_ms, actor, OrderStep::InvoicePaid));
+    change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, OrderStep::InvoicePaid));
 }
 
 /// Tells the buyer if a credit was too little, or if some of it will be sent back.

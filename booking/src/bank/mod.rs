@@ -37,16 +37,19 @@ use crate::limits;
 use crate::money::Currency;
 use crate::rejection::Rejection;
 use crate::state::{Context, State};
-use crate::table::Table;
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
 
 /// The owners of all records about transfers.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Bank {
-    pub(crate) accounts: Table<BankAccount>,
-    pub(crate) credits: credits::Credits,
-    pub(crate) reminders: Table<Reminder>,
+    accounts: Table<BankAccount>,
+    credits: credits::Credits,
+    reminders: Table<Reminder>,
 }
+
+owner!(Bank { accounts: BankAccount, credits: credits::Credit, reminders: Reminder });
 
 /// Where an organization takes transfers, and on which terms.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -11,9 +11,10 @@ use crate::limits::{self, DAY_MS};
 use crate::money::Currency;
 use crate::orders::draft::Draft;
 use crate::orders::{Order, OrderPart, OrderState, OrderStep, Payment, owning};
+use crate::orders::{add_step, change};
 use crate::payments::Places;
 use crate::payments::remote::Rest;
-use crate::payments::reports::{change, tell, turn};
+use crate::payments::reports::turn;
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 
@@ -118,9 +119,9 @@ pub(crate) fn pay(state: &mut State, cx: &mut Context, actor: Actor, order: &Ord
     let places = if is_late { Places::TakeAndSell } else { Places::Sell };
     turn(state, cx, order, (places, OrderState::Paid), |order, now_ms| {
         if is_late && !order.parts.is_empty() {
-            tell(order, now_ms, actor, OrderStep::PlacesTakenAgain);
+            add_step(order, now_ms, actor, OrderStep::PlacesTakenAgain);
         }
-        tell(order, now_ms, actor, OrderStep::Paid);
+        add_step(order, now_ms, actor, OrderStep::Paid);
     });
 }
 
@@ -131,7 +132,7 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, actor: Actor, order: &Ord
     } else {
         (OrderState::Cancelled, OrderStep::Cancelled)
     };
-    turn(state, cx, order, (Places::GiveBack, after), |order, now_ms| tell(order, now_ms, actor, step));
+    turn(state, cx, order, (Places::GiveBack, after), |order, now_ms| add_step(order, now_ms, actor, step));
     write(state, cx, order.id, Told::Ended);
 }
 

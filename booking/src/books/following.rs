@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::books::ledger::{Matter, Posting, post};
 use crate::books::tenders::{Method, Tender};
-use crate::books::{SINCE, invoices, shop};
+use crate::books::{invoices, shop};
 use crate::change::Change;
 use crate::command::{Actor, Command};
 use crate::ids::{OrderId, TillId};
@@ -17,6 +17,7 @@ use crate::limits;
 use crate::orders::{Order, OrderStep, Payment};
 use crate::payments::Online;
 use crate::refunds::{Refund, RefundState};
+use crate::rules_version;
 use crate::state::{Context, State};
 
 /// How far the orders from before the ledger have been posted. A cluster that had none has no such record.
@@ -30,7 +31,7 @@ pub struct Opening {
 
 /// The rules with the books have just come into force.
 pub(crate) fn open(state: &mut State, cx: &mut Context) {
-    if !state.sales.orders.is_empty() {
+    if state.orders_len() > 0 {
         state.books.opening.insert(&mut cx.journal, (), Arc::new(Opening { upto: OrderId(0), done_at: None }));
     }
 }
@@ -43,7 +44,7 @@ pub(crate) fn is_opening(state: &State) -> bool {
 /// Posts the next of the older orders.
 pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
     let Some(opening) = state.books.opening.get(&()).filter(|opening| opening.done_at.is_none()) else { return };
-    let rest = state.sales.orders.range(opening.upto..).map(|(id, _)| *id);
+    let rest = state.order_ids_from(opening.upto);
     let next: Vec<OrderId> = rest.take(limits::POSTED_PER_TICK_MAX).collect();
     for id in &next {
         order(state, cx, *id, None);
@@ -55,7 +56,7 @@ pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
 
 /// Posts what the command did to orders.
 pub(crate) fn changes(state: &mut State, cx: &mut Context, actor: Actor, command: &Command) {
-    if !state.follows(SINCE) {
+    if !state.follows(rules_version::BOOKS) {
         return;
     }
     let changed = |change: &Change| if let Change::OrderChanged(id) = change { Some(*id) } else { None };
@@ -72,7 +73,7 @@ pub(crate) fn changes(state: &mut State, cx: &mut Context, actor: Actor, command
 /// in the clerk's till.
 pub(crate) fn order(state: &mut State, cx: &mut Context, id: OrderId, clerk: Option<Actor>) {
     let has_money = |order: &&Arc<Order>| order.was_paid() || order.received() != 0;
-    let Some(order) = state.sales.orders.get(&id).filter(has_money).cloned() else { return };
+    let Some(order) = state.order(id).filter(has_money).cloned() else { return };
     let posted: Vec<Matter> = state.postings_of(id).map(|(_, posting)| posting.matter).collect();
     let times = |matter: Matter| posted.iter().filter(|known| **known == matter).count();
     let till = clerk.filter(|_| order.payment.is_at_desk());
@@ -95,7 +96,7 @@ pub(crate) fn order(state: &mut State, cx: &mut Context, id: OrderId, clerk: Opt
 
 /// Posts the refund that an order has just got, and the part of it that goes to gift vouchers.
 pub(crate) fn credit(state: &mut State, cx: &mut Context, by: Actor, id: OrderId, tenders: Vec<Tender>) {
-    let Some(order) = state.sales.orders.get(&id).cloned() else { return };
+    let Some(order) = state.order(id).cloned() else { return };
     let Some(refund) = order.refunds.last() else { return };
     taken_back(state, cx, &order, refund, None);
     let owed = tenders.iter().map(|tender| tender.amount).sum();
@@ -184,6 +185,10 @@ fn payout(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, i
 impl State {
     /// The first log index at which the ledger has all orders; none while older ones are still being posted.
     pub fn books_since(&self) -> Option<u64> {
-        self.books.opening.get(&()).map_or(Some(0), |opening| opening.done_at).filter(|_| self.follows(SINCE))
+        self.books
+            .opening
+            .get(&())
+            .map_or(Some(0), |opening| opening.done_at)
+            .filter(|_| self.follows(rules_version::BOOKS))
     }
 }

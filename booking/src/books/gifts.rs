@@ -9,14 +9,14 @@ use crate::books::ledger::{Matter, Posting, post};
 use crate::books::tenders::{Desk, Purpose, Tender};
 use crate::books::{must_exist, shop};
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{Actor, NewGift, SellGift};
 use crate::ids::{GiftId, OrganizationId};
 use crate::limits;
 use crate::money::{Currency, Money};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 use crate::vouchers::Code;
 

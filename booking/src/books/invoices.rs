@@ -10,19 +10,19 @@ use crate::books::items::{Item, TaxSum};
 use crate::books::ledger::Matter;
 use crate::books::{following, must_exist};
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{IssueInvoice, SetInvoicing};
 use crate::ids::{OrderId, OrganizationId};
 use crate::letters::{self, Letter};
 use crate::limits::{self, DAY_MS};
 use crate::money::Currency;
 use crate::orders::Order;
-use crate::payments::remote;
 use crate::prices::reckoning::contained;
 use crate::refunds::{Refund, RefundState, find};
 use crate::rejection::{Conflict, Rejection};
+use crate::rules_version;
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// A seller or a buyer, as an invoice names them.
@@ -291,7 +291,7 @@ fn file(state: &mut State, cx: &mut Context, document: Invoice) -> Arc<Invoice> 
     let id = InvoiceId { organization, sequence };
     let document = Arc::new(Invoice { id, issued_at_ms: cx.now_ms, ..document });
     state.books.invoices.insert(&mut cx.journal, id, document.clone());
-    if state.follows(remote::SINCE) {
+    if state.follows(rules_version::REMOTE_PAYMENTS) {
         letters::orders::tell(state, cx, document.order, Letter::Invoice(document.order, sequence));
         if let Some(at_ms) = document.remind_at_ms() {
             reminders::set(state, cx, at_ms, document.order);

@@ -8,12 +8,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::books::tenders::{Method, Tender};
 use crate::books::{gifts, tills};
-use crate::chunks::ChunkMap;
 use crate::command::Actor;
 use crate::ids::{CreditId, GiftId, OrderId, OrganizationId, RefundId, TillId};
 use crate::money::Currency;
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 
 /// Names a posting. Those of an organization sort by when they happened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

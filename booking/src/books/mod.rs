@@ -32,28 +32,33 @@ pub use following::Opening;
 use crate::ids::OrganizationId;
 use crate::rejection::{Rejection, Thing};
 use crate::state::State;
-use crate::table::Table;
-
-/// The rules version that brought the books, reservations and staff overrides.
-pub const SINCE: u32 = 5;
+use crate::store::table::Table;
+use crate::store::table::owner;
 
 /// The owners of all records about money.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Books {
-    pub(crate) ledger: ledger::Ledger,
-    pub(crate) opening: Table<Opening>,
-    pub(crate) tills: tills::Tills,
-    pub(crate) gifts: gifts::Gifts,
-    pub(crate) invoices: invoices::Invoices,
-    pub(crate) invoicing: Table<invoices::Invoicing>,
-    pub(crate) schedules: Table<schedule::ReportSchedule>,
-    pub(crate) shops: Table<shop::GiftShop>,
+    ledger: ledger::Ledger,
+    opening: Table<Opening>,
+    tills: tills::Tills,
+    gifts: gifts::Gifts,
+    invoices: invoices::Invoices,
+    invoicing: Table<invoices::Invoicing>,
+    schedules: Table<schedule::ReportSchedule>,
+    shops: Table<shop::GiftShop>,
 }
 
+owner!(Books {
+    ledger: ledger::Posting,
+    opening: Opening,
+    tills: tills::Till,
+    gifts: gifts::Gift,
+    invoices: invoices::Invoice,
+    invoicing: invoices::Invoicing,
+    schedules: schedule::ReportSchedule,
+    shops: shop::GiftShop
+});
+
 pub(crate) fn must_exist(state: &State, organization: OrganizationId) -> Result<(), Rejection> {
-    if state.tenants.organizations.contains(&organization) {
-        Ok(())
-    } else {
-        Err(Rejection::NotFound(Thing::Organization))
-    }
+    if state.organization(organization).is_some() { Ok(()) } else { Err(Rejection::NotFound(Thing::Organization)) }
 }

@@ -8,7 +8,7 @@ use crate::command::{Actor, PayInvoice, PayOut};
 use crate::limits;
 use crate::money::Money;
 use crate::orders::OrderStep;
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::refunds::{RefundState, find};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
@@ -42,7 +42,7 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
         if let Some(refund) = order.refunds.iter_mut().find(|refund| refund.id == c.refund) {
             refund.state = RefundState::Done;
         }
-        tell(order, now_ms, actor, OrderStep::Refunded(c.refund));
+        add_step(order, now_ms, actor, OrderStep::Refunded(c.refund));
     });
     find(state, c.order, None).map(Reply::Order)
 }
@@ -69,6 +69,6 @@ pub(crate) fn pay_invoice(
     let posting = Posting::of(Matter::InvoicePaid(c.order), actor, due.currency);
     let posting = Posting { till: desk.till(state, due.currency), ..posting };
     post(state, cx, c.organization, cx.now_ms, paid.onto(settled, posting));
-    change(state, cx, c.order, |order, now_ms| tell(order, now_ms, actor, OrderStep::InvoicePaid));
+    change(state, cx, c.order, |order, now_ms| add_step(order, now_ms, actor, OrderStep::InvoicePaid));
     find(state, c.order, None).map(Reply::Order)
 }

@@ -53,7 +53,7 @@ pub(crate) fn order(state: &mut State, cx: &mut Context, actor: Actor, c: &Order
     placing::check_buyer(&c.buyer)?;
     placing::check_remote(&c.buyer, &c.pay)?;
     gifts::check_new(state, c.organization, &c.ordered.gift)?;
-    if state.sales.orders.contains(&c.id) {
+    if state.order(c.id).is_some() {
         return Err(Conflict::OrderIdTaken.into());
     }
     let total = Money { amount: c.amount, currency: shop.currency };

@@ -10,14 +10,14 @@ use crate::books::ledger::{Matter, Posting, post};
 use crate::books::must_exist;
 use crate::books::tenders::{Method, Tender};
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{Actor, CloseTill, MoveCash, OpenTill};
 use crate::ids::{OrganizationId, TillId};
 use crate::limits;
 use crate::money::Currency;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// A till. Amounts are in minor units.

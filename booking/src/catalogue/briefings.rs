@@ -10,9 +10,6 @@ use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
 use crate::{limits, text};
 
-/// The rules version that briefings came with.
-pub(crate) const SINCE: u32 = 4;
-
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Briefing {
     /// Never empty.

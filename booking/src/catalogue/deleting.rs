@@ -4,19 +4,19 @@
 use std::sync::Arc;
 
 use crate::alerts;
+use crate::blocks;
 use crate::catalogue::Showtime;
 use crate::change::{Change, Reply};
 use crate::command::{DeletePlan, DeleteShowtime};
 use crate::example;
 use crate::holds::expire_due;
-use crate::ids::{BlockId, PlanId, RoundId, ShowtimeId};
+use crate::ids::{PlanId, ShowtimeId};
 use crate::plan::Plan;
 use crate::prices::PricesId;
 use crate::queues::forgetting;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::rounds::timetable;
 use crate::state::{Context, State};
-use crate::waitlist::WaitlistId;
 
 pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteShowtime) -> Result<Reply, Rejection> {
     expire_due(state, cx, c.id);
@@ -45,24 +45,18 @@ fn in_the_way(state: &State, id: ShowtimeId) -> Option<Conflict> {
 /// Takes a showtime out of which nothing is held or sold, and nobody waits for it. Holds of it that have ended are forgotten soon.
 pub(crate) fn take_out(state: &mut State, cx: &mut Context, showtime: &Showtime) {
     let id = showtime.id;
-    let blocks: Vec<BlockId> = state.blocks_of(id).map(|block| block.id).collect();
-    for block in blocks {
-        state.seating.blocks.remove(&mut cx.journal, block);
-    }
+    blocks::showtime_deleted(state, cx, id);
     let all = PricesId { showtime: id, number: 0 }..=PricesId { showtime: id, number: u32::MAX };
     let prices: Vec<PricesId> = state.catalogue.old_prices.range(all).map(|(prices, _)| *prices).collect();
     for prices in prices {
         state.catalogue.old_prices.remove(&mut cx.journal, prices);
     }
-    let rounds: Vec<RoundId> = state.messages.rounds.of_showtime(id).map(|round| round.id).collect();
-    for round in rounds {
-        state.messages.rounds.all.remove(&mut cx.journal, round);
-    }
+    timetable::showtime_deleted(state, cx, id);
     state.catalogue.briefings.remove(&mut cx.journal, id);
     forgetting::showtime_deleted(state, cx, id);
     state.extra_dates.forget_showtime(&mut cx.journal, id);
-    state.waitlists.lists.remove(&mut cx.journal, WaitlistId(id));
-    state.seating.inventories.close(&mut cx.journal, id);
+    state.waitlists.forget_showtime(&mut cx.journal, id);
+    state.inventories.close(&mut cx.journal, id);
     state.catalogue.showtimes.remove(&mut cx.journal, id);
     timetable::follow(state, showtime.organization);
     // Those who asked to be told of its sale are forgotten with the next ticks.
@@ -78,7 +72,7 @@ pub(crate) fn delete_plan(state: &mut State, cx: &mut Context, c: &DeletePlan) -
     if has_showtimes(state, &plan) {
         return Err(Conflict::PlanHasShowtimes.into());
     }
-    if state.sales.orders.index().needs(c.id) {
+    if state.has_orders_on(c.id) {
         return Err(Conflict::PlanHasOrders.into());
     }
     take_plan_out(state, cx, &plan);
@@ -92,12 +86,12 @@ fn has_showtimes(state: &State, plan: &Plan) -> bool {
 
 /// Whether nothing is on a plan, and nobody needs it to say which seats they had.
 pub(crate) fn is_unused(state: &State, plan: &Plan) -> bool {
-    !state.sales.orders.index().needs(plan.id) && !has_showtimes(state, plan)
+    !state.has_orders_on(plan.id) && !has_showtimes(state, plan)
 }
 
 pub(crate) fn take_plan_out(state: &mut State, cx: &mut Context, plan: &Arc<Plan>) {
     let id: PlanId = plan.id;
-    state.seating.inventories.forget_plan(id);
+    state.inventories.forget_plan(id);
     state.catalogue.plans.remove(&mut cx.journal, id);
     cx.changes.push(Change::PlanDeleted(id));
 }

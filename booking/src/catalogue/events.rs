@@ -37,7 +37,7 @@ fn find(state: &State, id: EventId, organization: OrganizationId) -> Result<&Arc
 }
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     check(&c.details)?;
@@ -105,4 +105,16 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteEvent) -> Re
     state.catalogue.events.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::EventChanged(c.id));
     Ok(Reply::Done)
+}
+
+impl State {
+    /// An event.
+    pub fn event(&self, id: EventId) -> Option<&Arc<Event>> {
+        self.catalogue.events.get(&id)
+    }
+
+    /// All events, the oldest first.
+    pub fn events(&self) -> impl DoubleEndedIterator<Item = &Arc<Event>> {
+        self.catalogue.events.iter().map(|(_, e)| e)
+    }
 }

@@ -4,12 +4,12 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use crate::catalogue::Showtime;
-use crate::census::Census;
-use crate::chunks::ChunkMap;
 use crate::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::rounds::timetable::Turn;
 use crate::state::State;
-use crate::table::{Index, Table};
+use crate::store::census::Census;
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 
 /// All showtimes.
 pub(crate) type Showtimes = Table<Showtime, ShowtimeIndex>;
@@ -63,25 +63,6 @@ impl Index<Showtime> for ShowtimeIndex {
     }
 }
 
-impl ShowtimeIndex {
-    /// The first showtime of an organization that begins after another.
-    pub(crate) fn next_start(&self, organization: OrganizationId, (after_ms, after): Turn) -> Option<Turn> {
-        let of = Some(organization);
-        let rest = (Bound::Excluded((of, after_ms, after)), Bound::Included((of, u64::MAX, ShowtimeId(u128::MAX))));
-        self.by_start.range(rest).next().map(|((_, starts_at_ms, id), ())| (*starts_at_ms, *id))
-    }
-
-    /// Those whose tickets are being given back.
-    pub(crate) fn refunding(&self) -> impl Iterator<Item = ShowtimeId> {
-        self.refunding.iter().map(|(id, ())| *id)
-    }
-
-    /// The first whose buyers are being told of a change.
-    pub(crate) fn telling(&self) -> Option<ShowtimeId> {
-        self.telling.first().map(|(id, ())| *id)
-    }
-}
-
 /// Reading.
 impl State {
     /// A showtime.
@@ -120,5 +101,28 @@ impl State {
             .by_start
             .range(range)
             .filter_map(|((.., id), ())| self.catalogue.showtimes.get(id))
+    }
+
+    /// The first showtime of an organization that begins after another.
+    pub(crate) fn next_start(&self, organization: OrganizationId, (after_ms, after): Turn) -> Option<Turn> {
+        let of = Some(organization);
+        let rest = (Bound::Excluded((of, after_ms, after)), Bound::Included((of, u64::MAX, ShowtimeId(u128::MAX))));
+        self.catalogue
+            .showtimes
+            .index()
+            .by_start
+            .range(rest)
+            .next()
+            .map(|((_, starts_at_ms, id), ())| (*starts_at_ms, *id))
+    }
+
+    /// Showtimes whose tickets are being given back.
+    pub(crate) fn showtimes_being_refunded(&self) -> impl Iterator<Item = ShowtimeId> {
+        self.catalogue.showtimes.index().refunding.iter().map(|(id, ())| *id)
+    }
+
+    /// The first showtime whose buyers are being told of a change.
+    pub(crate) fn next_showtime_to_tell(&self) -> Option<ShowtimeId> {
+        self.catalogue.showtimes.index().telling.first().map(|(id, ())| *id)
     }
 }

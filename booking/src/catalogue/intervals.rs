@@ -13,9 +13,6 @@ use crate::rejection::Rejection;
 use crate::state::{Context, State};
 use crate::{limits, text};
 
-/// The rules version that intervals came with.
-pub(crate) const SINCE: u32 = 4;
-
 /// Zero tells buyers that there is no interval; without a record they are told nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Intervals(pub u8);

@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::catalogue::{ShowtimeDetails, showtimes};
-use crate::change::Change;
 use crate::command::AreaQuantity;
-use crate::ids::{BlockId, HoldId, OrderId, ShowtimeId};
+use crate::ids::PlanId;
+use crate::ids::{OrderId, ShowtimeId};
 use crate::inventory::{Inventory, PlaceState};
 use crate::orders::TicketPlace;
 use crate::plan::{Plan, Seat};
@@ -19,6 +19,7 @@ use crate::prices::check::check as check_prices;
 use crate::prices::places::PricedPlaces;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
+use crate::{blocks, holds, orders};
 
 /// Places of each kind that a refusal names.
 const NAMED_MAX: usize = 100;
@@ -125,7 +126,7 @@ impl Moving {
     /// showtime or plan, or the tiers do not fit the plan.
     pub fn trial(state: &State, showtime: ShowtimeId, details: &ShowtimeDetails) -> Result<Self, Rejection> {
         let of = state.catalogue.showtimes.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
-        let inventory = state.seating.inventories.get(&showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let inventory = state.inventory(showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
         let plan = showtimes::plan_of(state, details, of.organization)?;
         let tiers = check_prices(&details.prices, &plan)?;
         Ok(Self::of(inventory, &plan, (&of.tier_of_category, &tiers)))
@@ -155,7 +156,7 @@ impl Moving {
 }
 
 /// Finds numbers of the old plan in the new one.
-struct Renumbering<'a> {
+pub(crate) struct Renumbering<'a> {
     moving: &'a Moving,
     old: Arc<Plan>,
     new: Arc<Plan>,
@@ -173,7 +174,11 @@ impl Renumbering<'_> {
         self.moving.mapped_area(old).or_else(given_back).unwrap_or(NO_AREA)
     }
 
-    fn plain(&self, seats: &mut [u32], areas: &mut [AreaQuantity]) {
+    pub(crate) fn plan(&self) -> PlanId {
+        self.new.id
+    }
+
+    pub(crate) fn plain(&self, seats: &mut [u32], areas: &mut [AreaQuantity]) {
         for seat in seats.iter_mut() {
             *seat = self.seat(*seat);
         }
@@ -182,7 +187,7 @@ impl Renumbering<'_> {
         }
     }
 
-    fn places(&self, places: &mut PricedPlaces) {
+    pub(crate) fn places(&self, places: &mut PricedPlaces) {
         places.plan = self.new.id;
         places.seats.iter_mut().for_each(|s| s.seat = self.seat(s.seat));
         places.areas.iter_mut().for_each(|a| a.area = self.area(a.area));
@@ -195,25 +200,11 @@ fn tier(of_category: &[Option<u16>], category: Option<u16>) -> Option<u16> {
 
 /// Carries a whole move out: the places, and whoever owns them. Holds and orders that are over keep the plan they were of.
 pub(crate) fn carry_out(state: &mut State, cx: &mut Context, showtime: ShowtimeId, moving: &Moving, fresh: Inventory) {
-    let Some(inventory) = state.seating.inventories.get_mut(&showtime) else { return };
+    let Some(inventory) = state.inventory(showtime) else { return };
     let to = Renumbering { moving, old: inventory.plan().clone(), new: fresh.plan().clone() };
-    inventory.move_to(&mut cx.journal, cx.at.index, fresh, &moving.seats, &moving.areas);
-    let holds: Vec<HoldId> = state.active_holds(showtime).collect();
-    for id in holds {
-        state.seating.holds.update(&mut cx.journal, id, |hold| {
-            to.places(&mut hold.places);
-            if let Some(from) = &mut hold.from_block {
-                to.plain(&mut from.seats, &mut from.areas);
-            }
-        });
-    }
-    let blocks: Vec<BlockId> = state.blocks_of(showtime).map(|b| b.id).collect();
-    for id in blocks {
-        state.seating.blocks.update(&mut cx.journal, id, |block| {
-            block.plan = to.new.id;
-            to.plain(&mut block.seats, &mut block.areas);
-        });
-    }
+    state.inventories.change_plan(cx, showtime, fresh, moving);
+    holds::renumber(state, cx, showtime, &to);
+    blocks::renumber(state, cx, showtime, &to);
     let plan = to.new.id;
     state.waitlists.change_list(&mut cx.journal, showtime, |list| {
         list.plan = plan;
@@ -222,7 +213,7 @@ pub(crate) fn carry_out(state: &mut State, cx: &mut Context, showtime: ShowtimeI
     let owning = state.orders_of_showtime(showtime).filter(|order| order.owns().is_some());
     let orders: Vec<OrderId> = owning.map(|order| order.id).collect();
     for id in orders {
-        state.sales.orders.update(&mut cx.journal, id, |order| {
+        orders::change(state, cx, id, |order, _| {
             for (index, part) in (0_u16..).zip(order.parts.iter_mut()).filter(|(_, p)| p.showtime == showtime) {
                 to.places(&mut part.places);
                 if let Some(from) = &mut part.from_block {
@@ -235,8 +226,6 @@ pub(crate) fn carry_out(state: &mut State, cx: &mut Context, showtime: ShowtimeI
                     }
                 }
             }
-            order.version = cx.at.index;
         });
-        cx.changes.push(Change::OrderChanged(id));
     }
 }

@@ -12,10 +12,12 @@ use crate::command::{CreateShowtime, ShowtimeTimes, UpdateShowtime};
 use crate::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::inventory::PlaceState;
 use crate::letters;
+use crate::letters::showtime::Telling;
 use crate::limits;
 use crate::plan::Plan;
 use crate::prices::check::{check as check_prices, keeps_tiers};
 use crate::prices::{Prices, PricesId};
+use crate::refunds::showtime::Refunding;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::reservations;
 use crate::rounds::timetable;
@@ -84,6 +86,41 @@ fn reprice(state: &mut State, cx: &mut Context, id: ShowtimeId, new: &Arc<Prices
     Ok(())
 }
 
+/// Stores the prices of imported tickets beside the showtime's former prices, numbered from the end, unless they are
+/// there already. Returns them with their number.
+pub(crate) fn keep_imported_prices(
+    state: &mut State,
+    cx: &mut Context,
+    showtime: ShowtimeId,
+    prices: Prices,
+) -> (u32, Arc<Prices>) {
+    let mut id = PricesId { showtime, number: u32::MAX };
+    while let Some(known) = state.catalogue.old_prices.get(&id) {
+        if **known == prices {
+            return (id.number, known.clone());
+        }
+        id.number -= 1;
+    }
+    let prices = Arc::new(prices);
+    state.catalogue.old_prices.insert(&mut cx.journal, id, prices.clone());
+    (id.number, prices)
+}
+
+/// Records how far a showtime's buyers have been told of a change. Staff do not edit this, so the version stays.
+pub(crate) fn set_telling(state: &mut State, cx: &mut Context, id: ShowtimeId, telling: Option<Telling>) {
+    state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| showtime.telling = telling.map(Box::new));
+}
+
+/// Records how far a cancelled showtime has been refunded. Staff do not edit this, so the version stays.
+pub(crate) fn change_refunding(
+    state: &mut State,
+    cx: &mut Context,
+    id: ShowtimeId,
+    with: impl FnOnce(&mut Option<Box<Refunding>>),
+) {
+    state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| with(&mut showtime.refunding));
+}
+
 /// A showtime in the making: details that were checked, on a plan.
 pub(crate) struct Making {
     details: ShowtimeDetails,
@@ -148,7 +185,7 @@ pub(crate) fn insert(
     (id, organization, event): (ShowtimeId, OrganizationId, EventId),
     making: Making,
 ) -> Arc<Showtime> {
-    state.seating.inventories.open(id, &making.plan, cx.at.index);
+    state.inventories.open(id, &making.plan, cx.at.index);
     let offered = making.details.state != ShowtimeState::Draft;
     let showtime = Arc::new(Showtime {
         id,
@@ -196,7 +233,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     if was == ShowtimeState::Cancelled && c.details.state != ShowtimeState::Cancelled {
         return Err(Conflict::ShowtimeCancelled.into());
     }
-    let inventory = state.seating.inventories.get(&c.id).ok_or(Rejection::NotFound(Thing::Showtime))?.clone();
+    let inventory = state.inventory(c.id).ok_or(Rejection::NotFound(Thing::Showtime))?.clone();
     let used = inventory.total().of(PlaceState::Free) != inventory.total().total();
     if used && c.details.state == ShowtimeState::Draft && was != ShowtimeState::Draft {
         return Err(Conflict::ShowtimeInUse.into());
@@ -217,7 +254,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     }
     reprice(state, cx, c.id, &c.details.prices)?;
     if let Some(moving) = moving {
-        let fresh = state.seating.inventories.all_free(c.id, &plan, cx.at.index);
+        let fresh = state.inventories.all_free(c.id, &plan, cx.at.index);
         cx.changes.push(Change::PlanChanged(c.id));
         moving::carry_out(state, cx, c.id, &moving, fresh);
     }
@@ -260,5 +297,14 @@ fn tell(cx: &mut Context, old: &Showtime, new: &ShowtimeDetails, used: bool) {
     let from_ms = old.details.starts_at_ms;
     if from_ms != new.starts_at_ms && (used || old.details.state == ShowtimeState::Postponed) {
         cx.changes.push(Change::ShowtimeMoved { showtime: old.id, from_ms });
+    }
+}
+
+impl State {
+    /// Prices of a showtime by their number: those in force, or what was once.
+    pub fn prices_of(&self, showtime: ShowtimeId, number: u32) -> Option<Arc<Prices>> {
+        let current = self.catalogue.showtimes.get(&showtime).filter(|s| s.prices == number);
+        let current = current.map(|s| s.details.prices.clone());
+        current.or_else(|| self.catalogue.old_prices.get(&PricesId { showtime, number }).cloned())
     }
 }

@@ -7,6 +7,7 @@ use crate::catalogue::views;
 use crate::catalogue::{Venue, VenueDetails};
 use crate::change::{Change, Reply};
 use crate::command::{CreateVenue, DeleteVenue, UpdateVenue};
+use crate::ids::PlanId;
 use crate::ids::{OrganizationId, VenueId};
 use crate::limits;
 use crate::plan::Plan;
@@ -45,7 +46,7 @@ pub(crate) fn find(state: &State, id: VenueId, organization: OrganizationId) -> 
 }
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVenue) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     check(&c.details)?;
@@ -117,4 +118,26 @@ pub(crate) fn take_in(state: &mut State, cx: &mut Context, plan: &Arc<Plan>) {
     let id = plan.id;
     state.catalogue.plans.insert(&mut cx.journal, id, Arc::new(plan));
     cx.changes.push(Change::PlanImported(id));
+}
+
+impl State {
+    /// A venue.
+    pub fn venue(&self, id: VenueId) -> Option<&Arc<Venue>> {
+        self.catalogue.venues.get(&id)
+    }
+
+    /// All venues, the oldest first.
+    pub fn venues(&self) -> impl DoubleEndedIterator<Item = &Arc<Venue>> {
+        self.catalogue.venues.iter().map(|(_, v)| v)
+    }
+
+    /// A seating plan.
+    pub fn plan(&self, id: PlanId) -> Option<&Arc<Plan>> {
+        self.catalogue.plans.get(&id)
+    }
+
+    /// All seating plans, the oldest first.
+    pub fn plans(&self) -> impl DoubleEndedIterator<Item = &Arc<Plan>> {
+        self.catalogue.plans.iter().map(|(_, p)| p)
+    }
 }

@@ -302,7 +302,7 @@ pub enum Command {
     SetWaitlist(SetWaitlist),
     /// Offers somebody seats before it is their turn.
     OfferSeats(OfferSeats),
-    /// Transfers a ticket to somebody else, by whoever it was transferred to. Logged from [`crate::admission::HOLDERS_ACT`] on.
+    /// Transfers a ticket to somebody else, by whoever it was transferred to. Logged from [`crate::rules_version::HOLDER_TRANSFERS`] on.
     TransferHeldTicket(Box<TransferHeldTicket>),
     /// Keeps a draft of an organization's own words for an e-mail.
     SaveTemplate(Box<SaveTemplate>),

@@ -24,7 +24,7 @@ pub enum Pay {
         /// What the provider gave the buyer to pay with.
         token: Option<Box<str>>,
     },
-    /// There is nothing to pay, says the buyer: refused if there is. Logged from [`Self::FREE_SINCE`] on.
+    /// There is nothing to pay, says the buyer: refused if there is. Logged from [`crate::rules_version::FREE_ORDERS`] on.
     Free,
     /// At the box office, in one way or several.
     Desk(Box<Tendering>),
@@ -48,9 +48,6 @@ pub enum PayRest {
 }
 
 impl Pay {
-    /// The rules version that [`Self::Free`] came with.
-    pub const FREE_SINCE: u32 = 2;
-
     /// Whether staff take the money, or give the tickets away.
     pub fn is_at_desk(&self) -> bool {
         matches!(self, Self::Cash | Self::Comp | Self::Desk(_))

@@ -1,14 +1,8 @@
 //! Which rules a command came with: an older program cannot read it, so it is not logged before these are in force.
 
-use crate::admission::HOLDERS_ACT;
-use crate::books;
-use crate::catalogue::{briefings, intervals};
 use crate::command::{Command, Pay};
-use crate::merchants;
-use crate::notices;
-use crate::payments::remote;
-use crate::queues;
-use crate::state::{FIRST_RULES_VERSION, MESSAGES, WAITLISTS};
+use crate::rules_version;
+use crate::rules_version::FIRST_RULES_VERSION;
 
 impl Command {
     /// The rules version that it came with: an older program cannot read it, so it is not logged before these rules are in
@@ -21,7 +15,7 @@ impl Command {
             | Self::ChangeEntry(_)
             | Self::LeaveWaitlist(_)
             | Self::SetWaitlist(_)
-            | Self::OfferSeats(_) => WAITLISTS,
+            | Self::OfferSeats(_) => rules_version::WAITLISTS,
             Self::SaveTemplate(_)
             | Self::UseTemplate(_)
             | Self::ResetTemplate(_)
@@ -46,11 +40,11 @@ impl Command {
             | Self::DeleteShowtime(_)
             | Self::DeletePlan(_)
             | Self::MakeExample(_)
-            | Self::RemoveExample(_) => MESSAGES,
-            Self::SetBriefing(_) => briefings::SINCE,
-            Self::CreateEventWithIntervals(..) | Self::UpdateEventWithIntervals(..) => intervals::SINCE,
-            Self::PlaceOrder(order) if order.pay == Pay::Free => Pay::FREE_SINCE,
-            Self::PlaceOrder(order) if matches!(order.pay, Pay::Desk(_)) => books::SINCE,
+            | Self::RemoveExample(_) => rules_version::MESSAGES,
+            Self::SetBriefing(_) => rules_version::BRIEFINGS,
+            Self::CreateEventWithIntervals(..) | Self::UpdateEventWithIntervals(..) => rules_version::INTERVALS,
+            Self::PlaceOrder(order) if order.pay == Pay::Free => rules_version::FREE_ORDERS,
+            Self::PlaceOrder(order) if matches!(order.pay, Pay::Desk(_)) => rules_version::BOOKS,
             Self::PlaceStaffHold(_)
             | Self::Reserve(_)
             | Self::PayOut(_)
@@ -62,27 +56,27 @@ impl Command {
             | Self::SellGift(_)
             | Self::SetInvoicing(_)
             | Self::IssueInvoice(_)
-            | Self::SetReportSchedule(_) => books::SINCE,
-            Self::PlaceOrder(order) if matches!(order.pay, Pay::Remote { .. }) => remote::SINCE,
+            | Self::SetReportSchedule(_) => rules_version::BOOKS,
+            Self::PlaceOrder(order) if matches!(order.pay, Pay::Remote { .. }) => rules_version::REMOTE_PAYMENTS,
             Self::SetBankAccount(_)
             | Self::ImportCredits(_)
             | Self::RecordCredit(_)
             | Self::DecideCredit(_)
             | Self::SetGiftShop(_)
             | Self::OrderGift(_)
-            | Self::RefundToGift(_) => remote::SINCE,
-            Self::TransferHeldTicket(_) => HOLDERS_ACT,
-            Self::ChangeMerchant(_) | Self::ReportDispute(_) => merchants::SINCE,
+            | Self::RefundToGift(_) => rules_version::REMOTE_PAYMENTS,
+            Self::TransferHeldTicket(_) => rules_version::HOLDER_TRANSFERS,
+            Self::ChangeMerchant(_) | Self::ReportDispute(_) => rules_version::MERCHANTS,
             Self::SetQueue(_)
             | Self::JoinQueue(_)
             | Self::MoveQueue(_)
             | Self::PlaceQueuedHold(_)
-            | Self::AskQueueLink(_) => queues::SINCE,
+            | Self::AskQueueLink(_) => rules_version::QUEUES,
             Self::ChangeWebhook(_)
             | Self::ReportDelivery(_)
             | Self::SetSites(_)
             | Self::ChangeWallet(_)
-            | Self::ChangePass(_) => notices::SINCE,
+            | Self::ChangePass(_) => rules_version::CHANGE_FEED,
             Self::Tick
             | Self::RaiseRulesVersion(_)
             | Self::CreateOrganization(_)

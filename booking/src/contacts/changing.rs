@@ -17,7 +17,7 @@ use crate::text;
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> Result<Reply, Rejection> {
     let organization = match c.id {
         ContactId::Order(id) => {
-            state.sales.orders.get(&id).map(|order| order.organization).ok_or(Rejection::NotFound(Thing::Order))?
+            state.order(id).map(|order| order.organization).ok_or(Rejection::NotFound(Thing::Order))?
         }
         ContactId::Entry(id) => {
             state.waitlists.entry(id).map(|entry| entry.organization).ok_or(Rejection::NotFound(Thing::Entry))?
@@ -26,7 +26,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> 
     if c.organization.is_some_and(|of| of != organization) {
         return Err(Rejection::NotFound(if let ContactId::Order(_) = c.id { Thing::Order } else { Thing::Entry }));
     }
-    let before = state.messages.contacts.get(&c.id).map(|contact| (**contact).clone());
+    let before = state.contacts.all.get(&c.id).map(|contact| (**contact).clone());
     let before = before.unwrap_or(Contact { id: c.id, phone: None, browsers: Vec::new() });
     let mut after = before.clone();
     match &c.change {
@@ -47,10 +47,10 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> 
         return Ok(Reply::Done);
     }
     if after.phone.is_none() && after.browsers.is_empty() {
-        state.messages.contacts.remove(&mut cx.journal, c.id);
+        state.contacts.all.remove(&mut cx.journal, c.id);
     } else {
         let is_new_phone = after.phone != before.phone;
-        state.messages.contacts.insert(&mut cx.journal, c.id, Arc::new(after.clone()));
+        state.contacts.all.insert(&mut cx.journal, c.id, Arc::new(after.clone()));
         if let (ContactId::Order(order), Some(phone), true) = (c.id, &after.phone, is_new_phone) {
             send_tickets(state, cx, order, phone);
         }
@@ -61,7 +61,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> 
 /// Tickets that were issued before there was a number are sent to it, a few times at most: it may be anybody's.
 fn send_tickets(state: &mut State, cx: &mut Context, id: OrderId, phone: &str) {
     let letter = Letter::Tickets(id);
-    let has_tickets = state.sales.orders.get(&id).is_some_and(|order| order.owns() == Some(PlaceState::Sold));
+    let has_tickets = state.order(id).is_some_and(|order| order.owns() == Some(PlaceState::Sold));
     let to = format!("{TO_PHONE}{phone}");
     let sent: Vec<_> = state.mails_of(id).filter(|m| m.letter == letter && m.to.starts_with(TO_PHONE)).collect();
     let is_known = sent.iter().any(|mail| *mail.to == *to);
@@ -90,5 +90,5 @@ fn check_browser(browser: &Subscription) -> Result<(), Rejection> {
 
 /// Forgets a contact with what it was for.
 pub(crate) fn forget(state: &mut State, cx: &mut Context, id: ContactId) {
-    state.messages.contacts.remove(&mut cx.journal, id);
+    state.contacts.all.remove(&mut cx.journal, id);
 }

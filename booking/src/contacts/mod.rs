@@ -12,11 +12,14 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::digest;
 use crate::ids::{EntryId, MailId, OrderId, PushId};
 use crate::letters::Letter;
 use crate::limits;
-use crate::state::{MESSAGES, State};
+use crate::rules_version;
+use crate::state::State;
+use crate::store::digest;
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::waitlist::Told;
 
 pub(crate) mod changing;
@@ -95,6 +98,13 @@ impl Way {
     }
 }
 
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Contacts {
+    all: Table<Contact>,
+}
+
+owner!(Contacts { all: Contact });
+
 /// The phone number that a message goes to.
 pub fn number(address: &str) -> Option<&str> {
     address.strip_prefix(TO_PHONE)
@@ -148,7 +158,7 @@ fn beside(letter: &Letter) -> Option<(ContactId, [bool; 2])> {
 /// Where else a letter goes, for whoever chose that; not where the same waits to be sent already.
 pub(crate) fn also_to(state: &State, letter: &Letter) -> Vec<String> {
     let Some((id, [by_text, by_push])) = beside(letter) else { return Vec::new() };
-    let Some(contact) = state.messages.contacts.get(&id) else { return Vec::new() };
+    let Some(contact) = state.contacts.all.get(&id) else { return Vec::new() };
     let phone = contact.phone.iter().filter(|_| by_text && texts(state, id) < limits::TEXTS_PER_ORDER_MAX);
     let browsers = contact.browsers.iter().filter(|_| by_push);
     let all = phone.map(|phone| format!("{TO_PHONE}{phone}"));
@@ -171,20 +181,20 @@ fn texts(state: &State, id: ContactId) -> usize {
 impl State {
     /// Whether people can be reached besides by e-mail: not while nodes of an earlier version are there.
     pub fn takes_contacts(&self) -> bool {
-        self.follows(MESSAGES)
+        self.follows(rules_version::MESSAGES)
     }
 
     /// How somebody is reached besides by e-mail.
     pub fn contact(&self, id: ContactId) -> Option<&Arc<Contact>> {
-        self.messages.contacts.get(&id)
+        self.contacts.all.get(&id)
     }
 
     /// The browser that a notification goes to, and whose it is; none if it takes none any more.
     pub fn subscription(&self, mail: MailId) -> Option<(ContactId, &Subscription)> {
-        let mail = self.messages.mails.get(&mail)?;
+        let mail = self.mail(mail)?;
         let (id, _) = beside(&mail.letter)?;
         let browser = browser(&mail.to)?;
-        let found = self.messages.contacts.get(&id)?.browsers.iter().find(|one| one.id() == browser)?;
+        let found = self.contacts.all.get(&id)?.browsers.iter().find(|one| one.id() == browser)?;
         Some((id, found))
     }
 }

@@ -22,6 +22,8 @@ use crate::limits;
 use crate::orders::{Order, placing};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
 
 /// What an organization was filled with.
@@ -66,10 +68,17 @@ pub struct Extent {
 impl Example {
     /// Whether an order is for nothing else. One that is stays.
     fn has(&self, state: &State, order: &Order) -> bool {
-        let event = |showtime: ShowtimeId| state.catalogue.showtimes.get(&showtime).map(|showtime| showtime.event);
+        let event = |showtime: ShowtimeId| state.showtime(showtime).map(|showtime| showtime.event);
         order.parts.iter().all(|part| event(part.showtime).is_none_or(|event| self.events.contains(&event)))
     }
 }
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Examples {
+    all: Table<Example>,
+}
+
+owner!(Examples { all: Example });
 
 /// Fills an organization, all or nothing.
 pub(crate) fn make(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeExample) -> Result<Reply, Rejection> {
@@ -87,7 +96,7 @@ pub(crate) fn make(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeEx
     }
     let events = c.events.iter().map(|of| of.event.id).collect();
     let example = Example { organization: c.organization, venue: c.venue.id, events, removing: None };
-    state.tenants.examples.insert(&mut cx.journal, ExampleId(c.organization), example.into());
+    state.examples.all.insert(&mut cx.journal, ExampleId(c.organization), example.into());
     Ok(Reply::Done)
 }
 
@@ -124,7 +133,7 @@ fn fill(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeExample) -> R
 impl State {
     /// The example of an organization, until it is gone.
     pub fn example(&self, organization: OrganizationId) -> Option<&Example> {
-        self.tenants.examples.get(&ExampleId(organization)).map(|example| &**example)
+        self.examples.all.get(&ExampleId(organization)).map(|example| &**example)
     }
 
     /// Whether a showtime belongs to an example. Its orders vanish from the books when it is removed, so neither transfers
@@ -136,7 +145,7 @@ impl State {
 
     /// How much there is of an example.
     pub fn extent_of(&self, example: &Example) -> Extent {
-        let events = example.events.iter().filter(|event| self.catalogue.events.contains(event));
+        let events = example.events.iter().filter(|event| self.event(**event).is_some());
         events.fold(Extent::default(), |sum, event| {
             let showtimes = self.showtimes_of(*event);
             showtimes.fold(Extent { events: sum.events + 1, ..sum }, |sum, showtime| Extent {
@@ -151,7 +160,7 @@ impl State {
     /// Events that play in the example's venue and are none of its own: they stay, and the venue with them.
     pub fn guests_of(&self, example: &Example) -> Vec<EventId> {
         let all = self.showtimes_by_start(Some(example.organization), (0, ShowtimeId(0)), u64::MAX);
-        let is_there = |plan| self.catalogue.plans.get(&plan).is_some_and(|plan| plan.venue == example.venue);
+        let is_there = |plan| self.plan(plan).is_some_and(|plan| plan.venue == example.venue);
         let guests = all.filter(|of| !example.events.contains(&of.event) && is_there(of.details.plan));
         let mut guests: Vec<EventId> = guests.map(|showtime| showtime.event).collect();
         guests.sort_unstable();

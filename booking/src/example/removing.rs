@@ -10,13 +10,11 @@ use crate::books::ledger;
 use crate::catalogue::{EventDetails, EventState, Showtime, deleting, events, venues};
 use crate::change::{Change, Reply};
 use crate::command::{Actor, DeleteEvent, DeleteVenue, RemoveExample, UpdateEvent};
-use crate::contacts::{ContactId, changing as contacts};
 use crate::example::{Example, ExampleId, Removing};
 use crate::holds::{self, HoldState};
 use crate::ids::{EntryId, HoldId, MailId, RefundId};
 use crate::inventory::PlaceState;
 use crate::limits;
-use crate::merchants;
 use crate::orders::tickets::nth;
 use crate::orders::{Order, Ticket, owning};
 use crate::payments::{Input, OnlineState, reports};
@@ -25,6 +23,7 @@ use crate::refunds::{self, RefundState};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::waitlist::{EntryState, joining};
+use crate::{letters, orders};
 
 /// What staff read at the provider and in the outbox.
 const WHY: &str = "the example is removed";
@@ -37,39 +36,36 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &Remov
         return Ok(Reply::Done);
     }
     for id in &example.events {
-        let Some(event) = state.catalogue.events.get(id).cloned() else { continue };
+        let Some(event) = state.event(*id).cloned() else { continue };
         let details = EventDetails { state: EventState::Archived, ..event.details.clone() };
         let update = UpdateEvent { organization: c.organization, id: *id, expected: event.version, details };
         // It is taken out whether that is refused or not.
         drop(events::update(state, cx, &update));
     }
     let removing = Removing { by: actor, next_ms: cx.now_ms };
-    state
-        .tenants
-        .examples
-        .update(&mut cx.journal, ExampleId(c.organization), |example| example.removing = Some(removing));
+    state.examples.all.update(&mut cx.journal, ExampleId(c.organization), |example| example.removing = Some(removing));
     Ok(Reply::Done)
 }
 
 /// When the removal of an example goes on, in ms.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
-    state.tenants.examples.iter().filter_map(|(_, example)| example.removing).map(|removing| removing.next_ms).min()
+    state.examples.all.iter().filter_map(|(_, example)| example.removing).map(|removing| removing.next_ms).min()
 }
 
 /// Goes on with one that is due.
 pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
     let due = |example: &Example| example.removing.filter(|removing| removing.next_ms <= cx.now_ms);
-    let next = state.tenants.examples.iter().find_map(|(id, example)| Some((*id, example.clone(), due(example)?)));
+    let next = state.examples.all.iter().find_map(|(id, example)| Some((*id, example.clone(), due(example)?)));
     let Some((id, example, Removing { by, .. })) = next else { return };
     let mut sweep = Sweep { example: &example, by, left: limits::EXAMPLE_REMOVED_PER_TICK_MAX, done: 0, waits: false };
     if sweep.run(state, cx) {
-        state.tenants.examples.remove(&mut cx.journal, id);
+        state.examples.all.remove(&mut cx.journal, id);
         return;
     }
     // If all that it came across waits, there is no use in going on at once.
     let pause_ms = if sweep.left == 0 && sweep.done > 0 { 0 } else { limits::EXAMPLE_LOOKED_AT_EACH_MS };
     let removing = Removing { by, next_ms: cx.now_ms + pause_ms };
-    state.tenants.examples.update(&mut cx.journal, id, |example| example.removing = Some(removing));
+    state.examples.all.update(&mut cx.journal, id, |example| example.removing = Some(removing));
 }
 
 /// Clears a showtime of an example, so that it can be removed by itself; of another nothing is done. Refused if that is too much
@@ -119,7 +115,7 @@ impl Sweep<'_> {
                     self.done += 1;
                 }
             }
-            if state.catalogue.events.contains(id) && state.showtimes_of(*id).next().is_none() {
+            if state.event(*id).is_some() && state.showtimes_of(*id).next().is_none() {
                 drop(events::delete(state, cx, &DeleteEvent { organization, id: *id }));
             }
         }
@@ -127,7 +123,7 @@ impl Sweep<'_> {
             return false;
         }
         let venue = self.example.venue;
-        let plans = state.catalogue.plans.iter().map(|(_, plan)| plan).filter(|plan| plan.venue == venue);
+        let plans = state.plans().filter(|plan| plan.venue == venue);
         let unused: Vec<Arc<Plan>> = plans.filter(|plan| deleting::is_unused(state, plan)).cloned().collect();
         for plan in &unused {
             deleting::take_plan_out(state, cx, plan);
@@ -217,11 +213,9 @@ fn forget(state: &mut State, cx: &mut Context, order: &Arc<Order>) {
     }
     let mails: Vec<MailId> = state.mails_of(order.id).map(|mail| mail.id).collect();
     for mail in mails {
-        state.messages.mails.remove(&mut cx.journal, mail);
+        letters::remove(state, cx, mail);
     }
-    contacts::forget(state, cx, ContactId::Order(order.id));
+
     ledger::forget(state, cx, order.id);
-    merchants::forget(state, cx, order.id);
-    state.sales.imports.remove(&mut cx.journal, order.id);
-    state.sales.orders.remove(&mut cx.journal, order.id);
+    orders::remove(state, cx, order.id);
 }

@@ -43,14 +43,14 @@ impl Default for Focus {
 pub struct LookId(pub ImageId);
 
 pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetImageLook) -> Result<Reply, Rejection> {
-    let image = state.catalogue.images.get(&c.id).filter(|image| image.organization == c.organization);
+    let image = state.images.all.get(&c.id).filter(|image| image.organization == c.organization);
     image.ok_or(Rejection::NotFound(Thing::Image))?;
     if c.look.focus.x > 100 || c.look.focus.y > 100 {
         return Err(Violation::FocusOutside.into());
     }
     // What a node finds by itself never takes the place of what somebody chose meanwhile.
-    if actor != Actor::Node || !state.catalogue.image_looks.contains(&LookId(c.id)) {
-        state.catalogue.image_looks.insert(&mut cx.journal, LookId(c.id), Arc::new(c.look));
+    if actor != Actor::Node || !state.images.looks.contains(&LookId(c.id)) {
+        state.images.looks.insert(&mut cx.journal, LookId(c.id), Arc::new(c.look));
     }
     Ok(Reply::Done)
 }
@@ -58,6 +58,6 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetImag
 impl State {
     /// How pages show a picture; none if nobody has looked at its colours.
     pub fn image_look(&self, id: ImageId) -> Option<&ImageLook> {
-        self.catalogue.image_looks.get(&LookId(id)).map(|look| &**look)
+        self.images.looks.get(&LookId(id)).map(|look| &**look)
     }
 }

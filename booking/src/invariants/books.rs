@@ -2,18 +2,24 @@
 
 use std::collections::BTreeMap;
 
+use crate::bank::credits::Credit;
+use crate::books::gifts::Gift;
 use crate::books::ledger::{Matter, Posting};
 use crate::books::tenders::Method;
+use crate::books::tills::Till;
 use crate::holds::HoldState;
 use crate::ids::{OrganizationId, TillId};
 use crate::orders::Order;
+use crate::organizations::Organization;
 use crate::refunds::RefundState;
+use crate::reservations::Reservation;
 use crate::state::State;
+use crate::store::table::Stored;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     let mut cash: BTreeMap<TillId, i64> = BTreeMap::new();
-    for (id, posting) in state.books.ledger.iter() {
+    for (id, posting) in Posting::scan(state) {
         if !balances(state, posting) {
             broken.push(format!("a posting does not balance: {id:?} {posting:?}"));
         }
@@ -21,38 +27,38 @@ pub(super) fn check(state: &State) -> Vec<String> {
             *cash.entry(till).or_default() += posting.by_method(Method::Cash);
         }
     }
-    for (id, order) in state.sales.orders.iter().filter(|_| state.books_since().is_some()) {
+    for (id, order) in Order::scan(state).filter(|_| state.books_since().is_some()) {
         if !is_posted(state, order) {
             broken.push(format!("the ledger does not say what {id} says: {order:?}"));
         }
     }
-    for (id, till) in state.books.tills.iter().filter(|(_, till)| till.closing.is_none()) {
-        if till.expected_cash() != till.float + cash.get(id).copied().unwrap_or(0) {
+    for (id, till) in Till::scan(state).filter(|(_, till)| till.closing.is_none()) {
+        if till.expected_cash() != till.float + cash.get(&id).copied().unwrap_or(0) {
             broken.push(format!("the cash of {id} is not that of its postings"));
         }
     }
-    for (id, gift) in state.books.gifts.iter() {
-        let tenders = state.postings_of_gift(*id).flat_map(|(_, posting)| &posting.tenders);
-        let spent: i64 = tenders.filter(|tender| tender.gift == Some(*id)).map(|tender| tender.amount).sum();
+    for (id, gift) in Gift::scan(state) {
+        let tenders = state.postings_of_gift(id).flat_map(|(_, posting)| &posting.tenders);
+        let spent: i64 = tenders.filter(|tender| tender.gift == Some(id)).map(|tender| tender.amount).sum();
         if gift.balance != -spent {
             broken.push(format!("the balance of {id} is not that of its postings"));
         }
-        if state.reserved(*id) > gift.balance.max(0) {
+        if state.reserved(id) > gift.balance.max(0) {
             broken.push(format!("unpaid orders wait for more of {id} than is left on it"));
         }
     }
     // All that is owed is owed for a refund, or to somebody whose transfer has paid for nothing.
-    let owed: i64 = state.books.ledger.iter().map(|(_, posting)| posting.owed).sum();
-    let rests: i64 = state.bank.credits.iter().map(|(_, credit)| credit.rest).sum();
-    let refunds: i64 = state.sales.orders.iter().map(|(_, order)| open_refunds(state, order)).sum();
+    let owed: i64 = Posting::scan(state).map(|(_, posting)| posting.owed).sum();
+    let rests: i64 = Credit::scan(state).map(|(_, credit)| credit.rest).sum();
+    let refunds: i64 = Order::scan(state).map(|(_, order)| open_refunds(state, order)).sum();
     if state.books_since().is_some() && owed != rests + refunds {
         broken.push(format!("the ledger owes {owed}, credits have {rests} left, and refunds {refunds}"));
     }
-    for (id, _) in state.tenants.organizations.iter().filter(|(id, _)| !is_numbered(state, **id)) {
+    for (id, _) in Organization::scan(state).filter(|(id, _)| !is_numbered(state, *id)) {
         broken.push(format!("the closings or invoices of {id} have a gap in their numbers"));
     }
-    for (id, _) in state.seating.reservations.iter() {
-        if state.hold(*id).is_none_or(|hold| hold.state != HoldState::Active) {
+    for (id, _) in Reservation::scan(state) {
+        if state.hold(id).is_none_or(|hold| hold.state != HoldState::Active) {
             broken.push(format!("{id} is reserved and not active"));
         }
     }

@@ -1,14 +1,16 @@
 //! Contacts: each is for something that is there, and reaches somebody.
 
+use crate::contacts::Contact;
 use crate::contacts::ContactId;
 use crate::state::State;
+use crate::store::table::Stored;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, contact) in state.messages.contacts.iter() {
+    for (id, contact) in Contact::scan(state) {
         let is_there = match id {
-            ContactId::Order(order) => state.sales.orders.contains(order),
-            ContactId::Entry(entry) => state.waitlists.entry(*entry).is_some(),
+            ContactId::Order(order) => state.order(order).is_some(),
+            ContactId::Entry(entry) => state.waitlists.entry(entry).is_some(),
         };
         if !is_there {
             broken.push(format!("the contact of {id:?} is for nothing"));

@@ -1,18 +1,24 @@
 //! Extra dates: nobody who was in line is passed over while there are seats for them, and nobody has their turn twice; and no notes
 //! and no pictures outlive their venue. An example is its organization's.
 
+use crate::catalogue::notes::VenueNotes;
+use crate::catalogue::views::VenueViews;
+use crate::example::Example;
 use crate::ids::OrganizationId;
 use crate::state::State;
+use crate::store::table::Stored;
+use crate::waitlist::extra::ExtraDate;
+use crate::waitlist::extra::Invited;
 use crate::waitlist::inviting;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, date) in state.extra_dates.dates.iter() {
+    for (id, date) in ExtraDate::scan(state) {
         if let Some(entry) = inviting::forgotten(state, date) {
             broken.push(format!("{entry} was not invited to {} beside free seats that it could have", id.to));
         }
     }
-    for (id, invited) in state.extra_dates.invited.iter() {
+    for (id, invited) in Invited::scan(state) {
         if state.waitlists.entry(id.entry).is_none() {
             broken.push(format!("{} was invited to {} and is on no waitlist", id.entry, id.to));
         }
@@ -21,24 +27,20 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{} was invited to {} and has an offer elsewhere", id.entry, id.to));
         }
     }
-    for (id, _) in state.catalogue.venue_notes.iter() {
-        if state.catalogue.venues.get(&id.0).is_none() {
+    for (id, _) in VenueNotes::scan(state) {
+        if state.venue(id.0).is_none() {
             broken.push(format!("there are notes about {}, which is missing", id.0));
         }
     }
-    for (id, _) in state.catalogue.venue_views.iter() {
-        if state.catalogue.venues.get(&id.0).is_none() {
+    for (id, _) in VenueViews::scan(state) {
+        if state.venue(id.0).is_none() {
             broken.push(format!("there are views in {}, which is missing", id.0));
         }
     }
-    for (id, example) in state.tenants.examples.iter() {
+    for (id, example) in Example::scan(state) {
         let is_mine = |of: &OrganizationId| *of == id.0;
-        let events = example
-            .events
-            .iter()
-            .filter_map(|event| state.catalogue.events.get(event))
-            .map(|event| &event.organization);
-        let venue = state.catalogue.venues.get(&example.venue).map(|venue| &venue.organization);
+        let events = example.events.iter().filter_map(|event| state.event(*event)).map(|event| &event.organization);
+        let venue = state.venue(example.venue).map(|venue| &venue.organization);
         if example.organization != id.0 || !events.chain(venue).all(is_mine) {
             broken.push(format!("the example of {} is made of what others have", id.0));
         }

@@ -1,23 +1,25 @@
 //! Signing keys, clients, grants: nothing outlives what it rests on.
 
+use crate::issuer::Client;
+use crate::issuer::Grant;
+use crate::issuer::SigningKey;
 use crate::limits;
 use crate::state::State;
+use crate::store::table::Stored;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     let lasting = state.signing_keys().filter(|key| key.ends_at_ms.is_none()).count();
-    let keys = state.issuer.signing_keys.len();
+    let keys = SigningKey::scan(state).count();
     if keys > limits::SIGNING_KEYS_MAX || (keys > 0 && lasting != 1) {
         broken.push(format!("{keys} signing keys, {lasting} of them without an end"));
     }
-    for (id, _) in
-        state.issuer.clients.iter().filter(|(_, client)| !state.tenants.organizations.contains(&client.organization))
-    {
+    for (id, _) in Client::scan(state).filter(|(_, client)| state.organization(client.organization).is_none()) {
         broken.push(format!("{id} is nobody's"));
     }
-    for (id, grant) in state.issuer.grants.iter() {
-        let session = state.accounts.sessions.get(&grant.session);
-        if !state.issuer.clients.contains(&grant.client) || session.map(|s| s.user) != Some(grant.user) {
+    for (id, grant) in Grant::scan(state) {
+        let session = state.session(grant.session);
+        if state.client(grant.client).is_none() || session.map(|s| s.user) != Some(grant.user) {
             broken.push(format!("{id} outlives its session or client"));
         }
         if state.grants_of_session(grant.session).count() > limits::GRANTS_PER_SESSION_MAX {

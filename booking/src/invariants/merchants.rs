@@ -1,25 +1,29 @@
 //! Merchants: ties and disputes belong to online orders of the same organization, and a mode has one current account.
 
 use crate::ids::{OrderId, OrganizationId};
+use crate::merchants::Merchant;
 use crate::merchants::Mode;
+use crate::merchants::Payee;
+use crate::merchants::disputes::Disputes;
 use crate::state::State;
+use crate::store::table::Stored;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     let is_online = |organization: OrganizationId, order: OrderId| {
         state.order(order).is_some_and(|order| order.organization == organization && order.online().is_some())
     };
-    for (order, payee) in state.merchants.payees.iter() {
-        if !is_online(payee.0.organization, *order) || state.merchant_account(payee.0).is_none() {
+    for (order, payee) in Payee::scan(state) {
+        if !is_online(payee.0.organization, order) || state.merchant_account(payee.0).is_none() {
             broken.push(format!("{order} is tied to an account that it cannot be paid to"));
         }
     }
-    for ((organization, order), _) in state.merchants.disputes.iter() {
-        if !is_online(*organization, *order) {
+    for ((organization, order), _) in Disputes::scan(state) {
+        if !is_online(organization, order) {
             broken.push(format!("{order} has disputes but no online payment"));
         }
     }
-    for (organization, merchant) in state.merchants.all.iter() {
+    for (organization, merchant) in Merchant::scan(state) {
         for mode in [Mode::Test, Mode::Live] {
             let of_mode = || merchant.accounts.iter().filter(|account| account.mode == mode);
             let is_needed = of_mode().count() > 0 || merchant.selling == Some(mode);

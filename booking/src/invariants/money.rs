@@ -5,12 +5,14 @@ use crate::orders::{Order, OrderState, TicketState};
 use crate::payments::OnlineState;
 use crate::refunds::RefundState;
 use crate::state::State;
+use crate::store::table::Stored;
 use crate::tasks::Duty;
+use crate::tasks::Task;
 
 /// Names each rule that is broken.
 pub(crate) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, order) in state.sales.orders.iter() {
+    for (id, order) in Order::scan(state) {
         let mut wrong: Vec<&str> = Vec::new();
         wrong.extend(tickets(state, order));
         wrong.extend(sums(order));
@@ -18,9 +20,9 @@ pub(crate) fn check(state: &State) -> Vec<String> {
         wrong.extend(duties(state, order));
         broken.extend(wrong.into_iter().map(|what| format!("{id}: {what}: {order:?}")));
     }
-    let wanted: usize = state.sales.orders.iter().map(|(_, order)| tasks_of(order).count()).sum();
-    if wanted != state.tasks.len() {
-        broken.push(format!("orders ask for {wanted} tasks, the outbox has {}", state.tasks.len()));
+    let wanted: usize = Order::scan(state).map(|(_, order)| tasks_of(order).count()).sum();
+    if wanted != Task::scan(state).count() {
+        broken.push(format!("orders ask for {wanted} tasks, the outbox has {}", Task::scan(state).count()));
     }
     broken
 }
@@ -104,7 +106,7 @@ fn tasks_of(order: &Order) -> impl Iterator<Item = (crate::ids::TaskId, Duty)> {
 
 fn duties(state: &State, order: &Order) -> Option<&'static str> {
     let there = tasks_of(order).all(|(id, duty)| {
-        state.tasks.get(&id).is_some_and(|t| (t.order, t.organization, t.duty) == (order.id, order.organization, duty))
+        state.task(id).is_some_and(|t| (t.order, t.organization, t.duty) == (order.id, order.organization, duty))
     });
     let none = order.online().is_none_or(|o| {
         let asks = !matches!(o.state(), OnlineState::Awaiting | OnlineState::Captured | OnlineState::Voided);
@@ -114,7 +116,7 @@ fn duties(state: &State, order: &Order) -> Option<&'static str> {
         RefundState::Pending | RefundState::Sent => r.task.is_some(),
         // What went twice waits for staff.
         RefundState::Done => r.task.is_none_or(|id| {
-            state.tasks.get(&id).is_some_and(|task| task.trouble.as_ref().is_some_and(|trouble| trouble.for_good))
+            state.task(id).is_some_and(|task| task.trouble.as_ref().is_some_and(|trouble| trouble.for_good))
         }),
         RefundState::Failed => true,
         RefundState::Due => r.task.is_none() && order.online().is_none() && r.amount > 0,

@@ -1,14 +1,18 @@
 //! The change feed is in order and free of personal data, and every delivery has its notice.
 
+use crate::notices::Notice;
+use crate::notices::updated::Updated;
 use crate::notices::{Object, personal};
 use crate::state::State;
+use crate::store::table::Stored;
+use crate::webhooks::deliveries::Delivery;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    if !state.notices.all.iter().map(|(id, _)| id.point()).is_sorted_by(|a, b| a < b) {
+    if !Notice::scan(state).map(|(id, _)| id.point()).is_sorted_by(|a, b| a < b) {
         broken.push("the points of notices are out of order".to_owned());
     }
-    for (id, notice) in state.notices.all.iter() {
+    for (id, notice) in Notice::scan(state) {
         let is_personal = match &notice.object {
             Object::Order(order) => **order != personal::order_without(order),
             Object::Ticket(of) => of.ticket != personal::ticket_without(&of.ticket),
@@ -27,14 +31,14 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{id} has personal data"));
         }
     }
-    for (id, delivery) in state.webhooks.deliveries.iter() {
+    for (id, delivery) in Delivery::scan(state) {
         let organization = state.webhook(id.webhook).map(|webhook| webhook.organization);
         let notice = state.notice(id.notice).filter(|notice| organization.is_none_or(|of| of == notice.organization));
         if notice.is_none_or(|notice| notice.object.subject() != delivery.subject) {
             broken.push(format!("the delivery of {} to {} has no notice of that organization", id.notice, id.webhook));
         }
     }
-    for (id, _) in state.notices.updated.iter().filter(|(id, _)| state.order(**id).is_none()) {
+    for (id, _) in Updated::scan(state).filter(|(id, _)| state.order(*id).is_none()) {
         broken.push(format!("{id} is gone, but its last change is still known"));
     }
     broken

@@ -3,17 +3,19 @@
 use std::collections::BTreeSet;
 
 use crate::holds::HoldState;
-use crate::queues::Line;
+use crate::queues::{Arrivals, Claim, Line, Retired, Wave};
+use crate::store::table::Stored;
+
 use crate::state::State;
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    let queues = &state.queues;
+
     for (id, queue) in state.queues() {
         if state.showtime(id).is_none() {
             broken.push(format!("{id} has a queue and is not there"));
         }
-        let arrivals = queues.arrivals.range((queue.serial, 0)..=(queue.serial, u32::MAX));
+        let arrivals = Arrivals::scan(state).filter(|((serial, _), _)| *serial == queue.serial);
         let numbers: Vec<_> = arrivals.flat_map(|(_, arrivals)| &arrivals.0).map(|person| person.number).collect();
         for line in Line::ALL {
             let progress = queue.line(line);
@@ -28,25 +30,25 @@ pub(super) fn check(state: &State) -> Vec<String> {
             if progress.admitted > most || progress.drawn > most {
                 broken.push(format!("{id} has drawn or admitted people who are not there: {progress:?}"));
             }
-            let waves = queues.waves.range((queue.serial, line, 0)..=(queue.serial, line, u32::MAX));
+            let waves = Wave::scan(state).filter(|((serial, of, _), _)| (*serial, *of) == (queue.serial, line));
             let mut next = None;
             for ((.., first), wave) in waves {
-                if next.replace(wave.last + 1).is_some_and(|next| next != *first) || wave.last > progress.admitted {
+                if next.replace(wave.last + 1).is_some_and(|next| next != first) || wave.last > progress.admitted {
                     broken.push(format!("the waves of {id} skip somebody, or admit somebody twice"));
                 }
             }
         }
     }
     let current = state.queues().map(|(_, queue)| queue.serial);
-    let known: BTreeSet<u64> = current.chain(queues.retired.iter().map(|(serial, _)| *serial)).collect();
-    let mut used = (queues.arrivals.iter().map(|((serial, _), _)| *serial))
-        .chain(queues.waves.iter().map(|((serial, ..), _)| *serial))
-        .chain(queues.claims.iter().map(|(_, claim)| claim.serial));
+    let known: BTreeSet<u64> = current.chain(Retired::scan(state).map(|(serial, _)| serial)).collect();
+    let mut used = (Arrivals::scan(state).map(|((serial, _), _)| serial))
+        .chain(Wave::scan(state).map(|((serial, ..), _)| serial))
+        .chain(Claim::scan(state).map(|(_, claim)| claim.serial));
     if used.any(|serial| !known.contains(&serial)) {
         broken.push("some people belong to no queue and will never be forgotten".to_owned());
     }
-    for (id, claim) in queues.claims.iter().filter(|(_, claim)| !claim.is_ordered) {
-        if state.hold(*id).is_none_or(|hold| hold.state != HoldState::Active || hold.places.count() != claim.places) {
+    for (id, claim) in Claim::scan(state).filter(|(_, claim)| !claim.is_ordered) {
+        if state.hold(id).is_none_or(|hold| hold.state != HoldState::Active || hold.places.count() != claim.places) {
             broken.push(format!("{id} counts against a turn, but does not hold those places"));
         }
     }

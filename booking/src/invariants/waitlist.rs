@@ -2,13 +2,16 @@
 
 use crate::holds::HoldState;
 use crate::state::State;
+use crate::store::table::Stored;
+use crate::waitlist::Entry;
+use crate::waitlist::Waitlist;
 use crate::waitlist::{EntryState, sharing};
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
-    for (id, entry) in state.waitlists.entries.iter() {
+    for (id, entry) in Entry::scan(state) {
         let offer = if let EntryState::Offered(hold) = entry.state { Some(hold) } else { None };
-        let hold = offer.and_then(|hold| state.seating.holds.get(&hold)).filter(|hold| hold.state == HoldState::Active);
+        let hold = offer.and_then(|hold| state.hold(hold)).filter(|hold| hold.state == HoldState::Active);
         let right = hold.is_some_and(|h| h.showtime == entry.showtime && h.places.count() == entry.wishes.quantity);
         if offer.is_some() && !right {
             broken.push(format!("{id} is offered what is not held for it"));
@@ -17,7 +20,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{id} is on no list"));
         }
     }
-    for (_, list) in state.waitlists.lists.iter() {
+    for (_, list) in Waitlist::scan(state) {
         let kept = !list.seats.is_empty() || !list.areas.is_empty();
         if kept && list.sharing.is_none() && list.party.is_none() {
             broken.push(format!("the waitlist of {} keeps seats back for nobody", list.showtime));

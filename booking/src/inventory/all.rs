@@ -2,12 +2,18 @@
 
 use std::sync::Arc;
 
-use crate::chunks::ChunkMap;
+use crate::catalogue::moving::Moving;
+use crate::change::Change;
+use crate::command::AreaQuantity;
 use crate::ids::{PlanId, ShowtimeId};
 use crate::inventory::{AreaCounts, Inventory};
+use crate::inventory::{Cell, PlaceState};
 use crate::plan::Plan;
-use crate::stored::Loading;
-use crate::table::{Journal, Owner};
+use crate::state::{Context, State};
+use crate::store::chunks::ChunkMap;
+use crate::store::loader::Loading;
+use crate::store::table::{Journal, Owner};
+use crate::waitlist::{inviting, sharing};
 
 /// See the module's page.
 #[derive(Debug, Clone, Default)]
@@ -22,7 +28,7 @@ impl Inventories {
         self.all.get(showtime)
     }
 
-    pub(crate) fn get_mut(&mut self, showtime: &ShowtimeId) -> Option<&mut Inventory> {
+    fn get_mut(&mut self, showtime: &ShowtimeId) -> Option<&mut Inventory> {
         self.all.get_mut(showtime).map(Arc::make_mut)
     }
 
@@ -54,6 +60,13 @@ impl Inventories {
     pub(crate) fn close(&mut self, journal: &mut Journal, showtime: ShowtimeId) {
         if let Some(inventory) = self.all.remove(&showtime) {
             inventory.take_out(journal);
+        }
+    }
+
+    /// Moves a showtime's places to another plan. `fresh` has that plan's places, all free.
+    pub(crate) fn change_plan(&mut self, cx: &mut Context, showtime: ShowtimeId, fresh: Inventory, moving: &Moving) {
+        if let Some(inventory) = self.get_mut(&showtime) {
+            inventory.move_to(&mut cx.journal, cx.at.index, fresh, &moving.seats, &moving.areas);
         }
     }
 
@@ -91,12 +104,10 @@ impl Owner<Vec<u64>> for Inventories {
         self.get(&showtime)?.cells_record(chunk)
     }
 
-    fn each(&self, each: &mut dyn FnMut((ShowtimeId, u32), &Arc<Vec<u64>>)) {
-        for (id, inventory) in self.iter() {
-            for chunk in 0..inventory.chunks() {
-                inventory.cells_record(chunk).into_iter().for_each(|cells| each((*id, chunk), cells));
-            }
-        }
+    fn scan(&self) -> impl Iterator<Item = ((ShowtimeId, u32), &Arc<Vec<u64>>)> {
+        self.iter().flat_map(|(id, inventory)| {
+            (0..inventory.chunks()).filter_map(|chunk| Some(((*id, chunk), inventory.cells_record(chunk)?)))
+        })
     }
 
     fn load(&mut self, loading: &mut Loading, (showtime, chunk): (ShowtimeId, u32), cells: Arc<Vec<u64>>) {
@@ -115,10 +126,8 @@ impl Owner<Vec<AreaCounts>> for Inventories {
         self.get(&showtime)?.areas_record()
     }
 
-    fn each(&self, each: &mut dyn FnMut(ShowtimeId, &Arc<Vec<AreaCounts>>)) {
-        for (id, inventory) in self.iter() {
-            inventory.areas_record().into_iter().for_each(|areas| each(*id, areas));
-        }
+    fn scan(&self) -> impl Iterator<Item = (ShowtimeId, &Arc<Vec<AreaCounts>>)> {
+        self.iter().filter_map(|(id, inventory)| Some((*id, inventory.areas_record()?)))
     }
 
     fn load(&mut self, loading: &mut Loading, showtime: ShowtimeId, areas: Arc<Vec<AreaCounts>>) {
@@ -128,5 +137,47 @@ impl Owner<Vec<AreaCounts>> for Inventories {
     /// See above.
     fn agrees(&self) -> bool {
         true
+    }
+}
+
+impl State {
+    /// The places of a showtime.
+    pub fn inventory(&self, id: ShowtimeId) -> Option<&Arc<Inventory>> {
+        self.inventories.get(&id)
+    }
+
+    /// Moves places of one owner from one state to another and says so. The caller has checked that they are in it. What is free
+    /// then is shared out among those who wait for it before the command ends.
+    pub(crate) fn move_places(
+        &mut self,
+        cx: &mut Context,
+        showtime: ShowtimeId,
+        owner: u64,
+        (seats, areas): (impl Iterator<Item = u32> + Clone, impl Iterator<Item = AreaQuantity>),
+        (from, to): (PlaceState, PlaceState),
+    ) {
+        let Some(inventory) = self.inventories.get_mut(&showtime) else { return };
+        for seat in seats.clone() {
+            inventory.set_seat(&mut cx.journal, cx.at.index, seat, Cell::new(to, owner));
+        }
+        let mut came_back = Vec::new();
+        for AreaQuantity { area, quantity } in areas {
+            if to == PlaceState::Free {
+                came_back.push(AreaQuantity { area, quantity });
+            }
+            inventory.move_area(&mut cx.journal, cx.at.index, (area, quantity), from, to);
+            let free = inventory.area(area).map_or(0, |a| a.free);
+            cx.changes.push(Change::AreaChanged { showtime, area, free });
+        }
+        let seats: Vec<_> = seats.map(|seat| (seat, to)).collect();
+        if to == PlaceState::Free && self.waitlists.waiting_count(showtime) > 0 {
+            sharing::came_back(self, cx, showtime, (seats.iter().map(|(seat, _)| *seat), came_back));
+        }
+        if to == PlaceState::Free {
+            inviting::look_again_to(self, cx, showtime);
+        }
+        if !seats.is_empty() {
+            cx.changes.push(Change::SeatsChanged { showtime, seats });
+        }
     }
 }

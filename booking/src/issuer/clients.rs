@@ -3,18 +3,18 @@
 use std::sync::Arc;
 
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{CreateClient, DeleteClient, UpdateClient};
 use crate::ids::{ClientId, GrantId, OrganizationId};
 use crate::issuer::{Client, ClientDetails, grants};
 use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     if state.issuer.clients.contains(&c.id) {

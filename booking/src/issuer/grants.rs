@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{Authorize, EndGrant, RedeemCode, RefreshGrant};
 use crate::ids::{ClientId, GrantId, SessionId};
 use crate::issuer::{Grant, Granted, Stage};
 use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 
 pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> Result<Reply, Rejection> {
     let client = state.issuer.clients.get(&c.client).ok_or(Rejection::NotFound(Thing::Client))?;
@@ -20,7 +20,7 @@ pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> R
             Violation::ScopeNotAllowed { client: client.details.name.clone(), scope: granted.name().into() }.into()
         );
     }
-    let session = state.accounts.sessions.get(&c.session).ok_or(Rejection::NotFound(Thing::Session))?;
+    let session = state.session(c.session).ok_or(Rejection::NotFound(Thing::Session))?;
     if session.ends_at_ms <= cx.now_ms {
         return Err(Rejection::NotFound(Thing::Session));
     }

@@ -15,6 +15,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::ids::{ClientId, GrantId, OrganizationId, SessionId, SigningKeyId, UserId};
 use crate::keys::Scope;
+use crate::store::table::Table;
+use crate::store::table::owner;
 
 pub(crate) mod clients;
 pub(crate) mod grants;
@@ -147,3 +149,12 @@ pub struct Grant {
     /// Given at, in ms.
     pub given_at_ms: u64,
 }
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Issuer {
+    signing_keys: Table<SigningKey>,
+    clients: clients::Clients,
+    grants: grants::Grants,
+}
+
+owner!(Issuer { signing_keys: SigningKey, clients: Client, grants: Grant });

@@ -39,16 +39,16 @@ pub struct Unsubscribed {
 
 /// Unsubscribes somebody, or subscribes them again. Saying so twice changes nothing.
 pub(crate) fn subscribe(state: &mut State, cx: &mut Context, c: &Subscribe) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.id.organization) {
+    if state.organization(c.id.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     if c.subscribed {
-        state.messages.unsubscribed.remove(&mut cx.journal, c.id);
-    } else if !state.messages.unsubscribed.contains(&c.id) {
-        if state.messages.unsubscribed.len() >= limits::UNSUBSCRIBED_MAX {
+        state.letters.unsubscribed.remove(&mut cx.journal, c.id);
+    } else if !state.letters.unsubscribed.contains(&c.id) {
+        if state.letters.unsubscribed.len() >= limits::UNSUBSCRIBED_MAX {
             return Err(Conflict::TooManyUnsubscribed.into());
         }
-        state.messages.unsubscribed.insert(&mut cx.journal, c.id, Arc::new(Unsubscribed { at_ms: cx.now_ms }));
+        state.letters.unsubscribed.insert(&mut cx.journal, c.id, Arc::new(Unsubscribed { at_ms: cx.now_ms }));
     }
     Ok(Reply::Done)
 }
@@ -63,6 +63,6 @@ impl State {
 
     /// The same of somebody who is known by a link.
     pub fn is_subscribed(&self, id: SubscriptionId) -> bool {
-        !self.messages.unsubscribed.contains(&id)
+        !self.letters.unsubscribed.contains(&id)
     }
 }

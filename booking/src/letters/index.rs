@@ -3,12 +3,12 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
-use crate::chunks::ChunkMap;
 use crate::ids::{MailId, OrderId, RoundId};
 use crate::letters::{Delivery, Mail};
 use crate::rounds::Deliveries;
 use crate::state::State;
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 /// All letters.
@@ -88,35 +88,45 @@ impl MailIndex {
 impl State {
     /// A letter.
     pub fn mail(&self, id: MailId) -> Option<&Arc<Mail>> {
-        self.messages.mails.get(&id)
+        self.letters.mails.get(&id)
     }
 
     /// The letters from an id on, the oldest first.
     pub fn mails(&self, from: MailId) -> impl DoubleEndedIterator<Item = &Arc<Mail>> {
-        self.messages.mails.range(from..).map(|(_, mail)| mail)
+        self.letters.mails.range(from..).map(|(_, mail)| mail)
     }
 
     /// The letters before an id, or all, the newest first.
     pub fn mails_before(&self, before: Option<MailId>) -> impl Iterator<Item = &Arc<Mail>> {
         let before = before.map_or(Bound::Unbounded, Bound::Excluded);
-        self.messages.mails.range((Bound::Unbounded, before)).rev().map(|(_, mail)| mail)
+        self.letters.mails.range((Bound::Unbounded, before)).rev().map(|(_, mail)| mail)
     }
 
     /// The letters about an order, the oldest first.
     pub fn mails_of(&self, order: OrderId) -> impl DoubleEndedIterator<Item = &Arc<Mail>> {
         let range = (order, MailId(0))..=(order, MailId(u128::MAX));
-        self.messages.mails.index().by_order.range(range).filter_map(|((_, id), ())| self.messages.mails.get(id))
+        self.letters.mails.index().by_order.range(range).filter_map(|((_, id), ())| self.letters.mails.get(id))
     }
 
     /// What became of the e-mails of a round, as far as they are still known.
     pub fn deliveries(&self, round: RoundId) -> Deliveries {
-        self.messages.mails.index().deliveries(round)
+        self.letters.mails.index().deliveries(round)
     }
 
     /// Whether a round has written to an address.
     pub(crate) fn has_written(&self, round: RoundId, to: &str) -> bool {
         let Some(key) = text::address_key(to) else { return false };
-        let same = self.messages.mails.index().of_round(round, (key, MailId(0))).take_while(|(known, _)| *known == key);
-        same.filter_map(|(_, id)| self.messages.mails.get(&id)).any(|mail| text::is_same_address(&mail.to, to))
+        let same = self.letters.mails.index().of_round(round, (key, MailId(0))).take_while(|(known, _)| *known == key);
+        same.filter_map(|(_, id)| self.letters.mails.get(&id)).any(|mail| text::is_same_address(&mail.to, to))
+    }
+
+    /// A round's e-mails by the hash of their address, starting from one.
+    pub(crate) fn mails_of_round(&self, round: RoundId, from: (u128, MailId)) -> impl Iterator<Item = (u128, MailId)> {
+        self.letters.mails.index().of_round(round, from)
+    }
+
+    /// How many messages have yet to be sent.
+    pub(crate) fn mails_waiting(&self) -> usize {
+        self.letters.mails.len().saturating_sub(self.letters.mails.index().over().len())
     }
 }

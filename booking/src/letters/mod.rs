@@ -38,12 +38,12 @@ use crate::rejection::{Conflict, Rejection, Thing};
 use crate::reservations;
 use crate::rounds::Notice;
 use crate::state::{Context, State};
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
 use crate::waitlist::Told;
 use showtime::{News, Turn};
 use templates::{Occasion, TemplateId};
-
-pub(crate) use index::Mails;
 
 /// What a letter says. Append-only.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -149,7 +149,7 @@ impl Letter {
             Self::Reservation(message) => state.showtime(message.showtime).map(|showtime| showtime.organization),
             Self::Report(report) => Some(report.organization),
             Self::SaleOpens(showtime, _) | Self::QueueLink(showtime, _) => {
-                state.catalogue.showtimes.get(showtime).map(|showtime| showtime.organization)
+                state.showtime(*showtime).map(|showtime| showtime.organization)
             }
             Self::Link(..)
             | Self::PasswordSet
@@ -171,9 +171,7 @@ impl Letter {
             | Self::Repaid(..)
             | Self::Invoice(..)
             | Self::InvoiceDue(..)
-            | Self::Message(_) => {
-                self.order().and_then(|order| state.sales.orders.get(&order)).map(|order| order.organization)
-            }
+            | Self::Message(_) => self.order().and_then(|order| state.order(order)).map(|order| order.organization),
         }
     }
 
@@ -318,6 +316,21 @@ impl Mail {
     }
 }
 
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Letters {
+    mails: index::Mails,
+    templates: Table<templates::Template>,
+    unsubscribed: Table<consent::Unsubscribed>,
+    quiet_hours: Table<quiet::QuietHours>,
+}
+
+owner!(Letters {
+    mails: Mail,
+    templates: templates::Template,
+    unsubscribed: consent::Unsubscribed,
+    quiet_hours: quiet::QuietHours
+});
+
 /// Writes a letter to an address, and by the other ways that its reader chose; none to an address that is empty, or whose reader
 /// has unsubscribed from such letters.
 pub(crate) fn write(state: &mut State, cx: &mut Context, to: &str, letter: Letter) {
@@ -341,13 +354,13 @@ pub(crate) fn write_to(state: &mut State, cx: &mut Context, to: &str, letter: Le
     let organization = letter.organization(state);
     let (at_ms, since_ms) = (cx.now_ms, cx.now_ms);
     let mail = Mail { id, organization, to: to.into(), letter, at_ms, since_ms, delivery: Delivery::Waiting };
-    state.messages.mails.insert(&mut cx.journal, id, Arc::new(mail));
+    state.letters.mails.insert(&mut cx.journal, id, Arc::new(mail));
     cx.changes.push(Change::MailWritten(id));
 }
 
 /// Takes note of what came of sending a letter. One that was sent stays so, whatever a leader of before says late.
 pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> Result<Reply, Rejection> {
-    let Some(mail) = state.messages.mails.get(&c.id) else { return Ok(Reply::Done) };
+    let Some(mail) = state.letters.mails.get(&c.id) else { return Ok(Reply::Done) };
     let is_news = match (&mail.delivery, &c.failed) {
         (Delivery::Waiting, _) | (Delivery::Failed { .. }, None) => true,
         (Delivery::Sent { .. }, _) | (Delivery::Failed { .. }, Some(_)) => false,
@@ -366,7 +379,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> R
 
 /// Has a letter sent that was not.
 pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryLetter) -> Result<Reply, Rejection> {
-    let mail = state.messages.mails.get(&c.id).ok_or(Rejection::NotFound(Thing::Letter))?;
+    let mail = state.letters.mails.get(&c.id).ok_or(Rejection::NotFound(Thing::Letter))?;
     if let Delivery::Sent { .. } = mail.delivery {
         return Err(Conflict::MailSent.into());
     }
@@ -376,7 +389,7 @@ pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryLetter) -> Res
 
 fn deliver(state: &mut State, cx: &mut Context, id: MailId, delivery: Delivery) {
     let now_ms = cx.now_ms;
-    state.messages.mails.update(&mut cx.journal, id, |mail| {
+    state.letters.mails.update(&mut cx.journal, id, |mail| {
         if delivery == Delivery::Waiting {
             mail.since_ms = now_ms;
         }
@@ -392,7 +405,7 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, order: &Order) {
     let theirs = state.mails_of(order.id).filter(|mail| is_theirs(&mail.to));
     let theirs: Vec<MailId> = theirs.map(|mail| mail.id).collect();
     for id in theirs {
-        state.messages.mails.remove(&mut cx.journal, id);
+        state.letters.mails.remove(&mut cx.journal, id);
     }
 }
 
@@ -400,13 +413,17 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, order: &Order) {
 /// the order of their time.
 pub(crate) fn forget_old(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let Some(oldest) = state.messages.mails.range(..).next().map(|(_, mail)| mail) else { return };
+        let Some(oldest) = state.letters.mails.range(..).next().map(|(_, mail)| mail) else { return };
         let is_old = oldest.at_ms.saturating_add(limits::MAIL_KEPT_MS) <= cx.now_ms;
-        if !is_old && state.messages.mails.len() <= limits::MAILS_MAX {
+        if !is_old && state.letters.mails.len() <= limits::MAILS_MAX {
             return;
         }
-        let over = state.messages.mails.index().over().first().map(|(id, ())| *id).filter(|_| !is_old);
+        let over = state.letters.mails.index().over().first().map(|(id, ())| *id).filter(|_| !is_old);
         let id = over.unwrap_or(oldest.id);
-        state.messages.mails.remove(&mut cx.journal, id);
+        state.letters.mails.remove(&mut cx.journal, id);
     }
+}
+
+pub(crate) fn remove(state: &mut State, cx: &mut Context, id: MailId) {
+    state.letters.mails.remove(&mut cx.journal, id);
 }

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use crate::accounts::check_email;
-use crate::admission::HOLDERS_ACT;
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::change::Reply;
 use crate::command::{FindOrders, SendTickets};
@@ -15,19 +14,20 @@ use crate::limits;
 use crate::orders::{Order, Ticket};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection};
+use crate::rules_version;
 use crate::state::{Context, State};
 use crate::text;
 
 /// Writes to whoever bought.
 pub(crate) fn tell(state: &mut State, cx: &mut Context, order: OrderId, letter: Letter) {
-    if let Some(to) = state.sales.orders.get(&order).map(|order| order.buyer.email.clone()) {
+    if let Some(to) = state.order(order).map(|order| order.buyer.email.clone()) {
         letters::write(state, cx, &to, letter);
     }
 }
 
 /// Tells whom a ticket was passed on to.
 pub(crate) fn passed_on(state: &mut State, cx: &mut Context, order: OrderId, id: TicketId) {
-    let ticket = state.sales.orders.get(&order).and_then(|order| order.ticket(id));
+    let ticket = state.order(order).and_then(|order| order.ticket(id));
     let holder = ticket.and_then(|ticket| Some((ticket.holder.clone()?, ticket.generation)));
     if let Some((holder, generation)) = holder {
         letters::write(state, cx, &holder.email, Letter::PassedOn(order, id, generation));
@@ -37,7 +37,7 @@ pub(crate) fn passed_on(state: &mut State, cx: &mut Context, order: OrderId, id:
 /// Tells who has tickets that staff moved: the buyer, and whoever one was passed on to; each once, however often they are moved
 /// before the letter goes out.
 pub(crate) fn reseated(state: &mut State, cx: &mut Context, id: OrderId, moved: &[TicketId]) {
-    let Some(order) = state.sales.orders.get(&id).cloned() else { return };
+    let Some(order) = state.order(id).cloned() else { return };
     let holders = order.tickets.iter().filter(|ticket| moved.contains(&ticket.id));
     let holders = holders.filter_map(|ticket| Some((&ticket.holder.as_ref()?.email, Some(ticket.id))));
     for (to, ticket) in std::iter::once((&order.buyer.email, None)).chain(holders) {
@@ -51,7 +51,9 @@ pub(crate) fn reseated(state: &mut State, cx: &mut Context, id: OrderId, moved: 
 /// Tells whoever tickets were transferred to that a refund made them void; each once. Not the buyer, who hears of the refund, nor
 /// whoever was told that the showtime is cancelled.
 pub(crate) fn void(state: &mut State, cx: &mut Context, id: OrderId, refund: RefundId) {
-    let Some(order) = state.sales.orders.get(&id).filter(|_| state.follows(HOLDERS_ACT)).cloned() else { return };
+    let Some(order) = state.order(id).filter(|_| state.follows(rules_version::HOLDER_TRANSFERS)).cloned() else {
+        return;
+    };
     let refunded = order.refunds.iter().find(|one| one.id == refund).map_or(&[][..], |refund| &refund.tickets);
     let mut told: Vec<&str> = vec![&*order.buyer.email];
     for ticket in order.tickets.iter().filter(|ticket| refunded.contains(&ticket.id)) {
@@ -72,7 +74,7 @@ fn knows_of_cancelling(state: &State, order: &Order, ticket: &Ticket, holder: &s
         matches!(letter, Letter::Showtime(news)
             if news.showtime == showtime && news.turn == Turn::Cancelled && news.ticket.is_some())
     };
-    state.catalogue.showtimes.get(&showtime).is_some_and(is_cancelled)
+    state.showtime(showtime).is_some_and(is_cancelled)
         && state.mails_of(order.id).any(|mail| tells(&mail.letter) && text::is_same_address(&mail.to, holder))
 }
 

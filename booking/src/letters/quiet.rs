@@ -51,7 +51,7 @@ impl QuietHours {
 
 /// Staff say when it is quiet.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     text::between("from", c.hours.from, 0, DAY - 1)?;
@@ -60,7 +60,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Res
         let hours = limits::QUIET_MAX_MS / 3_600_000;
         return Err(Violation::QuietHoursTooLong { hours }.into());
     }
-    state.messages.quiet_hours.insert(&mut cx.journal, QuietHoursId(c.organization), Arc::new(c.hours));
+    state.letters.quiet_hours.insert(&mut cx.journal, QuietHoursId(c.organization), Arc::new(c.hours));
     Ok(Reply::Done)
 }
 
@@ -68,6 +68,6 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Res
 impl State {
     /// The quiet hours of an organization.
     pub fn quiet_hours(&self, organization: OrganizationId) -> QuietHours {
-        self.messages.quiet_hours.get(&QuietHoursId(organization)).map(|hours| **hours).unwrap_or_default()
+        self.letters.quiet_hours.get(&QuietHoursId(organization)).map(|hours| **hours).unwrap_or_default()
     }
 }

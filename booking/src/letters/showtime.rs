@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use crate::catalogue::showtimes::set_telling;
 use crate::catalogue::{Showtime, ShowtimeDetails, ShowtimeState};
 use crate::ids::{OrderId, ShowtimeId, TicketId};
 use crate::letters::{self, Letter};
@@ -63,19 +64,14 @@ pub(crate) fn turn(before: &Showtime, after: &ShowtimeDetails, now_ms: u64) -> O
 /// Has everybody with a ticket told.
 pub(crate) fn begin(state: &mut State, cx: &mut Context, id: ShowtimeId, turn: Turn) {
     if state.orders_of_showtime(id).next().is_some() {
-        change(state, cx, id, Some(Telling { turn, upto: OrderId(0) }));
+        set_telling(state, cx, id, Some(Telling { turn, upto: OrderId(0) }));
     }
-}
-
-/// Not a new version of the showtime: nothing that staff edit is different.
-fn change(state: &mut State, cx: &mut Context, id: ShowtimeId, telling: Option<Telling>) {
-    state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| showtime.telling = telling.map(Box::new));
 }
 
 /// Writes the next letters.
 pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
-    let Some(id) = state.catalogue.showtimes.index().telling() else { return };
-    let Some(telling) = state.catalogue.showtimes.get(&id).and_then(|showtime| showtime.telling.clone()) else {
+    let Some(id) = state.next_showtime_to_tell() else { return };
+    let Some(telling) = state.showtime(id).and_then(|showtime| showtime.telling.clone()) else {
         return;
     };
     let rest = OrderId(telling.upto.0.saturating_add(1))..=OrderId(u128::MAX);
@@ -100,5 +96,5 @@ pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
     for (to, news) in news {
         letters::write(state, cx, &to, Letter::Showtime(Box::new(news)));
     }
-    change(state, cx, id, (!done).then_some(Telling { turn: telling.turn, upto }));
+    set_telling(state, cx, id, (!done).then_some(Telling { turn: telling.turn, upto }));
 }

@@ -152,7 +152,7 @@ fn must_be(state: &State, id: TemplateId, expected: Option<u64>) -> Result<(), R
 
 /// Keeps a draft.
 pub(crate) fn save(state: &mut State, cx: &mut Context, c: &SaveTemplate) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.id.organization) {
+    if state.organization(c.id.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     text::name("subject", &c.wording.subject)?;
@@ -171,7 +171,7 @@ pub(crate) fn save(state: &mut State, cx: &mut Context, c: &SaveTemplate) -> Res
     });
     let draft = Some(c.wording.clone());
     let template = Template { draft, version: cx.at.index, changed_at_ms: cx.now_ms, ..template };
-    state.messages.templates.insert(&mut cx.journal, c.id, Arc::new(template));
+    state.letters.templates.insert(&mut cx.journal, c.id, Arc::new(template));
     Ok(Reply::Done)
 }
 
@@ -181,7 +181,7 @@ pub(crate) fn put_into_use(state: &mut State, cx: &mut Context, c: &UseTemplate)
     if state.template(c.id).is_none_or(|template| template.draft.is_none()) {
         return Err(Conflict::NoDraft.into());
     }
-    state.messages.templates.update(&mut cx.journal, c.id, |template| {
+    state.letters.templates.update(&mut cx.journal, c.id, |template| {
         template.used = template.draft.take();
         (template.used_since, template.version) = (cx.at.index, cx.at.index);
         template.broken = None;
@@ -192,7 +192,7 @@ pub(crate) fn put_into_use(state: &mut State, cx: &mut Context, c: &UseTemplate)
 
 /// Goes back to the product's own words.
 pub(crate) fn reset(state: &mut State, cx: &mut Context, id: TemplateId) -> Result<Reply, Rejection> {
-    match state.messages.templates.remove(&mut cx.journal, id) {
+    match state.letters.templates.remove(&mut cx.journal, id) {
         Some(_) => Ok(Reply::Done),
         None => Err(Conflict::OriginalInUse.into()),
     }
@@ -203,15 +203,14 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportTemplate) ->
     let is_news = |template: &Template| template.used_since == c.used_since && template.broken.is_none();
     if state.template(c.id).is_some_and(|template| is_news(template)) {
         let why = c.why.chars().take(limits::REASON_CHARS_MAX).collect();
-        state.messages.templates.update(&mut cx.journal, c.id, |template| template.broken = Some(why));
+        state.letters.templates.update(&mut cx.journal, c.id, |template| template.broken = Some(why));
     }
     Reply::Done
 }
 
 /// Sends a draft, or what is in use, to whoever writes it.
 pub(crate) fn send_trial(state: &mut State, cx: &mut Context, c: &TryTemplate) -> Result<Reply, Rejection> {
-    let is_theirs =
-        |id: OrderId| state.sales.orders.get(&id).is_some_and(|order| order.organization == c.id.organization);
+    let is_theirs = |id: OrderId| state.order(id).is_some_and(|order| order.organization == c.id.organization);
     if !c.order.is_none_or(is_theirs) {
         return Err(Rejection::NotFound(Thing::Order));
     }
@@ -223,6 +222,6 @@ pub(crate) fn send_trial(state: &mut State, cx: &mut Context, c: &TryTemplate) -
 impl State {
     /// An organization's own words for an occasion, in use or being written.
     pub fn template(&self, id: TemplateId) -> Option<&Arc<Template>> {
-        self.messages.templates.get(&id)
+        self.letters.templates.get(&id)
     }
 }

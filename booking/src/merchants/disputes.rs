@@ -10,7 +10,7 @@ use crate::command::ReportDispute;
 use crate::ids::{OrderId, OrganizationId};
 use crate::limits;
 use crate::money::Money;
-use crate::payments::reports;
+use crate::orders;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
 use crate::text;
@@ -91,6 +91,6 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> 
     all.sort_by(|one, other| one.reference.cmp(&other.reference));
     state.merchants.disputes.insert(&mut cx.journal, (c.organization, c.order), Arc::new(Disputes(all)));
     // Staff see disputes as part of the order, so it gets a new version.
-    reports::change(state, cx, c.order, |_, _| {});
+    orders::change(state, cx, c.order, |_, _| {});
     Ok(Reply::Done)
 }

@@ -19,11 +19,9 @@ use crate::limits;
 use crate::orders::Order;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::Table;
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
-
-/// The rules version that brought merchants and disputes.
-pub const SINCE: u32 = 6;
 
 /// Whether payments move real money. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -98,10 +96,12 @@ pub struct Payee(pub AccountId);
 /// The owners of all records about merchants.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Merchants {
-    pub(crate) all: Table<Merchant>,
-    pub(crate) payees: Table<Payee>,
-    pub(crate) disputes: Table<disputes::Disputes>,
+    all: Table<Merchant>,
+    payees: Table<Payee>,
+    disputes: Table<disputes::Disputes>,
 }
+
+owner!(Merchants { all: Merchant, payees: Payee, disputes: disputes::Disputes });
 
 /// Reading.
 impl State {
@@ -148,7 +148,7 @@ pub(crate) fn forget(state: &mut State, cx: &mut Context, order: OrderId) {
 }
 
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMerchant) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     let before = state.merchant(c.organization).cloned().unwrap_or_default();

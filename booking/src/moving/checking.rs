@@ -81,10 +81,9 @@ impl State {
     }
 
     fn at(&self, organization: OrganizationId, of: &OldShowtime) -> Result<At<'_>, Rejection> {
-        let showtime =
-            self.catalogue.showtimes.get(&of.showtime).filter(|showtime| showtime.organization == organization);
+        let showtime = self.showtime(of.showtime).filter(|showtime| showtime.organization == organization);
         let (showtime, inventory) =
-            showtime.zip(self.seating.inventories.get(&of.showtime)).ok_or(Rejection::NotFound(Thing::Showtime))?;
+            showtime.zip(self.inventory(of.showtime)).ok_or(Rejection::NotFound(Thing::Showtime))?;
         if showtime.details.plan != of.plan || showtime.prices != of.prices {
             return Err(Rejection::PlanChanged);
         }

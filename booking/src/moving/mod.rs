@@ -16,8 +16,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::catalogue::showtimes;
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{Actor, ImportOrders, OldOrder, OldTicket, SendImported};
 use crate::holds::{expire_due, move_places};
 use crate::ids::{HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
@@ -25,12 +25,15 @@ use crate::inventory::PlaceState;
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::money::Money;
+use crate::orders;
 use crate::orders::{Order, OrderPart, OrderState, OrderStep, Payment, Ticket, tickets};
 use crate::prices::places::{PricedPlaces, Till, Unit};
-use crate::prices::{Prices, PricesId, Tax};
+use crate::prices::{Prices, Tax};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 pub use checking::Finding;
@@ -46,8 +49,12 @@ pub struct Imported {
     pub told: bool,
 }
 
-/// All of them.
-pub(crate) type Imports = Table<Imported, Found>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Imports {
+    all: Table<Imported, Found>,
+}
+
+owner!(Imports { all: Imported });
 
 /// What they are found by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -110,7 +117,7 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &Impo
             continue;
         }
         let id = OrderId(c.first.0.saturating_add(u128::from(orders)));
-        if state.sales.orders.contains(&id) {
+        if state.order(id).is_some() {
             return Err(Conflict::OrderIdTaken.into());
         }
         take(state, cx, (actor, c), (id, order, &new));
@@ -168,9 +175,9 @@ fn take(
     };
     let codes = codes(&order, by_showtime);
     let imported = Imported { organization: c.organization, codes, told: false };
-    state.sales.imports.insert(&mut cx.journal, id, Arc::new(imported));
-    state.sales.orders.insert(&mut cx.journal, id, Arc::new(order));
-    cx.changes.extend([Change::OrderChanged(id), Change::OrderPaid(id)]);
+    state.imports.all.insert(&mut cx.journal, id, Arc::new(imported));
+    orders::insert(state, cx, order);
+    cx.changes.push(Change::OrderPaid(id));
 }
 
 /// The old codes in the order of the new tickets: places of an area come together there.
@@ -190,7 +197,7 @@ fn codes(order: &Order, old: BTreeMap<ShowtimeId, Vec<&OldTicket>>) -> Box<[u128
 /// The places of a showtime at what they cost elsewhere.
 fn priced(state: &mut State, cx: &mut Context, id: ShowtimeId, tickets: &[&OldTicket]) -> Option<PricedPlaces> {
     let (number, prices) = prices(state, cx, id)?;
-    let (showtime, plan) = (state.catalogue.showtimes.get(&id)?, state.seating.inventories.get(&id)?.plan());
+    let (showtime, plan) = (state.showtime(id)?, state.inventory(id)?.plan());
     let mut till = Till::for_places(tickets.len());
     for old in tickets {
         let (tier, _) = showtime.tier_of(plan.category_of(old.place)?)?;
@@ -200,49 +207,42 @@ fn priced(state: &mut State, cx: &mut Context, id: ShowtimeId, tickets: &[&OldTi
     Some(till.places((number, &prices), (showtime.details.currency, plan.id)))
 }
 
-/// The prices of a showtime as imported tickets have them: what was paid is all there is, with every fee and tax in it. They are kept
-/// beside those that were in force once, numbered from the end.
+/// The prices of a showtime as imported tickets have them: what was paid is all there is, with every fee and tax in it.
 fn prices(state: &mut State, cx: &mut Context, showtime: ShowtimeId) -> Option<(u32, Arc<Prices>)> {
-    let mut prices = Prices::clone(&state.catalogue.showtimes.get(&showtime)?.details.prices);
+    let mut prices = Prices::clone(&state.showtime(showtime)?.details.prices);
     prices.fees.clear();
     prices.tiers.iter_mut().for_each(|tier| tier.fees = 0);
     prices.taxes = prices.taxes.into_iter().map(|tax| Tax { included: true, ..tax }).collect();
-    let mut id = PricesId { showtime, number: u32::MAX };
-    while let Some(known) = state.catalogue.old_prices.get(&id) {
-        if **known == prices {
-            return Some((id.number, known.clone()));
-        }
-        id.number -= 1;
-    }
-    let prices = Arc::new(prices);
-    state.catalogue.old_prices.insert(&mut cx.journal, id, prices.clone());
-    Some((id.number, prices))
+    Some(showtimes::keep_imported_prices(state, cx, showtime, prices))
 }
 
 /// Sends the next buyers of imported orders their new tickets, a bounded number at once; tells how many are left.
 pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendImported) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
-    let next: Vec<OrderId> =
-        state.sales.imports.index().untold(c.organization).take(limits::TOLD_PER_TICK_MAX).collect();
+    let next: Vec<OrderId> = state.imports.all.index().untold(c.organization).take(limits::TOLD_PER_TICK_MAX).collect();
     let mut sent = 0;
     for id in next {
-        state.sales.imports.update(&mut cx.journal, id, |imported| imported.told = true);
+        state.imports.all.update(&mut cx.journal, id, |imported| imported.told = true);
         // Whoever got them one by one has them.
         let has = state.mails_of(id).any(|mail| mail.letter == Letter::Tickets(id));
-        if !has && state.sales.orders.get(&id).is_some_and(|order| is_to_come(state, order)) {
+        if !has && state.order(id).is_some_and(|order| is_to_come(state, order)) {
             letters::orders::tell(state, cx, id, Letter::Tickets(id));
             sent += 1;
         }
     }
-    Ok(Reply::ImportedSent { sent, left: state.sales.imports.index().untold(c.organization).count() as u32 })
+    Ok(Reply::ImportedSent { sent, left: state.imports.all.index().untold(c.organization).count() as u32 })
+}
+
+/// Forgets the old codes of an order that is being removed.
+pub(crate) fn forget(state: &mut State, cx: &mut Context, order: OrderId) {
+    state.imports.all.remove(&mut cx.journal, order);
 }
 
 /// Whether an order has tickets for a show that is still to come, and somebody to send them to.
 fn is_to_come(state: &State, order: &Order) -> bool {
-    let comes =
-        |id| state.catalogue.showtimes.get(&id).is_some_and(|showtime| showtime.details.starts_at_ms > state.now_ms());
+    let comes = |id| state.showtime(id).is_some_and(|showtime| showtime.details.starts_at_ms > state.now_ms());
     order.owns().is_some()
         && !order.buyer.email.trim_ascii().is_empty()
         && order.parts.iter().any(|part| comes(part.showtime))
@@ -252,23 +252,23 @@ fn is_to_come(state: &State, order: &Order) -> bool {
 impl State {
     /// The ticket of an organization that an old code stands for. The code is that of its first generation.
     pub fn ticket_of_old_code(&self, organization: OrganizationId, code: u128) -> Option<TicketId> {
-        let (order, nth) = self.sales.imports.index().by_code.get(&(organization, code))?;
-        self.sales.orders.get(order)?.tickets.get(usize::from(*nth)).map(|ticket| ticket.id)
+        let (order, nth) = self.imports.all.index().by_code.get(&(organization, code))?;
+        self.order(*order)?.tickets.get(usize::from(*nth)).map(|ticket| ticket.id)
     }
 
     /// The hashes of the old codes of an order, in the order of its tickets; none if it was sold here.
     pub fn old_codes(&self, order: OrderId) -> &[u128] {
-        self.sales.imports.get(&order).map_or(&[], |imported| &imported.codes)
+        self.imports.all.get(&order).map_or(&[], |imported| &imported.codes)
     }
 
     /// Whether an order was taken in and its buyer has heard nothing of it yet.
     pub(crate) fn is_untold(&self, order: &Order) -> bool {
-        self.sales.imports.index().untold.contains(&(order.organization, order.id))
+        self.imports.all.index().untold.contains(&(order.organization, order.id))
     }
 
     /// How many buyers of imported orders can be sent their new tickets, and were not.
     pub fn untold_buyers(&self, organization: OrganizationId) -> usize {
-        let orders = self.sales.imports.index().untold(organization).filter_map(|id| self.sales.orders.get(&id));
+        let orders = self.imports.all.index().untold(organization).filter_map(|id| self.order(id));
         orders.filter(|order| is_to_come(self, order)).count()
     }
 }

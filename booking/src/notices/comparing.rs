@@ -7,8 +7,8 @@ use crate::admission::Scan;
 use crate::catalogue::{Event, Showtime, ShowtimeState};
 use crate::notices::{Kind, Notice, Object, TicketOf, personal};
 use crate::orders::{Order, OrderState, OrderStep, Ticket};
-use crate::record::Record;
 use crate::refunds::{Refund, RefundState};
+use crate::store::record::Record;
 use crate::waitlist::{Entry, EntryState};
 
 type Found = Vec<(Kind, Object)>;

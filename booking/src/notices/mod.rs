@@ -21,14 +21,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::admission::Scan;
 use crate::catalogue::{Event, Showtime};
-use crate::chunks::ChunkMap;
 use crate::ids::{self, EntryId, EventId, NoticeId, OrderId, OrganizationId, PlanId, ShowtimeId, WebhookId};
 use crate::limits;
 use crate::orders::{Order, Ticket};
-use crate::record::Record;
 use crate::refunds::Refund;
+use crate::rules_version;
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::record::Record;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::waitlist::Entry;
 use crate::webhooks::deliveries;
 
@@ -38,9 +40,6 @@ pub(crate) mod personal;
 pub mod updated;
 
 pub use kind::Kind;
-
-/// The rules version that brought the change feed, webhooks and the sites of the widget.
-pub const SINCE: u32 = 8;
 
 /// A point in the feed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
@@ -142,10 +141,12 @@ pub struct Horizon(pub Point);
 /// The owners of the feed's records.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Notices {
-    pub(crate) all: Table<Notice, NoticeIndex>,
-    pub(crate) horizons: Table<Horizon>,
-    pub(crate) updated: Table<updated::Updated>,
+    all: Table<Notice, NoticeIndex>,
+    horizons: Table<Horizon>,
+    updated: Table<updated::Updated>,
 }
+
+owner!(Notices { all: Notice, horizons: Horizon, updated: updated::Updated });
 
 /// The feed of each organization.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -180,7 +181,7 @@ pub(crate) fn open(state: &mut State, cx: &mut Context) {
 /// Writes the notices of a command.
 pub(crate) fn write(state: &mut State, cx: &mut Context) {
     let replaced = std::mem::take(&mut cx.journal.replaced);
-    if replaced.is_empty() || !state.follows(SINCE) {
+    if replaced.is_empty() || !state.follows(rules_version::CHANGE_FEED) {
         return;
     }
     let mut seen = BTreeSet::new();
@@ -242,5 +243,9 @@ impl State {
     /// The point after which an organization's feed is complete.
     pub fn horizon(&self, organization: OrganizationId) -> Point {
         self.notices.horizons.get(&organization).map_or_else(Point::default, |horizon| horizon.0)
+    }
+
+    pub(crate) fn last_notice(&self) -> Option<&Arc<Notice>> {
+        self.notices.all.iter().next_back().map(|(_, notice)| notice)
     }
 }

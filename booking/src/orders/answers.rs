@@ -29,7 +29,7 @@ pub struct Asked {
 /// The numbers that an order's tickets at an event have, each with its showtime.
 fn tickets_at(state: &State, parts: &[OrderPart], event: EventId) -> Vec<(u16, ShowtimeId)> {
     let showtimes = parts.iter().flat_map(|part| std::iter::repeat_n(part.showtime, part.places.count() as usize));
-    let of_event = |id: &ShowtimeId| state.catalogue.showtimes.get(id).is_some_and(|showtime| showtime.event == event);
+    let of_event = |id: &ShowtimeId| state.showtime(*id).is_some_and(|showtime| showtime.event == event);
     (0..).zip(showtimes).filter(|(_, showtime)| of_event(showtime)).collect()
 }
 
@@ -78,11 +78,7 @@ pub(crate) fn ask(
 ) -> Result<Box<[Asked]>, Rejection> {
     let mut asked: Vec<Asked> = Vec::new();
     for part in parts {
-        let event = state
-            .catalogue
-            .showtimes
-            .get(&part.showtime)
-            .and_then(|showtime| state.catalogue.events.get(&showtime.event));
+        let event = state.showtime(part.showtime).and_then(|showtime| state.event(showtime.event));
         let Some(event) = event.filter(|event| asked.iter().all(|of| of.event != event.id)) else { continue };
         let questions = event.details.questions.iter().cloned();
         asked.extend(questions.map(|question| Asked { event: event.id, question, answers: BTreeMap::new() }));
@@ -126,7 +122,7 @@ pub(crate) fn correct(
         }
         let for_it = |(ticket, _): &(u16, ShowtimeId)| question.per == Per::Order || *ticket == number;
         let showtimes = tickets_at(state, &order.parts, one.event).into_iter().filter(for_it).map(|(_, id)| id);
-        let begins_ms = showtimes.filter_map(|id| Some(state.catalogue.showtimes.get(&id)?.details.starts_at_ms)).min();
+        let begins_ms = showtimes.filter_map(|id| Some(state.showtime(id)?.details.starts_at_ms)).min();
         if begins_ms.is_some_and(|begins_ms| begins_ms <= now_ms) {
             return Err(Violation::AnswersClosed.into());
         }

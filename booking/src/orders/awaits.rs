@@ -2,15 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::chunks::ChunkMap;
-use crate::contacts::{ContactId, changing as contacts};
 use crate::ids::{GiftId, OrderId, OrganizationId, ShowtimeId};
 use crate::limits;
-use crate::merchants;
 use crate::orders::{Order, OrderState};
 use crate::payments::{Online, OnlineState};
 use crate::refunds::RefundState;
 use crate::state::{Context, State};
+use crate::store::chunks::ChunkMap;
 
 /// What orders wait for.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -98,53 +96,51 @@ impl Awaited {
 impl State {
     /// Refunds of an organization that the provider has not taken yet.
     pub fn refunds_pending(&self, organization: OrganizationId) -> u32 {
-        self.sales.orders.index().awaited.refunds(organization)
+        self.orders.all.index().awaited.refunds(organization)
     }
 
     /// The orders with refunds that staff have to pay out, from one on, oldest first.
     pub fn orders_to_pay_out(&self, organization: OrganizationId, from: OrderId) -> impl Iterator<Item = OrderId> {
         let ids = (organization, from)..=(organization, OrderId(u128::MAX));
-        self.sales.orders.index().awaited.payouts.range(ids).map(|((_, id), ())| *id)
+        self.orders.all.index().awaited.payouts.range(ids).map(|((_, id), ())| *id)
     }
 
     /// The orders that await a bank transfer, from one on, oldest first.
     pub fn awaiting_transfers(&self, organization: OrganizationId, from: OrderId) -> impl Iterator<Item = OrderId> {
         let ids = (organization, from)..=(organization, OrderId(u128::MAX));
-        self.sales.orders.index().awaited.transfers.range(ids).map(|((_, id), ())| *id)
+        self.orders.all.index().awaited.transfers.range(ids).map(|((_, id), ())| *id)
     }
 
     pub(crate) fn awaiting_transfers_at(&self, showtime: ShowtimeId) -> impl Iterator<Item = OrderId> {
         let ids = (showtime, OrderId(0))..=(showtime, OrderId(u128::MAX));
-        self.sales.orders.index().awaited.transfers_at.range(ids).map(|((_, id), ())| *id)
+        self.orders.all.index().awaited.transfers_at.range(ids).map(|((_, id), ())| *id)
     }
 
     pub(crate) fn places_awaiting_transfers(&self, showtime: ShowtimeId) -> u32 {
-        self.sales.orders.index().awaited.transfer_places.get(&showtime).copied().unwrap_or(0)
+        self.orders.all.index().awaited.transfer_places.get(&showtime).copied().unwrap_or(0)
     }
 
     /// The order that a transfer's reference names.
     pub(crate) fn order_by_transfer_code(&self, organization: OrganizationId, code: u64) -> Option<&Arc<Order>> {
         let ids = (organization, code, OrderId(0))..=(organization, code, OrderId(u128::MAX));
-        let ((.., id), ()) = self.sales.orders.index().awaited.by_transfer_code.range(ids).next_back()?;
+        let ((.., id), ()) = self.orders.all.index().awaited.by_transfer_code.range(ids).next_back()?;
         self.order(*id)
     }
 
     /// What unpaid orders are waiting to take from a gift voucher, in minor units.
     pub fn reserved(&self, gift: GiftId) -> i64 {
-        self.sales.orders.index().awaited.reserved.get(&gift).copied().unwrap_or(0)
+        self.orders.all.index().awaited.reserved.get(&gift).copied().unwrap_or(0)
     }
 }
 
 /// Forgets orders that nobody ever paid, and the oldest of too many: a bounded number.
 pub(crate) fn forget_unpaid(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let unpaid = &state.sales.orders.index().awaited.unpaid;
+        let unpaid = &state.orders.all.index().awaited.unpaid;
         let Some((at_ms, id)) = unpaid.first().map(|(key, ())| *key) else { return };
         if at_ms > cx.now_ms && unpaid.len() <= limits::UNPAID_KEPT_MAX {
             return;
         }
-        contacts::forget(state, cx, ContactId::Order(id));
-        merchants::forget(state, cx, id);
-        state.sales.orders.remove(&mut cx.journal, id);
+        super::remove(state, cx, id);
     }
 }

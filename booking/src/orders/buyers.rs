@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::accounts::User;
-use crate::chunks::ChunkMap;
-use crate::digest;
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, UserId, VoucherId};
 use crate::orders::Order;
 use crate::state::State;
+use crate::store::chunks::ChunkMap;
+use crate::store::digest;
 use crate::text;
 use crate::vouchers::redemption;
 
@@ -107,22 +107,34 @@ impl State {
     }
 
     fn orders_at(&self, key: u128) -> impl Iterator<Item = &Arc<Order>> {
-        let ids = self.sales.orders.index().buyers.orders.range((key, OrderId(0))..=(key, OrderId(u128::MAX))).rev();
-        ids.filter_map(|((_, id), ())| self.sales.orders.get(id))
+        let ids = self.orders.all.index().buyers.orders.range((key, OrderId(0))..=(key, OrderId(u128::MAX))).rev();
+        ids.filter_map(|((_, id), ())| self.orders.all.get(id))
     }
 
     /// How many places of a showtime a buyer has, over all orders that are not over. An account stands for its address and
     /// the other way round: neither is a way to have more.
     pub fn places_of_buyer(&self, showtime: ShowtimeId, email: &str, account: Option<UserId>) -> u32 {
-        let account = account.and_then(|id| self.accounts.users.get(&id));
+        let account = account.and_then(|id| self.user(id));
         let addresses = [Some(email), account.map(|user| &*user.email)];
         let accounts = [account, self.user_by_address(email)];
         let keys = addresses.into_iter().flatten().filter_map(text::address_key);
         let keys = keys.chain(accounts.into_iter().flatten().map(|user| account_key(user.id)));
-        let buyers = &self.sales.orders.index().buyers;
+        let buyers = &self.orders.all.index().buyers;
         let range = |key| (showtime, key, OrderId(0))..=(showtime, key, OrderId(u128::MAX));
         let ids: BTreeSet<OrderId> =
             keys.flat_map(|key| buyers.owning.range(range(key)).map(|((.., id), ())| *id)).collect();
-        ids.iter().filter_map(|id| self.sales.orders.get(id)).map(|order| order.places_at(showtime)).sum()
+        ids.iter().filter_map(|id| self.orders.all.get(id)).map(|order| order.places_at(showtime)).sum()
+    }
+
+    /// An organization's oldest order for a gift voucher that still has personal data, with when it was placed, in ms.
+    pub(crate) fn oldest_gift_order(&self, organization: OrganizationId) -> Option<(u64, OrderId)> {
+        let ids = (organization, 0, OrderId(0))..=(organization, u64::MAX, OrderId(u128::MAX));
+        let ((_, placed_at_ms, id), ()) = self.orders.all.index().buyers.of_gifts.range(ids).next()?;
+        Some((*placed_at_ms, *id))
+    }
+
+    /// How often the buyer with this address hash has used a voucher.
+    pub(crate) fn voucher_uses_of_buyer(&self, voucher: VoucherId, key: u128) -> u32 {
+        self.orders.all.index().buyers.uses(voucher, key)
     }
 }

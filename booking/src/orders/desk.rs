@@ -11,7 +11,7 @@ use crate::command::{Actor, UpdateOrder};
 use crate::letters;
 use crate::limits;
 use crate::orders::{Buyer, Order, OrderStep, answers, placing};
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
@@ -53,7 +53,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, actor: Actor, c: &Upda
     }
     rewrite(state, cx, after, |order, now_ms| {
         for step in steps {
-            tell(order, now_ms, actor, step);
+            add_step(order, now_ms, actor, step);
         }
     });
     find(state, c.order, c.organization).map(Reply::Order)
@@ -132,7 +132,7 @@ pub(crate) fn blank(
     let (tickets, payment) = (after.tickets.clone(), after.payment.clone());
     rewrite(state, cx, after, |order, now_ms| {
         (order.tickets, order.payment) = (tickets, payment);
-        tell(order, now_ms, actor, OrderStep::BuyerErased);
+        add_step(order, now_ms, actor, OrderStep::BuyerErased);
     });
 }
 

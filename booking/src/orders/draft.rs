@@ -10,8 +10,8 @@ use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment};
 use crate::payments::remote::{Remote, Rest};
 use crate::payments::{IntentRequest, Online};
 use crate::rejection::{Rejection, Violation};
-use crate::shared::Shared;
 use crate::state::{Context, State};
+use crate::store::shared::Shared;
 use crate::tasks::{self, Duty};
 
 pub(crate) struct Draft<'a> {

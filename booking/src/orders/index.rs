@@ -5,18 +5,23 @@ use std::ops::{Bound, RangeInclusive};
 use std::sync::Arc;
 
 use crate::admission::Attendances;
-use crate::chunks::ChunkMap;
-use crate::deadlines::{Deadlines, Due};
 use crate::ids::{OrderId, OrganizationId, PlanId, ShowtimeId, TicketId};
 use crate::orders::awaits::Awaited;
 use crate::orders::buyers::Buyers;
 use crate::orders::takings::Takings;
 use crate::orders::{Order, Ticket};
 use crate::state::State;
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::deadlines::{Deadlines, Due};
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 
-/// All orders.
-pub(crate) type Orders = Table<Order, OrderIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Orders {
+    pub(super) all: Table<Order, OrderIndex>,
+}
+
+owner!(Orders { all: Order });
 
 /// What orders are found and counted by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -27,11 +32,11 @@ pub(crate) struct OrderIndex {
     /// How many parts, also of orders that are over, number their places by a plan.
     by_plan: ChunkMap<PlanId, u32>,
     /// Of those that are to be paid, once for each showtime.
-    pub(crate) deadlines: Deadlines<OrderId>,
-    pub(crate) buyers: Buyers,
-    pub(crate) takings: Takings,
-    pub(crate) awaited: Awaited,
-    pub(crate) attendances: Attendances,
+    deadlines: Deadlines<OrderId>,
+    pub(super) buyers: Buyers,
+    pub(super) takings: Takings,
+    pub(super) awaited: Awaited,
+    attendances: Attendances,
 }
 
 impl Index<Order> for OrderIndex {
@@ -64,17 +69,6 @@ impl OrderIndex {
         self.takings.turn(before, after);
         self.awaited.turn(before, after);
         self.attendances.turn(before, after);
-    }
-
-    /// Whether orders need a plan to say which places they had.
-    pub(crate) fn needs(&self, plan: PlanId) -> bool {
-        self.by_plan.contains(&plan)
-    }
-
-    /// The orders of an organization behind one.
-    pub(crate) fn behind(&self, organization: OrganizationId, after: OrderId) -> impl Iterator<Item = OrderId> {
-        let last = Bound::Included((organization, OrderId(u128::MAX)));
-        self.by_organization.range((Bound::Excluded((organization, after)), last)).map(|((_, id), ())| *id)
     }
 }
 
@@ -111,12 +105,12 @@ pub struct Deadline(Due<OrderId>);
 impl State {
     /// An order.
     pub fn order(&self, id: OrderId) -> Option<&Arc<Order>> {
-        self.sales.orders.get(&id)
+        self.orders.all.get(&id)
     }
 
     /// How many orders there are.
     pub fn orders_len(&self) -> usize {
-        self.sales.orders.len()
+        self.orders.all.len()
     }
 
     /// The orders of an organization with ids from one to another, the oldest first.
@@ -126,7 +120,7 @@ impl State {
         ids: RangeInclusive<OrderId>,
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         let range = (organization, *ids.start())..=(organization, *ids.end());
-        self.sales.orders.index().by_organization.range(range).filter_map(|((_, id), ())| self.sales.orders.get(id))
+        self.orders.all.index().by_organization.range(range).filter_map(|((_, id), ())| self.orders.all.get(id))
     }
 
     /// The orders with places of a showtime, the oldest first.
@@ -141,19 +135,47 @@ impl State {
         ids: RangeInclusive<OrderId>,
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         let range = (showtime, *ids.start())..=(showtime, *ids.end());
-        self.sales.orders.index().by_showtime.range(range).filter_map(|((_, id), ())| self.sales.orders.get(id))
+        self.orders.all.index().by_showtime.range(range).filter_map(|((_, id), ())| self.orders.all.get(id))
     }
 
     /// The order that a ticket is of.
     pub fn order_of_ticket(&self, id: TicketId) -> Option<&Arc<Order>> {
-        self.sales.orders.index().by_ticket.get(&id).and_then(|order| self.sales.orders.get(order))
+        self.orders.all.index().by_ticket.get(&id).and_then(|order| self.orders.all.get(order))
     }
 
     /// The orders that are to be paid, each once for each showtime of it, in the order of their deadlines, with those.
     /// After one deadline, if it is given.
     pub fn orders_to_be_paid(&self, after: Option<Deadline>) -> impl Iterator<Item = (Deadline, &Arc<Order>)> {
         let from = after.map_or(Bound::Unbounded, |after| Bound::Excluded(after.0));
-        let due = self.sales.orders.index().deadlines.all().range((from, Bound::Unbounded));
-        due.filter_map(|(due, ())| Some((Deadline(*due), self.sales.orders.get(&due.2)?)))
+        let due = self.orders.all.index().deadlines.all().range((from, Bound::Unbounded));
+        due.filter_map(|(due, ())| Some((Deadline(*due), self.orders.all.get(&due.2)?)))
+    }
+
+    /// Whether an order needs this plan to say which places it had.
+    pub(crate) fn has_orders_on(&self, plan: PlanId) -> bool {
+        self.orders.all.index().by_plan.contains(&plan)
+    }
+
+    /// The ids of an organization's orders after one.
+    pub(crate) fn order_ids_after(
+        &self,
+        organization: OrganizationId,
+        after: OrderId,
+    ) -> impl Iterator<Item = OrderId> {
+        let range = (Bound::Excluded((organization, after)), Bound::Included((organization, OrderId(u128::MAX))));
+        self.orders.all.index().by_organization.range(range).map(|((_, id), ())| *id)
+    }
+
+    /// The ids of all organizations' orders, starting from one.
+    pub(crate) fn order_ids_from(&self, from: OrderId) -> impl Iterator<Item = OrderId> {
+        self.orders.all.range(from..).map(|(id, _)| *id)
+    }
+
+    pub(crate) fn payment_deadlines(&self) -> &Deadlines<OrderId> {
+        &self.orders.all.index().deadlines
+    }
+
+    pub(crate) fn attendances(&self) -> &Attendances {
+        &self.orders.all.index().attendances
     }
 }

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `mod` | what an order is |
 //! | `index` | all of them, and what they are found by |
+//! | `writing` | inserting, changing and removing one |
 //! | `placing` `draft` | how it is made of holds; how it is going to be paid |
 //! | `owning` | its places: held while it is paid, sold, given back, taken again |
 //! | `tickets` | what is issued for them |
@@ -29,7 +30,7 @@ use crate::payments::Online;
 use crate::payments::remote::{Remote, Rest};
 use crate::prices::places::PricedPlaces;
 use crate::refunds::Refund;
-use crate::shared::Shared;
+use crate::store::shared::Shared;
 
 pub mod answers;
 pub(crate) mod awaits;
@@ -43,12 +44,14 @@ pub(crate) mod reissuing;
 pub(crate) mod reseating;
 pub mod takings;
 pub mod tickets;
+mod writing;
 
 pub use answers::Asked;
 pub use index::Deadline;
 pub(crate) use index::Orders;
 pub use placing::Quote;
 pub use tickets::{Ticket, TicketPlace, TicketState};
+pub(crate) use writing::{add_step, change, insert, remove};
 
 /// Who buys.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, Default)]

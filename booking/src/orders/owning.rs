@@ -44,16 +44,14 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, order: &Order, serials: 
 /// Whether all places that the order gave back are free, numbered as they were, at showtimes that take place; and staff
 /// have not removed a voucher of it meanwhile, and its gift vouchers have not been spent.
 pub(crate) fn can_be_taken_again(state: &State, order: &Order) -> bool {
-    if !redemption::uses(&order.parts).iter().all(|id| state.sales.vouchers.contains(id))
+    if !redemption::uses(&order.parts).iter().all(|id| state.voucher(*id).is_some())
         || !shop::can_pay_again(state, order)
     {
         return false;
     }
     let mut areas: BTreeMap<(ShowtimeId, u16), u32> = BTreeMap::new();
     for part in &order.parts {
-        let (Some(showtime), Some(inventory)) =
-            (state.catalogue.showtimes.get(&part.showtime), state.seating.inventories.get(&part.showtime))
-        else {
+        let (Some(showtime), Some(inventory)) = (state.showtime(part.showtime), state.inventory(part.showtime)) else {
             return false;
         };
         let takes_place = matches!(showtime.details.state, ShowtimeState::OnSale | ShowtimeState::Closed);
@@ -74,7 +72,7 @@ pub(crate) fn can_be_taken_again(state: &State, order: &Order) -> bool {
 
 /// Whether all showtimes of the order were cancelled.
 pub(crate) fn is_called_off(state: &State, order: &Order) -> bool {
-    let mut of = order.parts.iter().filter_map(|part| state.catalogue.showtimes.get(&part.showtime));
+    let mut of = order.parts.iter().filter_map(|part| state.showtime(part.showtime));
     order.buys().is_none() && of.all(|showtime| showtime.details.state == ShowtimeState::Cancelled)
 }
 

@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use crate::bank::transfers;
-use crate::books;
 use crate::catalogue::ShowtimeState;
 use crate::change::{Change, Reply};
 use crate::command::{Actor, Pay, PayRest, PlaceOrder};
@@ -17,7 +16,8 @@ use crate::money::Money;
 use crate::orders::draft::Draft;
 use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, answers, owning, tickets};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::state::{BLOCKS_GET_BACK, Context, State};
+use crate::rules_version;
+use crate::state::{Context, State};
 use crate::text;
 use crate::vouchers::redemption;
 use crate::waitlist::inviting;
@@ -27,18 +27,17 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     if c.holds.is_empty() || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
-    let showtimes: Vec<ShowtimeId> =
-        c.holds.iter().filter_map(|h| state.seating.holds.get(h)).map(|h| h.showtime).collect();
+    let showtimes: Vec<ShowtimeId> = c.holds.iter().filter_map(|h| state.hold(*h)).map(|h| h.showtime).collect();
     for showtime in showtimes {
         holds::expire_due(state, cx, showtime);
     }
     check_buyer(&c.buyer)?;
     check_pay(c)?;
-    if state.sales.orders.contains(&c.id) {
+    if state.orders.all.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
     }
     let taken = check_holds(state, &c.holds, c.organization)?;
-    check_showtimes(state, &taken, c.beyond_limit && c.organization.is_some() && state.follows(books::SINCE))?;
+    check_showtimes(state, &taken, c.beyond_limit && c.organization.is_some() && state.follows(rules_version::BOOKS))?;
     let Some((currency, organization)) = taken.first().map(|h| (h.places.currency, h.organization)) else {
         return Err(Rejection::NotFound(Thing::Hold));
     };
@@ -73,7 +72,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     if order.online().is_none() && order.transfer().is_none() {
         owning::sell(state, cx, &order, None);
         order.state = OrderState::Paid;
-        if !state.follows(BLOCKS_GET_BACK) {
+        if !state.follows(rules_version::BLOCK_RETURNS) {
             order.parts.iter_mut().for_each(|part| part.from_block = None);
         }
         order.tickets = tickets::issue(cx, &order.parts);
@@ -85,9 +84,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
 /// Keeps a new order, and tells its buyer what there is to tell.
 pub(crate) fn keep(state: &mut State, cx: &mut Context, order: Order) -> Reply {
     merchants::tie(state, cx, &order);
-    let (id, order) = (order.id, Arc::new(order));
-    state.sales.orders.insert(&mut cx.journal, id, order.clone());
-    cx.changes.push(Change::OrderChanged(id));
+    let (id, order) = (order.id, super::insert(state, cx, order));
     if order.state == OrderState::Paid {
         cx.changes.push(Change::OrderPaid(id));
         inviting::bought(state, cx, id);
@@ -165,7 +162,7 @@ fn check_holds(state: &State, holds: &[HoldId], staff: Option<OrganizationId>) -
     let mut taken: Vec<Arc<Hold>> = Vec::with_capacity(holds.len());
     for id in holds {
         let mine = taken.first().map(|h| h.organization).or(staff);
-        let hold = state.seating.holds.get(id).filter(|h| mine.is_none_or(|mine| h.organization == mine));
+        let hold = state.hold(*id).filter(|h| mine.is_none_or(|mine| h.organization == mine));
         let hold = hold.ok_or(Rejection::NotFound(Thing::Hold))?;
         hold.must_be_active()?;
         if taken.iter().any(|h| h.id == *id) {
@@ -180,7 +177,7 @@ fn check_holds(state: &State, holds: &[HoldId], staff: Option<OrganizationId>) -
 /// A single hold was checked when it was placed: what was held is what is bought.
 fn check_showtimes(state: &State, taken: &[Arc<Hold>], is_group: bool) -> Result<(), Rejection> {
     for hold in taken {
-        let showtime = state.catalogue.showtimes.get(&hold.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let showtime = state.showtime(hold.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
         if showtime.details.state == ShowtimeState::Cancelled {
             return Err(Rejection::NotOnSale { from_ms: None });
         }
@@ -203,7 +200,7 @@ fn check_share(state: &State, c: &PlaceOrder, taken: &[Arc<Hold>], account: Opti
     }
     for hold in taken.iter().filter(|_| !c.beyond_limit) {
         let showtime = hold.showtime;
-        let limit = state.catalogue.showtimes.get(&showtime).and_then(|of| of.details.max_places_per_buyer);
+        let limit = state.showtime(showtime).and_then(|of| of.details.max_places_per_buyer);
         let Some(max) = limit else { continue };
         let wanted: u32 = taken.iter().filter(|h| h.showtime == showtime).map(|h| h.places.count()).sum();
         let has = state.places_of_buyer(showtime, &c.buyer.email, account);

@@ -6,7 +6,7 @@ use crate::command::{Actor, ReissueTickets};
 use crate::letters;
 use crate::limits;
 use crate::orders::OrderStep;
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::refunds::{self, find};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
@@ -30,7 +30,7 @@ pub(crate) fn reissue(
             if let Some(ticket) = order.tickets.iter_mut().find(|ticket| ticket.id == old.id) {
                 ticket.generation += 1;
             }
-            tell(order, now_ms, actor, OrderStep::Reissued(old.id));
+            add_step(order, now_ms, actor, OrderStep::Reissued(old.id));
         }
     });
     cx.changes.extend(order.parts.iter().map(|part| Change::AttendanceChanged(part.showtime)));

@@ -12,7 +12,7 @@ use crate::inventory::{Inventory, PlaceState};
 use crate::letters;
 use crate::limits;
 use crate::orders::{Order, OrderStep, TicketPlace};
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::plan::Plan;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
@@ -30,14 +30,13 @@ struct Move {
 
 pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Reseat) -> Result<Reply, Rejection> {
     holds::expire_due(state, cx, c.showtime);
-    let showtime =
-        state.catalogue.showtimes.get(&c.showtime).filter(|showtime| showtime.organization == c.organization);
+    let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
     }
     text::count("moves", c.moves.len(), 1, limits::RESEATS_MAX)?;
-    let inventory = state.seating.inventories.get(&c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let inventory = state.inventory(c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
     let plan = inventory.plan().clone();
     let mut moves = find(state, c)?;
     check_seats(inventory, &moves, c.opens_blocks)?;
@@ -66,7 +65,7 @@ pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Rese
             for one in moves {
                 put(order, one);
                 let step = OrderStep::Reseated(one.ticket, label(&plan, one.from), label(&plan, one.to));
-                tell(order, now_ms, actor, step);
+                add_step(order, now_ms, actor, step);
             }
         });
         letters::orders::reseated(state, cx, id, &tickets);
@@ -136,7 +135,7 @@ fn check_areas(inventory: &Inventory, moves: &[Move]) -> Result<(), Rejection> {
 
 /// What of the new places is taken out of which block.
 fn blocked(state: &State, c: &Reseat, moves: &[Move]) -> Vec<FromBlock> {
-    let Some(inventory) = state.seating.inventories.get(&c.showtime) else { return Vec::new() };
+    let Some(inventory) = state.inventory(c.showtime) else { return Vec::new() };
     let mut by_serial: BTreeMap<u64, Vec<u32>> = BTreeMap::new();
     for seat in moves.iter().filter_map(|one| one.to.apart().0.next()) {
         if let Some(cell) = inventory.seat(seat).filter(|cell| cell.state() == PlaceState::Blocked) {

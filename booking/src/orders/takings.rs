@@ -1,9 +1,9 @@
 //! What was paid for the valid tickets of each showtime: a running sum, so that nobody adds up its orders. Part of their index.
 
-use crate::chunks::ChunkMap;
 use crate::ids::ShowtimeId;
 use crate::orders::Order;
 use crate::state::State;
+use crate::store::chunks::ChunkMap;
 
 /// In minor units of the showtime's currency; 0 is no entry.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -55,6 +55,6 @@ impl Order {
 impl State {
     /// What was paid for the valid tickets of a showtime, everything in it, in minor units.
     pub fn takings(&self, showtime: ShowtimeId) -> i64 {
-        self.sales.orders.index().takings.0.get(&showtime).copied().unwrap_or(0)
+        self.orders.all.index().takings.0.get(&showtime).copied().unwrap_or(0)
     }
 }

@@ -8,8 +8,8 @@ use crate::command::AreaQuantity;
 use crate::ids::{TicketId, compose};
 use crate::orders::{Order, OrderPart};
 use crate::prices::places::{Line, Unit};
-use crate::shared::Shared;
 use crate::state::{Context, Position};
+use crate::store::shared::Shared;
 
 /// The place of a ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -14,9 +14,6 @@ use crate::money::Money;
 use crate::orders::{Order, OrderState, Payment};
 use crate::payments::Online;
 
-/// The rules version that brought all of this.
-pub const SINCE: u32 = 6;
-
 /// How such an order is paid.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Remote {

@@ -10,18 +10,20 @@ use crate::ids::OrderId;
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::orders::{Order, OrderState, OrderStep, owning, tickets};
+use crate::orders::{add_step, change};
 use crate::payments::online::{News, Phase};
 use crate::payments::{Input, Online, OnlineState, Places, Step, next};
 use crate::queues::turns;
 use crate::refunds::{self, RefundState};
 use crate::rejection::{Conflict, Rejection, Thing};
-use crate::state::{BLOCKS_GET_BACK, Context, State};
+use crate::rules_version;
+use crate::state::{Context, State};
 use crate::tasks::{self, Duty};
 use crate::waitlist::inviting;
 
 /// The provider says something. What is no news, or comes too late to matter, changes nothing.
 pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportPayment) -> Result<Reply, Rejection> {
-    let order = state.sales.orders.get(&c.order).filter(|o| o.organization == c.organization).cloned();
+    let order = state.order(c.order).filter(|o| o.organization == c.organization).cloned();
     let order = order.ok_or(Rejection::NotFound(Thing::Order))?;
     let online = order.online().ok_or(Rejection::NotFound(Thing::Payment))?;
     if let (Some(known), Some(said)) = (online.intent(), c.intent.as_deref())
@@ -41,7 +43,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &Repo
     let input = if in_vain { Input::GivenUp } else { input };
     let captured = if let Fact::Captured { amount } = c.fact { Some(amount.amount.max(0)) } else { None };
     take_as(state, cx, actor, c.order, (input, captured), why);
-    let ended = state.sales.orders.get(&c.order).is_some_and(|now| now.state != order.state);
+    let ended = state.order(c.order).is_some_and(|now| now.state != order.state);
     if in_vain && ended {
         letters::orders::tell(state, cx, c.order, Letter::PaymentFailed(c.order));
     }
@@ -68,7 +70,7 @@ fn input_of<'a>(order: &Order, c: &'a ReportPayment) -> (Input, Option<&'a str>)
 }
 
 fn reply(state: &State, id: OrderId) -> Result<Reply, Rejection> {
-    state.sales.orders.get(&id).map(|order| Reply::Order(order.clone())).ok_or(Rejection::NotFound(Thing::Order))
+    state.order(id).map(|order| Reply::Order(order.clone())).ok_or(Rejection::NotFound(Thing::Order))
 }
 
 /// What a fact tells besides, if it is news.
@@ -80,7 +82,7 @@ fn news(online: &Online, c: &ReportPayment) -> Option<News> {
 
 /// Takes note of what a fact tells besides.
 fn learn(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportPayment) {
-    let Some(online) = state.sales.orders.get(&c.order).and_then(|o| o.online()) else { return };
+    let Some(online) = state.order(c.order).and_then(|o| o.online()) else { return };
     let Some(news) = news(online, c) else { return };
     let declined = news.declined.clone();
     change(state, cx, c.order, |order, now_ms| {
@@ -88,7 +90,7 @@ fn learn(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportPayment) {
             online.learn(news);
         }
         if let Some(why) = declined {
-            tell(order, now_ms, actor, OrderStep::Declined(why));
+            add_step(order, now_ms, actor, OrderStep::Declined(why));
         }
     });
 }
@@ -107,7 +109,7 @@ impl State {
     }
 
     fn is_old_payment_news(&self, c: &ReportPayment) -> bool {
-        let Some(order) = self.sales.orders.get(&c.order).filter(|o| o.organization == c.organization) else {
+        let Some(order) = self.order(c.order).filter(|o| o.organization == c.organization) else {
             return false;
         };
         let Some(online) = order.online() else { return false };
@@ -122,7 +124,7 @@ impl State {
     /// Whether the provider is being asked for just what this says: its answer is on its way too, and makes it old news.
     pub fn is_being_asked(&self, report: &Command) -> bool {
         if let Command::ReportPayment(c) = report {
-            let state = self.sales.orders.get(&c.order).and_then(|o| o.online()).map(Online::state);
+            let state = self.order(c.order).and_then(|o| o.online()).map(Online::state);
             matches!(
                 (state, &c.fact),
                 (Some(OnlineState::Creating), Fact::Created { .. })
@@ -130,7 +132,7 @@ impl State {
                     | (Some(OnlineState::Lapsing | OnlineState::Voiding), Fact::Cancelled { .. })
             )
         } else if let Command::ReportRefund(c) = report {
-            let refund = self.sales.orders.get(&c.order).and_then(|o| o.refunds.iter().find(|r| r.id == c.refund));
+            let refund = self.order(c.order).and_then(|o| o.refunds.iter().find(|r| r.id == c.refund));
             let pending = refund.is_some_and(|r| r.state == RefundState::Pending && r.attempt == c.attempt);
             pending && !matches!(c.fact, RefundFact::Failed { .. })
         } else {
@@ -143,28 +145,9 @@ fn cut(text: &str) -> Box<str> {
     text.chars().take(limits::REASON_CHARS_MAX).collect()
 }
 
-/// Adds a step to an order's history, unless it is full: then only what ends something is told.
-pub(crate) fn tell(order: &mut Order, now_ms: u64, actor: Actor, step: OrderStep) {
-    let last = matches!(step, OrderStep::Declined(_) | OrderStep::Reseated(..) | OrderStep::Reissued(_));
-    let room = if last { limits::ORDER_STEPS_MAX / 2 } else { limits::ORDER_STEPS_MAX };
-    if order.history.len() < room {
-        order.history.push((now_ms, actor, step));
-    }
-}
-
-/// Changes an order's record and says so.
-pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, with: impl FnOnce(&mut Order, u64)) {
-    let (now_ms, index) = (cx.now_ms, cx.at.index);
-    state.sales.orders.update(&mut cx.journal, id, |order| {
-        with(order, now_ms);
-        order.version = index;
-    });
-    cx.changes.push(Change::OrderChanged(id));
-}
-
 /// Something happens to an order's payment that is no report of the provider.
 pub(crate) fn take(state: &mut State, cx: &mut Context, actor: Actor, id: OrderId, input: Input, why: Option<&str>) {
-    let total = state.sales.orders.get(&id).map(|order| order.due().amount);
+    let total = state.order(id).map(|order| order.due().amount);
     let captured = total.filter(|_| input == Input::Captured);
     take_as(state, cx, actor, id, (input, captured), why);
 }
@@ -177,7 +160,7 @@ fn take_as(
     (input, captured): (Input, Option<i64>),
     why: Option<&str>,
 ) {
-    let Some(order) = state.sales.orders.get(&id).cloned() else { return };
+    let Some(order) = state.order(id).cloned() else { return };
     let Some(online) = order.online() else { return };
     let free = online.state() == OnlineState::Lapsing && owning::can_be_taken_again(state, &order);
     let Some(step) = next(online.state(), input, free) else { return };
@@ -203,7 +186,7 @@ fn take_as(
             online.enter(phase);
         }
         for said in steps(input, step, why) {
-            tell(order, now_ms, actor, said);
+            add_step(order, now_ms, actor, said);
         }
     });
     if step.refund {
@@ -231,7 +214,7 @@ pub(crate) fn turn(
     let id = order.id;
     let serials = move_places(state, cx, order, places);
     let issued = (after == OrderState::Paid).then(|| tickets::issue(cx, &order.parts));
-    let stays_known = after == OrderState::Paid && state.follows(BLOCKS_GET_BACK);
+    let stays_known = after == OrderState::Paid && state.follows(rules_version::BLOCK_RETURNS);
     change(state, cx, id, |order, now_ms| {
         order.state = after;
         for (part, serial) in order.parts.iter_mut().zip(serials.into_iter().flatten()) {
@@ -249,7 +232,7 @@ pub(crate) fn turn(
     if matches!(after, OrderState::Failed | OrderState::Cancelled) {
         turns::order_ended(state, cx, order);
     }
-    let Some(order) = state.sales.orders.get(&id).filter(|_| after == OrderState::Paid).cloned() else { return };
+    let Some(order) = state.order(id).filter(|_| after == OrderState::Paid).cloned() else { return };
     cx.changes.push(Change::OrderPaid(id));
     inviting::bought(state, cx, id);
     shop::deliver(state, cx, &order);
@@ -301,7 +284,7 @@ fn steps(input: Input, step: Step, why: Option<&str>) -> Vec<OrderStep> {
 
 /// The time for paying ran out.
 pub(crate) fn lapse(state: &mut State, cx: &mut Context, id: OrderId) {
-    match state.sales.orders.get(&id).filter(|order| order.awaits_transfer()).cloned() {
+    match state.order(id).filter(|order| order.awaits_transfer()).cloned() {
         Some(order) => transfers::end(state, cx, Actor::Node, &order, true),
         None => take(state, cx, Actor::Node, id, Input::Lapsed, None),
     }

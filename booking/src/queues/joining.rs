@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::check_email;
 use crate::change::Reply;
-use crate::chunks::ChunkMap;
 use crate::command::{AskQueueLink, JoinQueue, Joiner};
 use crate::ids::ShowtimeId;
 use crate::letters::{self, Letter};
@@ -16,7 +15,8 @@ use crate::limits;
 use crate::queues::{Number, Queue, admitting};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
-use crate::table::Index;
+use crate::store::chunks::ChunkMap;
+use crate::store::table::Index;
 use crate::text;
 
 /// Somebody who was given a number.

@@ -39,21 +39,21 @@ use crate::inventory::PlaceState;
 use crate::limits;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::Table;
+use crate::store::table::Table;
+use crate::store::table::owner;
 use crate::text;
-
-/// The rules version that queues came with.
-pub(crate) const SINCE: u32 = 7;
 
 /// The owners of all records about queues.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Queues {
-    pub(crate) all: Table<Queue>,
-    pub(crate) arrivals: Table<Arrivals, joining::People>,
-    pub(crate) waves: Table<Wave>,
-    pub(crate) claims: Table<Claim, turns::Sums>,
-    pub(crate) retired: Table<Retired>,
+    all: Table<Queue>,
+    arrivals: Table<Arrivals, joining::People>,
+    waves: Table<Wave>,
+    claims: Table<Claim, turns::Sums>,
+    retired: Table<Retired>,
 }
+
+owner!(Queues { all: Queue, arrivals: Arrivals, waves: Wave, claims: Claim, retired: Retired });
 
 /// One of the two lines of a queue. Each has its own numbers and its own draw.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

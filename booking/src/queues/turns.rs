@@ -6,7 +6,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::Showtime;
-use crate::chunks::ChunkMap;
 use crate::command::Actor;
 use crate::holds::HoldState;
 use crate::ids::{HoldId, ShowtimeId};
@@ -15,7 +14,8 @@ use crate::orders::Order;
 use crate::queues::{Line, Queue};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
-use crate::table::Index;
+use crate::store::chunks::ChunkMap;
+use crate::store::table::Index;
 
 /// Until a queue has seen some holds, it assumes that this many people took this many places.
 const ASSUMED: (u64, u64) = (8, 20);

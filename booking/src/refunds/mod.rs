@@ -19,7 +19,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::blocks;
-use crate::books::{self, following, shop};
+use crate::books::{following, shop};
 use crate::change::Reply;
 use crate::command::{Actor, CancelOrder, NewGift, RefundOrder};
 use crate::holds;
@@ -29,8 +29,9 @@ use crate::letters::{self, Letter};
 use crate::limits;
 use crate::orders::tickets::nth;
 use crate::orders::{Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, owning};
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
+use crate::rules_version;
 use crate::state::{Context, State};
 use crate::tasks::{self, Duty};
 use crate::text;
@@ -89,7 +90,7 @@ pub struct RefundRule {
 
 /// The order, if the caller may act on it: staff of its organization, or whoever bears its token.
 pub(crate) fn find(state: &State, id: OrderId, organization: Option<OrganizationId>) -> Result<Arc<Order>, Rejection> {
-    let order = state.sales.orders.get(&id).filter(|o| organization.is_none_or(|mine| mine == o.organization));
+    let order = state.order(id).filter(|o| organization.is_none_or(|mine| mine == o.organization));
     order.cloned().ok_or(Rejection::NotFound(Thing::Order))
 }
 
@@ -185,13 +186,11 @@ fn rule_for_buyer(state: &State, now_ms: u64, order: &Order, tickets: &[Ticket])
     }
     for ticket in tickets {
         let part = order.parts.get(usize::from(ticket.part));
-        let showtime = part
-            .and_then(|p| state.catalogue.showtimes.get(&p.showtime))
-            .ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let showtime = part.and_then(|p| state.showtime(p.showtime)).ok_or(Rejection::NotFound(Thing::Showtime))?;
         if showtime.is_another_date(order.placed_at_ms, now_ms) {
             continue;
         }
-        let rule = state.catalogue.events.get(&showtime.event).and_then(|e| e.details.refunds);
+        let rule = state.event(showtime.event).and_then(|e| e.details.refunds);
         let rule = rule.ok_or(Violation::NotRefundable)?;
         if now_ms.saturating_add(rule.until_before_start_ms) > showtime.details.starts_at_ms {
             return Err(Violation::RefundTooLate.into());
@@ -249,7 +248,7 @@ pub(crate) fn carry_out(
     let task = by_provider.then(|| tasks::add(state, cx, (order.organization, order.id), Duty::Refund(id)));
     let first = match in_money {
         _ if by_provider => RefundState::Pending,
-        1.. if state.follows(books::SINCE) => RefundState::Due,
+        1.. if state.follows(rules_version::BOOKS) => RefundState::Due,
         _ => RefundState::Done,
     };
     let refund = Refund {
@@ -272,9 +271,9 @@ pub(crate) fn carry_out(
         order.parts = parts;
         order.state = if all { OrderState::Refunded } else { OrderState::PartlyRefunded };
         order.refunds.push(refund);
-        tell(order, now_ms, actor, OrderStep::Refunding(id));
+        add_step(order, now_ms, actor, OrderStep::Refunding(id));
         if first == RefundState::Done {
-            tell(order, now_ms, actor, OrderStep::Refunded(id));
+            add_step(order, now_ms, actor, OrderStep::Refunded(id));
         }
     });
     let is_plain = credits.is_empty() && order.buys().is_none() && order.transfer().is_none();
@@ -299,7 +298,7 @@ pub(crate) fn free(state: &mut State, cx: &mut Context, parts: &mut [OrderPart],
 
 /// Money came that no tickets could be had for: all of it goes back. The reason is for staff; buyers are told by their letter.
 pub(crate) fn all_back(state: &mut State, cx: &mut Context, actor: Actor, id: OrderId, reason: &str) {
-    let Some(order) = state.sales.orders.get(&id).cloned() else { return };
+    let Some(order) = state.order(id).cloned() else { return };
     let amount = order.received() - order.given_back();
     if amount <= 0 {
         return;
@@ -321,7 +320,7 @@ pub(crate) fn all_back(state: &mut State, cx: &mut Context, actor: Actor, id: Or
             task: Some(task),
             asked_at_ms: now_ms,
         });
-        tell(order, now_ms, actor, OrderStep::Refunding(refund));
+        add_step(order, now_ms, actor, OrderStep::Refunding(refund));
     });
     letters::orders::tell(state, cx, id, Letter::Refund(id, refund));
 }

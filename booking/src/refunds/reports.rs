@@ -5,12 +5,12 @@
 //! a failure is the last word on the refund that it names, money that went is true whichever attempt it went by, and all
 //! else counts for the newest attempt only.
 
-use crate::change::{Change, Reply};
+use crate::change::Reply;
 use crate::command::{Actor, RefundFact, ReportRefund};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId};
 use crate::limits;
 use crate::orders::OrderStep;
-use crate::payments::reports::{change, tell};
+use crate::orders::{add_step, change};
 use crate::refunds::{Refund, RefundState, find};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
@@ -47,7 +47,7 @@ fn news(refund: &Refund, c: &ReportRefund) -> Option<News> {
 
 /// Whether a report would change nothing, at no later time either.
 pub(crate) fn is_old_news(state: &State, c: &ReportRefund) -> bool {
-    let order = state.sales.orders.get(&c.order).filter(|o| o.organization == c.organization && o.online().is_some());
+    let order = state.order(c.order).filter(|o| o.organization == c.organization && o.online().is_some());
     let refund = order.and_then(|o| o.refunds.iter().find(|r| r.id == c.refund));
     // One that is sent may come back and be asked for anew, and then this is of an attempt before.
     refund.is_some_and(|refund| c.attempt <= refund.attempt && news(refund, c).is_none())
@@ -106,7 +106,7 @@ fn settle(
     (order, id): (OrderId, RefundId),
     (news, why): (RefundState, &str),
 ) {
-    let Some(of) = state.sales.orders.get(&order).cloned() else { return };
+    let Some(of) = state.order(order).cloned() else { return };
     let Some(refund) = of.refunds.iter().find(|r| r.id == id) else { return };
     let why: Box<str> = why.chars().take(limits::REASON_CHARS_MAX).collect();
     let mut task = refund.task;
@@ -131,8 +131,8 @@ fn settle(
             }
         }
         match news {
-            RefundState::Done => tell(order, now_ms, actor, OrderStep::Refunded(id)),
-            RefundState::Failed => tell(order, now_ms, actor, OrderStep::RefundFailed(id, why)),
+            RefundState::Done => add_step(order, now_ms, actor, OrderStep::Refunded(id)),
+            RefundState::Failed => add_step(order, now_ms, actor, OrderStep::RefundFailed(id, why)),
             RefundState::Pending | RefundState::Sent | RefundState::Due => {}
         }
     });
@@ -147,14 +147,13 @@ fn trouble(
 ) -> TaskId {
     let task = task.unwrap_or_else(|| tasks::add(state, cx, (organization, order), Duty::Refund(refund)));
     let trouble = Trouble { since_ms: cx.now_ms, why: why.into(), for_good: true };
-    state.tasks.update(&mut cx.journal, task, |task| task.trouble = Some(trouble));
-    cx.changes.push(Change::TaskChanged(task));
+    tasks::set_trouble(state, cx, task, trouble);
     task
 }
 
 /// The money went twice: by hand and by the provider, or by two of its refunds. Only people can get it back.
 fn twice(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportRefund) {
-    let Some(of) = state.sales.orders.get(&c.order).cloned() else { return };
+    let Some(of) = state.order(c.order).cloned() else { return };
     let Some(refund) = of.refunds.iter().find(|r| r.id == c.refund) else { return };
     let name = c.reference.clone().unwrap_or_default();
     let why = format!("the money went twice, the second time as {name}: get it back from the buyer, then resolve this");
@@ -165,13 +164,13 @@ fn twice(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportRefund) {
             refund.task = Some(task);
             put_aside(refund, c.reference.as_deref());
         }
-        tell(order, now_ms, actor, OrderStep::RefundedTwice(c.refund, name));
+        add_step(order, now_ms, actor, OrderStep::RefundedTwice(c.refund, name));
     });
 }
 
 /// Staff has it asked for anew: under another key, for the provider has failed under this one.
 pub(crate) fn try_again(state: &mut State, cx: &mut Context, order: OrderId, id: RefundId) -> Result<(), Rejection> {
-    let of = state.sales.orders.get(&order).ok_or(Rejection::NotFound(Thing::Order))?;
+    let of = state.order(order).ok_or(Rejection::NotFound(Thing::Order))?;
     let refund = of.refunds.iter().find(|r| r.id == id).ok_or(Rejection::NotFound(Thing::Refund))?;
     match refund.state {
         // It is under way: perhaps it is only late.
@@ -198,7 +197,7 @@ pub(crate) fn resolve(
     (order, id): (OrderId, RefundId),
     (done, note): (bool, &str),
 ) {
-    let Some(of) = state.sales.orders.get(&order).cloned() else { return };
+    let Some(of) = state.order(order).cloned() else { return };
     let Some(refund) = of.refunds.iter().find(|r| r.id == id) else { return };
     match (refund.state, done) {
         // The money went, and there was something else to settle; or it did not go, and will not.
@@ -210,7 +209,7 @@ pub(crate) fn resolve(
             settle(state, cx, actor, (order, id), (RefundState::Failed, note));
         }
     }
-    let task = state.sales.orders.get(&order).and_then(|o| o.refunds.iter().find(|r| r.id == id)?.task);
+    let task = state.order(order).and_then(|o| o.refunds.iter().find(|r| r.id == id)?.task);
     if let Some(task) = task {
         tasks::end(state, cx, task);
         change_refund(state, cx, (order, id), |refund| refund.task = None);

@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::ShowtimeState;
+use crate::catalogue::showtimes::change_refunding;
 use crate::change::Reply;
 use crate::command::{Actor, RefundShowtime};
 use crate::ids::{OrderId, RefundId, ShowtimeId};
@@ -40,7 +41,7 @@ pub struct Refunding {
 
 pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &RefundShowtime) -> Result<Reply, Rejection> {
     text::at_most("reason", &c.reason, limits::REASON_CHARS_MAX)?;
-    let showtime = state.catalogue.showtimes.get(&c.showtime).filter(|s| s.organization == c.organization);
+    let showtime = state.showtime(c.showtime).filter(|s| s.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
     if showtime.details.state != ShowtimeState::Cancelled {
         return Err(Conflict::ShowtimeNotCancelled.into());
@@ -60,18 +61,8 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &Refun
         since_ms: cx.now_ms,
         done_at_ms: None,
     };
-    change(state, cx, c.showtime, |kept| *kept = Some(Box::new(refunding)));
-    state
-        .catalogue
-        .showtimes
-        .get(&c.showtime)
-        .map(|s| Reply::Showtime(s.clone()))
-        .ok_or(Rejection::NotFound(Thing::Showtime))
-}
-
-/// Not a new version of the showtime: nothing that staff edit is different.
-fn change(state: &mut State, cx: &mut Context, id: ShowtimeId, with: impl FnOnce(&mut Option<Box<Refunding>>)) {
-    state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| with(&mut showtime.refunding));
+    change_refunding(state, cx, c.showtime, |kept| *kept = Some(Box::new(refunding)));
+    state.showtime(c.showtime).map(|s| Reply::Showtime(s.clone())).ok_or(Rejection::NotFound(Thing::Showtime))
 }
 
 /// Whether there is something to refund and the provider has room for it.
@@ -82,22 +73,22 @@ pub(crate) fn is_due(state: &State) -> bool {
 /// The first showtime whose organization has room, with how much that is.
 fn next(state: &State) -> Option<(ShowtimeId, usize)> {
     let room = |id: ShowtimeId| {
-        let organization = state.catalogue.showtimes.get(&id)?.organization;
+        let organization = state.showtime(id)?.organization;
         // Those of a showtime wait for one another, and for nobody else's; what the provider has taken is its to finish.
         let room = limits::REFUNDS_UNDER_WAY_MAX.saturating_sub(state.refunds_pending(organization) as usize);
         (room > 0).then_some((id, room))
     };
-    state.catalogue.showtimes.index().refunding().find_map(room)
+    state.showtimes_being_refunded().find_map(room)
 }
 
 /// An order was paid when its showtime's refunds had passed it, or have all been made: they begin again at it.
 pub(crate) fn paid_after_its_turn(state: &mut State, cx: &mut Context, order: &Order) {
     for part in &order.parts {
-        let of = state.catalogue.showtimes.get(&part.showtime);
+        let of = state.showtime(part.showtime);
         if of.is_none_or(|showtime| showtime.refunding.as_ref().is_none_or(|r| r.upto < order.id)) {
             continue;
         }
-        change(state, cx, part.showtime, |kept| {
+        change_refunding(state, cx, part.showtime, |kept| {
             if let Some(kept) = kept {
                 kept.upto = OrderId(order.id.0.saturating_sub(1));
                 kept.done_at_ms = None;
@@ -109,7 +100,7 @@ pub(crate) fn paid_after_its_turn(state: &mut State, cx: &mut Context, order: &O
 /// Refunds the next orders.
 pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
     let Some((id, room)) = next(state) else { return };
-    let Some(refunding) = state.catalogue.showtimes.get(&id).and_then(|s| s.refunding.clone()) else { return };
+    let Some(refunding) = state.showtime(id).and_then(|s| s.refunding.clone()) else { return };
     let most = room.min(limits::REFUNDED_PER_TICK_MAX);
     let rest = OrderId(refunding.upto.0.saturating_add(1))..=OrderId(u128::MAX);
     let next: Vec<OrderId> = state.orders_of_showtime_within(id, rest).map(|order| order.id).take(most + 1).collect();
@@ -125,7 +116,7 @@ pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
     }
     let done = next.last().is_none_or(|last| *last == upto);
     let now_ms = cx.now_ms;
-    change(state, cx, id, |kept| {
+    change_refunding(state, cx, id, |kept| {
         if let Some(kept) = kept {
             kept.upto = upto;
             kept.orders += orders;
@@ -137,8 +128,7 @@ pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
 
 /// Refunds what an order has of the showtime; returns how many tickets that were.
 fn give_back(state: &mut State, cx: &mut Context, showtime: ShowtimeId, id: OrderId, of: &Refunding) -> u32 {
-    let Some(order) = state.sales.orders.get(&id).filter(|order| order.owns() == Some(PlaceState::Sold)).cloned()
-    else {
+    let Some(order) = state.order(id).filter(|order| order.owns() == Some(PlaceState::Sold)).cloned() else {
         return 0;
     };
     let here = |ticket: &&Ticket| {

@@ -64,10 +64,7 @@ pub(crate) struct Seating<'a> {
 
 impl<'a> Seating<'a> {
     pub(crate) fn of(state: &'a State, showtime: ShowtimeId) -> Option<Self> {
-        Some(Self {
-            showtime: state.catalogue.showtimes.get(&showtime)?,
-            plan: state.seating.inventories.get(&showtime)?.plan(),
-        })
+        Some(Self { showtime: state.showtime(showtime)?, plan: state.inventory(showtime)?.plan() })
     }
 
     /// Those who have the tickets of an order that are good, one for each ticket.

@@ -20,7 +20,8 @@ use crate::catalogue::Showtime;
 use crate::ids::{MailId, OrderId, OrganizationId, RoundId, ShowtimeId, TicketId};
 use crate::letters::Letter;
 use crate::limits;
-use crate::state::{MESSAGES, State};
+use crate::rules_version;
+use crate::state::State;
 
 pub mod audience;
 pub(crate) mod staff;
@@ -195,28 +196,26 @@ pub struct Deliveries {
 impl State {
     /// What an organization says by itself, and when.
     pub fn message_settings(&self, organization: OrganizationId) -> Settings {
-        self.messages.rounds.schedule(organization).map_or_else(Settings::default, |schedule| schedule.settings)
+        self.rounds.schedule(organization).map_or_else(Settings::default, |schedule| schedule.settings)
     }
 
     /// A round; one that reminded or thanked is known while it is written.
     pub fn round(&self, id: RoundId) -> Option<&Arc<Round>> {
-        self.messages.rounds.get(id)
+        self.rounds.get(id)
     }
 
     /// The rounds of a showtime, the oldest first.
     pub fn rounds_of(&self, showtime: ShowtimeId) -> impl DoubleEndedIterator<Item = &Arc<Round>> {
-        self.messages.rounds.of_showtime(showtime)
+        self.rounds.of_showtime(showtime)
     }
 
     /// When something is to be done about rounds, in ms.
     pub(crate) fn rounds_due_ms(&self) -> Option<u64> {
-        let due_ms = if self.messages.rounds.under_way().is_some() {
-            Some(0)
-        } else {
-            self.messages.rounds.next_due().map(|due| due.0)
-        };
+        let due_ms = if self.rounds.under_way().is_some() { Some(0) } else { self.rounds.next_due().map(|due| due.0) };
         // What is due at once has no time of its own.
-        due_ms.filter(|_| self.follows(MESSAGES)).map(|due_ms| if due_ms == 0 { self.meta.now_ms } else { due_ms })
+        due_ms
+            .filter(|_| self.follows(rules_version::MESSAGES))
+            .map(|due_ms| if due_ms == 0 { self.meta.now_ms } else { due_ms })
     }
 }
 

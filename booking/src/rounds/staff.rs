@@ -10,13 +10,14 @@ use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::rounds::timetable::set_schedule;
 use crate::rounds::writing::begin;
 use crate::rounds::{Audience, Course, Message, Occasion, Round, Schedule, Settings};
-use crate::state::{Context, MESSAGES, State};
+use crate::rules_version;
+use crate::state::{Context, State};
 use crate::text;
 
 /// Refuses what older rules do not know.
 fn in_force(state: &State) -> Result<(), Rejection> {
     let not_yet = || Rejection::from(Conflict::MessagesNeedUpgrade);
-    state.follows(MESSAGES).then_some(()).ok_or_else(not_yet)
+    state.follows(rules_version::MESSAGES).then_some(()).ok_or_else(not_yet)
 }
 
 impl Message {
@@ -35,11 +36,10 @@ impl Message {
 
 pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendMessage) -> Result<Reply, Rejection> {
     in_force(state)?;
-    let showtime =
-        state.catalogue.showtimes.get(&c.showtime).filter(|showtime| showtime.organization == c.organization);
+    let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     c.message.check()?;
-    let plan = state.catalogue.plans.get(&showtime.details.plan).ok_or(Rejection::NotFound(Thing::Plan))?;
+    let plan = state.plan(showtime.details.plan).ok_or(Rejection::NotFound(Thing::Plan))?;
     match &c.message.audience {
         Audience::Section(name) if plan.sections.iter().all(|section| section.name != *name) => {
             return Err(Rejection::NotFound(Thing::Section));
@@ -49,10 +49,10 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendMessage) -> Resu
         }
         Audience::Everybody | Audience::Section(_) | Audience::Tier(_) | Audience::NotScanned => {}
     }
-    if state.messages.rounds.get(c.id).is_some() {
+    if state.rounds.get(c.id).is_some() {
         return Err(Conflict::MessageIdTaken.into());
     }
-    let sent = state.messages.rounds.of_showtime(c.showtime).filter(|round| round.message().is_some()).count();
+    let sent = state.rounds.of_showtime(c.showtime).filter(|round| round.message().is_some()).count();
     if sent >= limits::MESSAGES_PER_SHOWTIME_MAX {
         let max = limits::MESSAGES_PER_SHOWTIME_MAX;
         return Err(Conflict::TooManyMessages { max }.into());
@@ -64,11 +64,11 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendMessage) -> Resu
 
 pub(crate) fn stop(state: &mut State, cx: &mut Context, c: &StopMessage) -> Result<Reply, Rejection> {
     let ours = |round: &&Arc<Round>| round.organization == c.organization && round.message().is_some();
-    let course = state.messages.rounds.get(c.id).filter(ours).map(|round| round.course);
+    let course = state.rounds.get(c.id).filter(ours).map(|round| round.course);
     match course.ok_or(Rejection::NotFound(Thing::Letter))? {
         Course::Writing(_) | Course::Written { .. } => {
             let stopping = Course::Stopping(0, MailId(0));
-            state.messages.rounds.all.update(&mut cx.journal, c.id, |round| round.course = stopping);
+            state.rounds.all.update(&mut cx.journal, c.id, |round| round.course = stopping);
         }
         Course::Stopping(..) | Course::Stopped { .. } => {}
     }
@@ -77,14 +77,14 @@ pub(crate) fn stop(state: &mut State, cx: &mut Context, c: &StopMessage) -> Resu
 
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetMessages) -> Result<Reply, Rejection> {
     in_force(state)?;
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     let Settings { reminder_hours, doors_minutes, .. } = c.settings;
     text::between("reminder_hours", reminder_hours, 0, limits::REMINDER_HOURS_MAX)?;
     text::between("doors_minutes", doors_minutes, 0, limits::DOORS_MINUTES_MAX)?;
     let mut schedule = Schedule::new(c.organization, c.settings, cx.now_ms);
-    if let Some(before) = state.messages.rounds.schedule(c.organization) {
+    if let Some(before) = state.rounds.schedule(c.organization) {
         // What was on goes on where it is; what was off begins now.
         if before.settings.reminder_hours > 0 {
             schedule.reminded = before.reminded;

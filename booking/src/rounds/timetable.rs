@@ -4,12 +4,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::chunks::ChunkMap;
 use crate::ids::{OrganizationId, RoundId, ShowtimeId};
 use crate::limits;
 use crate::rounds::{Round, Schedule, ScheduleId};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 
 /// A showtime by when it begins, in ms.
 pub(crate) type Turn = (u64, ShowtimeId);
@@ -29,12 +30,14 @@ pub(crate) type Due = (u64, OrganizationId, Errand);
 /// See the module.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Rounds {
-    pub(crate) schedules: Table<Schedule>,
-    pub(crate) all: Table<Round, RoundIndex>,
+    pub(super) schedules: Table<Schedule>,
+    pub(super) all: Table<Round, RoundIndex>,
     /// What is due next of each organization: what [`follow`] found.
     dues: ChunkMap<OrganizationId, [Option<Due>; 2]>,
     due: ChunkMap<Due, ()>,
 }
+
+owner!(Rounds { schedules: Schedule, all: Round });
 
 /// What rounds are found by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -84,14 +87,14 @@ impl Rounds {
 /// Puts a schedule in, in place of the one that there was.
 pub(crate) fn set_schedule(state: &mut State, cx: &mut Context, schedule: Schedule) {
     let organization = schedule.organization;
-    state.messages.rounds.schedules.insert(&mut cx.journal, ScheduleId(organization), Arc::new(schedule));
+    state.rounds.schedules.insert(&mut cx.journal, ScheduleId(organization), Arc::new(schedule));
     follow(state, organization);
 }
 
 /// The schedule of an organization, or when its showtimes begin, has changed or is loaded.
 pub(crate) fn follow(state: &mut State, organization: OrganizationId) {
     let dues = state.dues(organization);
-    let rounds = &mut state.messages.rounds;
+    let rounds = &mut state.rounds;
     let before = rounds.dues.get(&organization).copied().unwrap_or_default();
     if before != dues {
         rounds.due.turn(entries(before), entries(dues));
@@ -105,7 +108,7 @@ fn entries(dues: [Option<Due>; 2]) -> impl Iterator<Item = (Due, ())> + Clone {
 
 /// All organizations that anything can be due of.
 pub(crate) fn organizations(state: &State) -> BTreeSet<OrganizationId> {
-    let with_schedule = state.messages.rounds.schedules.iter().map(|(id, _)| id.0);
+    let with_schedule = state.rounds.schedules.iter().map(|(id, _)| id.0);
     state.showtimes().map(|showtime| showtime.organization).chain(with_schedule).collect()
 }
 
@@ -115,13 +118,13 @@ pub(crate) fn agrees(state: &State) -> bool {
     for organization in organizations(state) {
         due.turn(std::iter::empty(), entries(state.dues(organization)));
     }
-    due == state.messages.rounds.due
+    due == state.rounds.due
 }
 
 impl State {
     fn dues(&self, organization: OrganizationId) -> [Option<Due>; 2] {
-        let Some(schedule) = self.messages.rounds.schedule(organization) else {
-            let any = self.catalogue.showtimes.index().next_start(organization, (0, ShowtimeId(0)));
+        let Some(schedule) = self.rounds.schedule(organization) else {
+            let any = self.next_start(organization, (0, ShowtimeId(0)));
             return [any.map(|_| (0, organization, Errand::Remind)), None];
         };
         [Errand::Remind, Errand::Thank]
@@ -135,11 +138,18 @@ impl State {
             Errand::Remind => (settings.reminder_hours > 0, schedule.reminded),
             Errand::Thank => (settings.thanks, schedule.thanked),
         };
-        let next = self.catalogue.showtimes.index().next_start(schedule.organization, upto).filter(|_| is_on)?;
+        let next = self.next_start(schedule.organization, upto).filter(|_| is_on)?;
         let due_ms = match errand {
             Errand::Remind => next.0.saturating_sub(settings.reminded_ahead_ms()),
             Errand::Thank => next.0.saturating_add(limits::THANKED_AFTER_MS),
         };
         Some((due_ms.max(1), next))
+    }
+}
+
+pub(crate) fn showtime_deleted(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
+    let rounds: Vec<RoundId> = state.rounds.of_showtime(showtime).map(|round| round.id).collect();
+    for id in rounds {
+        state.rounds.all.remove(&mut cx.journal, id);
     }
 }

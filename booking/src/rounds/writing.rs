@@ -13,17 +13,18 @@ use crate::orders::tickets::nth;
 use crate::rounds::audience::{Guest, Seating};
 use crate::rounds::timetable::{Errand, Turn, set_schedule};
 use crate::rounds::{Course, Notice, Occasion, Round, Schedule, Settings, takes_place};
-use crate::state::{Context, MESSAGES, State};
+use crate::rules_version;
+use crate::state::{Context, State};
 
 /// Begins what is due, and writes the next e-mails.
 pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
-    if !state.follows(MESSAGES) {
+    if !state.follows(rules_version::MESSAGES) {
         return;
     }
     begin_due(state, cx);
     let mut left = limits::TOLD_PER_TICK_MAX;
     while left > 0 {
-        let Some(round) = state.messages.rounds.under_way().cloned() else { return };
+        let Some(round) = state.rounds.under_way().cloned() else { return };
         let done = match round.course {
             Course::Writing(upto) => write(state, cx, &round, upto, left),
             Course::Stopping(key, mail) => take_back(state, cx, round.id, (key, mail), left),
@@ -36,9 +37,9 @@ pub(crate) fn go_on(state: &mut State, cx: &mut Context) {
 /// Gives a bounded number of showtimes their turn.
 fn begin_due(state: &mut State, cx: &mut Context) {
     for made in 0..limits::CLEARED_PER_PROPOSAL_MAX {
-        let due = state.messages.rounds.next_due().filter(|(due_ms, ..)| *due_ms <= cx.now_ms);
+        let due = state.rounds.next_due().filter(|(due_ms, ..)| *due_ms <= cx.now_ms);
         let Some((_, organization, errand)) = due else { return };
-        let Some(schedule) = state.messages.rounds.schedule(organization).cloned() else {
+        let Some(schedule) = state.rounds.schedule(organization).cloned() else {
             let schedule = Schedule::new(organization, Settings::default(), cx.now_ms);
             set_schedule(state, cx, schedule);
             continue;
@@ -62,7 +63,7 @@ fn begin_due(state: &mut State, cx: &mut Context) {
 
 /// Whether anybody is to hear of a showtime whose turn it is: perhaps long after that was due, if the cluster was away.
 fn is_called_for(state: &State, errand: Errand, (due_ms, (starts_at_ms, id)): (u64, Turn), now_ms: u64) -> bool {
-    let Some(showtime) = state.catalogue.showtimes.get(&id) else { return false };
+    let Some(showtime) = state.showtime(id) else { return false };
     let is_time = match errand {
         Errand::Remind => {
             let is_news = showtime.moved.is_some_and(|moved| moved.at_ms + limits::JUST_TOLD_MS > due_ms);
@@ -82,7 +83,7 @@ pub(super) fn begin(
 ) {
     let (course, at_ms) = (Course::Writing(OrderId(0)), cx.now_ms);
     let round = Round { id, organization, showtime, starts_at_ms, occasion, course, written: 0, at_ms };
-    state.messages.rounds.all.insert(&mut cx.journal, id, Arc::new(round));
+    state.rounds.all.insert(&mut cx.journal, id, Arc::new(round));
 }
 
 /// Whether a round is for somebody with a ticket.
@@ -96,7 +97,7 @@ fn is_for(round: &Round, guest: &Guest) -> bool {
 
 /// Writes the next e-mails of a round, each person's once; returns how many orders and e-mails that took.
 fn write(state: &mut State, cx: &mut Context, round: &Round, mut upto: OrderId, most: usize) -> usize {
-    let showtime = state.catalogue.showtimes.get(&round.showtime);
+    let showtime = state.showtime(round.showtime);
     let goes_on = showtime.is_some_and(|of| round.message().is_some() || takes_place(of, round.starts_at_ms));
     let (mut notices, mut told, mut looked_at, mut is_done) = (Vec::new(), BTreeSet::new(), 0, true);
     if let Some(seating) = Seating::of(state, round.showtime).filter(|_| goes_on) {
@@ -127,10 +128,10 @@ fn write(state: &mut State, cx: &mut Context, round: &Round, mut upto: OrderId, 
         letters::write(state, cx, &to, letter);
     }
     if is_done && round.message().is_none() {
-        state.messages.rounds.all.remove(&mut cx.journal, round.id);
+        state.rounds.all.remove(&mut cx.journal, round.id);
     } else {
         let at_ms = cx.now_ms;
-        state.messages.rounds.all.update(&mut cx.journal, round.id, |round| {
+        state.rounds.all.update(&mut cx.journal, round.id, |round| {
             round.written += written as u32;
             round.course = if is_done { Course::Written { at_ms } } else { Course::Writing(upto) };
         });
@@ -140,17 +141,17 @@ fn write(state: &mut State, cx: &mut Context, round: &Round, mut upto: OrderId, 
 
 /// Takes back what of a round was not sent yet; returns how many e-mails it looked at.
 fn take_back(state: &mut State, cx: &mut Context, id: RoundId, mut upto: (u128, MailId), most: usize) -> usize {
-    let next: Vec<(u128, MailId)> = state.messages.mails.index().of_round(id, upto).take(most).collect();
+    let next: Vec<(u128, MailId)> = state.mails_of_round(id, upto).take(most).collect();
     let mut taken = 0;
     for mail in &next {
         upto = *mail;
-        if state.messages.mails.get(&mail.1).is_some_and(|mail| mail.waits()) {
-            state.messages.mails.remove(&mut cx.journal, mail.1);
+        if state.mail(mail.1).is_some_and(|mail| mail.waits()) {
+            letters::remove(state, cx, mail.1);
             taken += 1;
         }
     }
     let (is_done, at_ms) = (next.len() < most, cx.now_ms);
-    state.messages.rounds.all.update(&mut cx.journal, id, |round| {
+    state.rounds.all.update(&mut cx.journal, id, |round| {
         round.written = round.written.saturating_sub(taken);
         round.course = if is_done { Course::Stopped { at_ms } } else { Course::Stopping(upto.0, upto.1) };
     });

@@ -1,26 +1,16 @@
-//! Looking the state up: what has an owner without an index, and what all owners say together. The rest is beside its owner.
-//! Deliberately not here: anything that changes it.
-
-use std::sync::Arc;
+//! Queries about the state as a whole. Queries about records stand in the module that owns them.
 
 use super::{Meta, State};
 use crate::alerts;
 use crate::bank::{credits, reminders};
 use crate::books::{following, schedule};
-use crate::catalogue::{Event, Venue};
 use crate::example;
 use crate::holds;
-use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId, TaskId, VenueId};
-use crate::inventory::Inventory;
-use crate::organizations::Organization;
-use crate::plan::Plan;
-use crate::prices::{Prices, PricesId};
 use crate::privacy;
 use crate::queues;
-use crate::record::RecordKey;
 use crate::refunds;
 use crate::reservations;
-use crate::tasks::Task;
+use crate::store::record::RecordKey;
 
 /// Reading.
 impl State {
@@ -45,7 +35,7 @@ impl State {
     /// reservation or a report is to be sent.
     pub fn next_due_ms(&self) -> Option<u64> {
         if refunds::showtime::is_due(self)
-            || self.catalogue.showtimes.index().telling().is_some()
+            || self.next_showtime_to_tell().is_some()
             || self.extra_dates.next().is_some()
             || following::is_opening(self)
             || queues::forgetting::is_due(self)
@@ -69,59 +59,5 @@ impl State {
             .chain(reminders::next_ms(self))
             .chain(credits::next_ms(self))
             .min()
-    }
-    /// An organization.
-    pub fn organization(&self, id: OrganizationId) -> Option<&Arc<Organization>> {
-        self.tenants.organizations.get(&id)
-    }
-    /// All organizations.
-    pub fn organizations(&self) -> impl DoubleEndedIterator<Item = &Arc<Organization>> {
-        self.tenants.organizations.iter().map(|(_, o)| o)
-    }
-    /// A venue.
-    pub fn venue(&self, id: VenueId) -> Option<&Arc<Venue>> {
-        self.catalogue.venues.get(&id)
-    }
-    /// All venues, the oldest first.
-    pub fn venues(&self) -> impl DoubleEndedIterator<Item = &Arc<Venue>> {
-        self.catalogue.venues.iter().map(|(_, v)| v)
-    }
-    /// A seating plan.
-    pub fn plan(&self, id: PlanId) -> Option<&Arc<Plan>> {
-        self.catalogue.plans.get(&id)
-    }
-    /// All seating plans, the oldest first.
-    pub fn plans(&self) -> impl DoubleEndedIterator<Item = &Arc<Plan>> {
-        self.catalogue.plans.iter().map(|(_, p)| p)
-    }
-    /// An event.
-    pub fn event(&self, id: EventId) -> Option<&Arc<Event>> {
-        self.catalogue.events.get(&id)
-    }
-    /// All events, the oldest first.
-    pub fn events(&self) -> impl DoubleEndedIterator<Item = &Arc<Event>> {
-        self.catalogue.events.iter().map(|(_, e)| e)
-    }
-    /// The places of a showtime.
-    pub fn inventory(&self, id: ShowtimeId) -> Option<&Arc<Inventory>> {
-        self.seating.inventories.get(&id)
-    }
-    /// Prices of a showtime by their number: those in force, or what was once.
-    pub fn prices_of(&self, showtime: ShowtimeId, number: u32) -> Option<Arc<Prices>> {
-        let current = self.catalogue.showtimes.get(&showtime).filter(|s| s.prices == number);
-        let current = current.map(|s| s.details.prices.clone());
-        current.or_else(|| self.catalogue.old_prices.get(&PricesId { showtime, number }).cloned())
-    }
-    /// A task of the outbox.
-    pub fn task(&self, id: TaskId) -> Option<&Arc<Task>> {
-        self.tasks.get(&id)
-    }
-    /// The tasks from an id on, all organizations', the oldest first.
-    pub fn tasks(&self, from: TaskId) -> impl DoubleEndedIterator<Item = &Arc<Task>> {
-        self.tasks.range(from..).map(|(_, task)| task)
-    }
-    /// How many answers are recorded.
-    pub fn answers_len(&self) -> usize {
-        self.answers.len()
     }
 }

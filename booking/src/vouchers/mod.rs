@@ -6,9 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::census::Census;
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 use crate::ids::{BlockId, EventId, OrganizationId, ShowtimeId, VoucherId};
 use crate::limits;
@@ -16,7 +14,10 @@ use crate::prices::Per;
 use crate::prices::reckoning::{Discount, WHOLE};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::census::Census;
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 pub(crate) mod redemption;
@@ -166,11 +167,10 @@ fn check(state: &State, d: &VoucherDetails, organization: OrganizationId) -> Res
     for id in scope.tiers.iter().chain(&scope.ticket_types) {
         text::at_most("the ids of tiers and ticket_types", id, limits::LABEL_CHARS_MAX)?;
     }
-    if scope.events.iter().any(|id| state.catalogue.events.get(id).is_none_or(|e| e.organization != organization)) {
+    if scope.events.iter().any(|id| state.event(*id).is_none_or(|e| e.organization != organization)) {
         return Err(Rejection::NotFound(Thing::Event));
     }
-    if scope.showtimes.iter().any(|id| state.catalogue.showtimes.get(id).is_none_or(|s| s.organization != organization))
-    {
+    if scope.showtimes.iter().any(|id| state.showtime(*id).is_none_or(|s| s.organization != organization)) {
         return Err(Rejection::NotFound(Thing::Showtime));
     }
     Ok(())
@@ -179,7 +179,7 @@ fn check(state: &State, d: &VoucherDetails, organization: OrganizationId) -> Res
 /// A block that a voucher begins to open must be there; that it was given back later makes no mistake of a voucher.
 fn check_block(state: &State, block: Option<BlockId>, organization: OrganizationId) -> Result<(), Rejection> {
     match block {
-        Some(id) if state.seating.blocks.get(&id).is_none_or(|b| b.organization != organization) => {
+        Some(id) if state.block(id).is_none_or(|b| b.organization != organization) => {
             Err(Rejection::NotFound(Thing::Block))
         }
         Some(_) | None => Ok(()),
@@ -187,7 +187,7 @@ fn check_block(state: &State, block: Option<BlockId>, organization: Organization
 }
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) -> Result<Reply, Rejection> {
-    if !state.tenants.organizations.contains(&c.organization) {
+    if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     text::count("vouchers", c.codes.len(), 1, limits::VOUCHERS_PER_COMMAND_MAX)?;
@@ -196,10 +196,10 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) ->
     let mut codes = c.codes.iter().map(|code| read(code)).collect::<Result<Vec<Code>, _>>()?;
     let ids = (0..c.codes.len() as u128).map(|nth| VoucherId(c.first.0.wrapping_add(nth)));
     for (id, code) in ids.clone().zip(&codes) {
-        if state.sales.vouchers.contains(&id) {
+        if state.vouchers.all.contains(&id) {
             return Err(Conflict::VoucherIdTaken.into());
         }
-        if state.sales.vouchers.index().by_code.contains(&(c.organization, *code)) {
+        if state.vouchers.all.index().by_code.contains(&(c.organization, *code)) {
             return Err(Conflict::VoucherCodeTaken { code: code.text().into() }.into());
         }
     }
@@ -208,7 +208,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) ->
     if codes.windows(2).any(|pair| matches!(pair, [a, b] if a == b)) {
         return Err(Violation::DuplicateCode.into());
     }
-    state.sales.vouchers.index().census.room_for::<Voucher>(c.organization, all.len())?;
+    state.vouchers.all.index().census.room_for::<Voucher>(c.organization, all.len())?;
 
     let details = Arc::new((*c.details).clone());
     for (id, code) in ids.zip(all) {
@@ -223,7 +223,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) ->
             version: cx.at.index,
             created_at_ms: cx.now_ms,
         });
-        state.sales.vouchers.insert(&mut cx.journal, id, voucher);
+        state.vouchers.all.insert(&mut cx.journal, id, voucher);
         cx.changes.push(Change::VoucherChanged(id));
     }
     match c.codes.len() {
@@ -240,11 +240,11 @@ fn read(code: &str) -> Result<Code, Rejection> {
 }
 
 fn reply(state: &State, id: VoucherId) -> Result<Reply, Rejection> {
-    state.sales.vouchers.get(&id).map(|v| Reply::Voucher(v.clone())).ok_or(Rejection::NotFound(Thing::Voucher))
+    state.vouchers.all.get(&id).map(|v| Reply::Voucher(v.clone())).ok_or(Rejection::NotFound(Thing::Voucher))
 }
 
 fn find(state: &State, id: VoucherId, organization: OrganizationId) -> Result<&Arc<Voucher>, Rejection> {
-    state.sales.vouchers.get(&id).filter(|v| v.organization == organization).ok_or(Rejection::NotFound(Thing::Voucher))
+    state.vouchers.all.get(&id).filter(|v| v.organization == organization).ok_or(Rejection::NotFound(Thing::Voucher))
 }
 
 /// Changes what a voucher does from now on; holds and orders that used it stay as they are.
@@ -261,7 +261,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVoucher) -> 
     if block != c.details.block {
         check_block(state, c.details.block, c.organization)?;
     }
-    state.sales.vouchers.update(&mut cx.journal, c.id, |voucher| {
+    state.vouchers.all.update(&mut cx.journal, c.id, |voucher| {
         voucher.details = Arc::new((*c.details).clone());
         voucher.version = cx.at.index;
     });
@@ -273,19 +273,23 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVoucher) -> 
 pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVoucher) -> Result<Reply, Rejection> {
     let voucher = find(state, c.id, c.organization)?;
     if voucher.held > 0 || voucher.ordered > 0 {
-        state.sales.vouchers.update(&mut cx.journal, c.id, |voucher| {
+        state.vouchers.all.update(&mut cx.journal, c.id, |voucher| {
             voucher.ended = true;
             voucher.version = cx.at.index;
         });
     } else {
-        state.sales.vouchers.remove(&mut cx.journal, c.id);
+        state.vouchers.all.remove(&mut cx.journal, c.id);
     }
     cx.changes.push(Change::VoucherChanged(c.id));
     Ok(Reply::Done)
 }
 
-/// All vouchers.
-pub(crate) type Vouchers = Table<Voucher, VoucherIndex>;
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Vouchers {
+    all: Table<Voucher, VoucherIndex>,
+}
+
+owner!(Vouchers { all: Voucher });
 
 /// What vouchers are found and counted by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -315,16 +319,16 @@ impl Index<Voucher> for VoucherIndex {
 impl State {
     /// A voucher; one that ended after use, too.
     pub fn voucher(&self, id: VoucherId) -> Option<&Arc<Voucher>> {
-        self.sales.vouchers.get(&id)
+        self.vouchers.all.get(&id)
     }
 
     /// The voucher of an organization that has this code and has not ended.
     pub fn voucher_by_code(&self, organization: OrganizationId, code: &Code) -> Option<&Arc<Voucher>> {
-        self.sales.vouchers.index().by_code.get(&(organization, *code)).and_then(|id| self.sales.vouchers.get(id))
+        self.vouchers.all.index().by_code.get(&(organization, *code)).and_then(|id| self.vouchers.all.get(id))
     }
 
     /// The vouchers from an id on, all organizations', the oldest first.
     pub fn vouchers(&self, from: VoucherId) -> impl DoubleEndedIterator<Item = &Arc<Voucher>> {
-        self.sales.vouchers.range(from..).map(|(_, v)| v)
+        self.vouchers.all.range(from..).map(|(_, v)| v)
     }
 }

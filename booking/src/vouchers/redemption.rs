@@ -66,7 +66,7 @@ impl Redemption {
         if !voucher.details.scope.is_good_at(showtime.event, showtime.id) {
             return Err(Rejection::VoucherInvalid);
         }
-        let block = voucher.details.block.and_then(|id| state.seating.blocks.get(&id));
+        let block = voucher.details.block.and_then(|id| state.block(id));
         let block = block.filter(|b| b.showtime == showtime.id).cloned();
         Ok(Some(Self { voucher, block }))
     }
@@ -133,7 +133,7 @@ pub(crate) fn for_order(
     }
     let details = &voucher.details;
     let good_at = |part: &OrderPart| {
-        let showtime = state.catalogue.showtimes.get(&part.showtime);
+        let showtime = state.showtime(part.showtime);
         showtime.is_some_and(|s| details.scope.is_good_at(s.event, s.id)) && part.places.voucher().is_none()
     };
     // All units of all those parts at once: a discount of the whole order is one discount.
@@ -183,11 +183,11 @@ pub(crate) fn uses(parts: &[OrderPart]) -> Vec<VoucherId> {
 /// No voucher is used by the buyer more often than it may be.
 pub(crate) fn check_buyer(state: &State, uses: &[VoucherId], buyer: &Buyer) -> Result<(), Rejection> {
     for id in uses {
-        let Some(max) = state.sales.vouchers.get(id).and_then(|v| v.details.max_uses_per_buyer) else { continue };
+        let Some(max) = state.vouchers.all.get(id).and_then(|v| v.details.max_uses_per_buyer) else { continue };
         let Some(key) = text::address_key(&buyer.email) else {
             return Err(Violation::VoucherNeedsEmail.into());
         };
-        let before = state.sales.orders.index().buyers.uses(*id, key);
+        let before = state.voucher_uses_of_buyer(*id, key);
         let now = uses.iter().filter(|other| *other == id).count();
         if before as usize + now > max as usize {
             return Err(Rejection::VoucherUsedUp { by_buyer: true });
@@ -211,6 +211,6 @@ impl State {
 
     /// Changes what is counted of a voucher's uses, if it still is there.
     pub(crate) fn count_use(&mut self, cx: &mut Context, id: VoucherId, change: impl FnOnce(&mut Voucher)) {
-        self.sales.vouchers.update(&mut cx.journal, id, change);
+        self.vouchers.all.update(&mut cx.journal, id, change);
     }
 }

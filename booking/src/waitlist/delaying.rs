@@ -14,8 +14,8 @@ use crate::waitlist::joining::change;
 pub(crate) fn delay(state: &mut State, cx: &mut Context, c: &DelayOffer) -> Result<Reply, Rejection> {
     let Some(entry) = state.waitlists.entry(c.entry).cloned() else { return Ok(Reply::Done) };
     let EntryState::Offered(hold) = entry.state else { return Ok(Reply::Done) };
-    let hold = state.seating.holds.get(&hold).filter(|hold| hold.state == HoldState::Active).cloned();
-    let (Some(hold), Some(showtime)) = (hold, state.catalogue.showtimes.get(&entry.showtime)) else {
+    let hold = state.hold(hold).filter(|hold| hold.state == HoldState::Active).cloned();
+    let (Some(hold), Some(showtime)) = (hold, state.showtime(entry.showtime)) else {
         return Ok(Reply::Done);
     };
     let stands_ms = hold.extended_until_ms.saturating_sub(hold.placed_at_ms);

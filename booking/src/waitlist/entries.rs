@@ -3,18 +3,21 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
-use crate::chunks::ChunkMap;
 use crate::ids::{EntryId, HoldId, ShowtimeId};
-use crate::table::{Index, Journal, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Journal, Table};
 use crate::text;
 use crate::waitlist::{Entry, EntryState, Waitlist, WaitlistId};
 
 /// See the module.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Waitlists {
-    pub(crate) lists: Table<Waitlist, ListIndex>,
-    pub(crate) entries: Table<Entry, EntryIndex>,
+    pub(super) lists: Table<Waitlist, ListIndex>,
+    pub(super) entries: Table<Entry, EntryIndex>,
 }
+
+owner!(Waitlists { lists: Waitlist, entries: Entry });
 
 /// What lists are found by.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -94,6 +97,10 @@ impl Waitlists {
         change: impl FnOnce(&mut Waitlist),
     ) {
         self.lists.update(journal, WaitlistId(showtime), change);
+    }
+
+    pub(crate) fn forget_showtime(&mut self, journal: &mut Journal, showtime: ShowtimeId) {
+        self.lists.remove(journal, WaitlistId(showtime));
     }
 
     pub(crate) fn entry(&self, id: EntryId) -> Option<&Arc<Entry>> {

@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::chunks::ChunkMap;
 use crate::ids::{EntryId, HoldId, OrganizationId, ShowtimeId};
 use crate::state::State;
-use crate::table::{Index, Journal, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Journal, Table};
 
 /// Names an extra date for those who wait for another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -61,9 +62,11 @@ pub struct Invited {
 /// See the module.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ExtraDates {
-    pub(crate) dates: Table<ExtraDate, DateIndex>,
-    pub(crate) invited: Table<Invited, InvitedIndex>,
+    pub(super) dates: Table<ExtraDate, DateIndex>,
+    pub(super) invited: Table<Invited, InvitedIndex>,
 }
+
+owner!(ExtraDates { dates: ExtraDate, invited: Invited });
 
 /// What extra dates are found by.
 #[derive(Debug, Clone, Default, PartialEq)]

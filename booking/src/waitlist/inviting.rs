@@ -35,7 +35,7 @@ impl State {
 
     /// Until when somebody's offer at an extra date stands that is made now, in ms; none if it is too late.
     fn invitation_ends_ms(&self, date: &ExtraDate, now_ms: u64) -> Option<u64> {
-        let latest_ms = self.invites_until_ms(self.catalogue.showtimes.get(&date.id.to)?, now_ms)?;
+        let latest_ms = self.invites_until_ms(self.showtime(date.id.to)?, now_ms)?;
         Some(date.until_ms.min(latest_ms)).filter(|until_ms| *until_ms >= now_ms + limits::EXTRA_OFFER_MIN_MS)
     }
 }
@@ -43,7 +43,7 @@ impl State {
 /// Has everybody who is in line invited.
 pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &InviteWaiting) -> Result<Reply, Rejection> {
     let find = |id: ShowtimeId| {
-        let showtime = state.catalogue.showtimes.get(&id).filter(|showtime| showtime.organization == c.organization);
+        let showtime = state.showtime(id).filter(|showtime| showtime.organization == c.organization);
         showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))
     };
     let (from, to) = (find(c.from)?, find(c.to)?);
@@ -110,11 +110,8 @@ impl<'a> Round<'a> {
     /// None if it is too late.
     fn new(state: &State, cx: &Context, date: &'a ExtraDate) -> Option<Self> {
         let until_ms = state.invitation_ends_ms(date, cx.now_ms)?;
-        let (from, to) = (
-            state.catalogue.showtimes.get(&date.id.from)?.clone(),
-            state.catalogue.showtimes.get(&date.id.to)?.clone(),
-        );
-        let view = Inventory::clone(state.seating.inventories.get(&date.id.to)?);
+        let (from, to) = (state.showtime(date.id.from)?.clone(), state.showtime(date.id.to)?.clone());
+        let view = Inventory::clone(state.inventory(date.id.to)?);
         Some(Self { date, from, to, until_ms, view, people: 0, tickets: 0 })
     }
 
@@ -246,7 +243,7 @@ pub(crate) fn look_again_from(state: &mut State, cx: &mut Context, from: Showtim
 
 /// An order is paid: whoever was invited to what it is for need not wait for the old date any longer.
 pub(crate) fn bought(state: &mut State, cx: &mut Context, order: OrderId) {
-    let Some(order) = state.sales.orders.get(&order).cloned() else { return };
+    let Some(order) = state.order(order).cloned() else { return };
     let invited: Vec<InvitedId> = order.parts.iter().flat_map(|part| state.extra_dates.of_hold(part.hold)).collect();
     for id in invited {
         let entry = state.waitlists.entry(id.entry).filter(|entry| entry.state == EntryState::Waiting);
@@ -262,8 +259,8 @@ pub(crate) fn bought(state: &mut State, cx: &mut Context, order: OrderId) {
 /// are not looked at.
 pub(crate) fn forgotten(state: &State, date: &ExtraDate) -> Option<EntryId> {
     let now_ms = state.meta.now_ms;
-    let (from, to) = (state.catalogue.showtimes.get(&date.id.from)?, state.catalogue.showtimes.get(&date.id.to)?);
-    let view = state.seating.inventories.get(&date.id.to)?;
+    let (from, to) = (state.showtime(date.id.from)?, state.showtime(date.id.to)?);
+    let view = state.inventory(date.id.to)?;
     if date.next.is_some() || state.invitation_ends_ms(date, now_ms).is_none() {
         return None;
     }

@@ -8,13 +8,14 @@ use crate::catalogue::{Showtime, ShowtimeState};
 use crate::change::{Change, Reply};
 use crate::command::{ChangeEntry, JoinWaitlist, LeaveWaitlist, SetWaitlist};
 use crate::contacts::{ContactId, changing as contacts};
-use crate::digest;
 use crate::holds::{self, HoldState};
 use crate::ids::{EntryId, HoldId, OrganizationId, ShowtimeId};
 use crate::letters::{self, Letter};
 use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::state::{Context, State, WAITLISTS};
+use crate::rules_version;
+use crate::state::{Context, State};
+use crate::store::digest;
 use crate::text;
 use crate::waitlist::{Entry, EntryState, Told, Waitlist, WaitlistId, WaitlistSettings, Wishes, inviting, sharing};
 
@@ -48,10 +49,10 @@ pub(crate) fn turn(state: &mut State, cx: &mut Context, id: EntryId, into: Entry
 /// reply is the entry that they have.
 pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Result<Reply, Rejection> {
     holds::expire_due(state, cx, c.showtime);
-    if !state.follows(WAITLISTS) {
+    if !state.follows(rules_version::WAITLISTS) {
         return Err(Conflict::WaitlistsNeedUpgrade.into());
     }
-    let showtime = state.catalogue.showtimes.get(&c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime = state.showtime(c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     holds::on_sale(state, &showtime, cx.now_ms)?;
     text::name("buyer.name", &c.buyer.name)?;
     check_email("buyer.email", &c.buyer.email)?;
@@ -106,7 +107,7 @@ fn again(state: &mut State, cx: &mut Context, known: &Entry) -> Result<Reply, Re
     };
     let recent_ms = cx.now_ms.saturating_sub(limits::LINK_AGAIN_MS);
     let same = Letter::Waitlist(known.id, told);
-    let newest = state.messages.mails.iter().rev().map(|(_, mail)| mail).take_while(|mail| mail.at_ms > recent_ms);
+    let newest = state.mails_before(None).take_while(|mail| mail.at_ms > recent_ms);
     if !newest.take(limits::LETTERS_LOOKED_AT_MAX).any(|mail| mail.letter == same) {
         // Not by text message: anybody may ask for it.
         letters::write_to(state, cx, &known.buyer.email, same);
@@ -128,7 +129,7 @@ fn checked(state: &State, showtime: &Showtime, wishes: &Wishes, now_ms: u64) -> 
     if wishes.until_ms.is_some_and(|until_ms| until_ms <= now_ms) {
         return Err(Violation::UntilInThePast.into());
     }
-    let plan = state.catalogue.plans.get(&details.plan).ok_or(Rejection::NotFound(Thing::Plan))?;
+    let plan = state.plan(details.plan).ok_or(Rejection::NotFound(Thing::Plan))?;
     if wishes.tiers.iter().any(|tier| details.prices.tiers.iter().all(|of| of.id != *tier)) {
         return Err(Rejection::NotFound(Thing::Tier));
     }
@@ -204,8 +205,7 @@ fn line_up(state: &mut State, cx: &mut Context, id: EntryId) {
 pub(crate) fn confirm(state: &mut State, cx: &mut Context, id: EntryId) -> Result<Reply, Rejection> {
     let entry = find(state, id, None)?;
     if entry.state == EntryState::Unconfirmed {
-        let showtime =
-            state.catalogue.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+        let showtime = state.showtime(entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
         holds::on_sale(state, &showtime, cx.now_ms)?;
         line_up(state, cx, id);
     }
@@ -218,8 +218,7 @@ pub(crate) fn wish(state: &mut State, cx: &mut Context, c: &ChangeEntry) -> Resu
     if !matches!(entry.state, EntryState::Unconfirmed | EntryState::Waiting) {
         return Err(Conflict::EntryNotWaiting.into());
     }
-    let showtime =
-        state.catalogue.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime = state.showtime(entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     let wishes = checked(state, &showtime, &c.wishes, cx.now_ms)?;
     change(state, cx, c.id, |entry| entry.wishes = wishes);
     if entry.state == EntryState::Waiting {
@@ -264,8 +263,7 @@ pub(crate) fn offer_ended(state: &mut State, cx: &mut Context, hold: HoldId, how
 
 /// Staff say how the list works.
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Result<Reply, Rejection> {
-    let showtime =
-        state.catalogue.showtimes.get(&c.showtime).filter(|showtime| showtime.organization == c.organization);
+    let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     let (min, max) = (limits::OFFER_MIN_MS / 60_000, limits::OFFER_MAX_MS / 60_000);
     text::between("offer_minutes", c.settings.offer_ms / 60_000, min, max)?;
@@ -281,7 +279,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Resul
 
 /// A showtime has changed: its prices, its plan, its date.
 pub(crate) fn follow(state: &mut State, cx: &mut Context, id: ShowtimeId) {
-    let Some(showtime) = state.catalogue.showtimes.get(&id).cloned() else { return };
+    let Some(showtime) = state.showtime(id).cloned() else { return };
     if state.waitlists.list(id).is_some() {
         inviting::look_again_to(state, cx, id);
         inviting::look_again_from(state, cx, id);

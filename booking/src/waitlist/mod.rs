@@ -22,7 +22,8 @@ use crate::holds::on_sale;
 use crate::ids::{EntryId, HoldId, OrderId, OrganizationId, PlanId, ShowtimeId};
 use crate::limits;
 use crate::orders::Buyer;
-use crate::state::{State, WAITLISTS};
+use crate::rules_version;
+use crate::state::State;
 
 pub(crate) mod delaying;
 pub(crate) mod entries;
@@ -235,7 +236,7 @@ impl State {
 
     /// Whether one can join the waitlist of a showtime, if there are no seats.
     pub fn takes_waiting(&self, showtime: &Showtime, now_ms: u64) -> bool {
-        self.follows(WAITLISTS)
+        self.follows(rules_version::WAITLISTS)
             && self.waitlists.list(showtime.id).is_none_or(|list| list.settings.open)
             && on_sale(self, showtime, now_ms).is_ok()
     }

@@ -44,14 +44,14 @@ pub(crate) fn tiers_for(showtime: &Showtime, wishes: &Wishes, now_ms: u64) -> Ve
 
 /// Whether there are seats on public sale that meet these wishes: nobody needs to wait for them.
 pub(crate) fn has_seats_for(state: &State, showtime: &Showtime, wishes: &Wishes, now_ms: u64) -> bool {
-    let inventory = state.seating.inventories.get(&showtime.id);
+    let inventory = state.inventory(showtime.id);
     inventory.is_some_and(|view| find(view, showtime, wishes, now_ms).is_some())
 }
 
 /// Somebody in line who could have what is free, once all had their turn: there is nobody. Prices that change with time alone are
 /// not looked at.
 pub(crate) fn forgotten(state: &State, list: &Waitlist) -> Option<EntryId> {
-    let showtime = state.catalogue.showtimes.get(&list.showtime)?;
+    let showtime = state.showtime(list.showtime)?;
     let now_ms = state.meta.now_ms;
     let on_sale = holds::on_sale(state, showtime, now_ms).is_ok();
     if list.sharing.is_some()
@@ -162,7 +162,7 @@ pub(crate) fn came_back(
 /// Has everybody in line have their turn before anybody else sees what is free: prices or the plan are others now. Not in a
 /// house with so many free seats that nobody needs to wait.
 pub(crate) fn look_again(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
-    let Some(inventory) = state.seating.inventories.get(&showtime) else { return };
+    let Some(inventory) = state.inventory(showtime) else { return };
     let (mut seats, mut areas) = (Vec::new(), Vec::new());
     if inventory.total().of(PlaceState::Free) as usize <= limits::PLACES_PER_BLOCK_MAX {
         seats.extend(inventory.free_seats());
@@ -210,8 +210,7 @@ pub(crate) fn offer(state: &mut State, cx: &mut Context, c: &OfferSeats) -> Resu
         return Err(Conflict::OfferNeedsWaitingEntry.into());
     }
     let list = state.waitlists.list(entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Entry))?;
-    let showtime =
-        state.catalogue.showtimes.get(&entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
+    let showtime = state.showtime(entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     holds::on_sale(state, &showtime, cx.now_ms)?;
     let next = list.sharing;
     let mut round = Round::new(state, cx, list, CameBack::default()).ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -249,8 +248,8 @@ struct Round {
 
 impl Round {
     fn new(state: &State, cx: &Context, list: Arc<Waitlist>, mut back: CameBack) -> Option<Self> {
-        let showtime = state.catalogue.showtimes.get(&list.showtime)?.clone();
-        let inventory = state.seating.inventories.get(&list.showtime)?;
+        let showtime = state.showtime(list.showtime)?.clone();
+        let inventory = state.inventory(list.showtime)?;
         // The command may have given some of it to somebody else.
         back.seats.retain(|seat| inventory.is_free(*seat));
         for (area, quantity) in &mut back.areas {

@@ -8,14 +8,14 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::ReportDelivery;
 use crate::ids::{NoticeId, WebhookId};
 use crate::limits;
 use crate::notices::{Kind, Notice};
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table};
 use crate::webhooks::{Off, Webhook, edit, switch_off};
 
 /// Names a delivery.

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::change::{Change, Reply};
-use crate::chunks::ChunkMap;
 use crate::command::{ChangeWebhook, WebhookChange};
 use crate::ids::{OrganizationId, WebhookId};
 use crate::limits;
@@ -14,7 +13,9 @@ use crate::merchants::Sealed;
 use crate::notices::{self, Kind, Notice, Object};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::table::{Index, Table};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::owner;
+use crate::store::table::{Index, Table};
 use crate::text;
 
 pub mod deliveries;
@@ -61,9 +62,11 @@ pub struct Webhook {
 /// The owners of webhooks and their deliveries.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Webhooks {
-    pub(crate) all: Table<Webhook, WebhookIndex>,
-    pub(crate) deliveries: deliveries::Deliveries,
+    all: Table<Webhook, WebhookIndex>,
+    deliveries: deliveries::Deliveries,
 }
+
+owner!(Webhooks { all: Webhook, deliveries: deliveries::Delivery });
 
 /// The webhooks of each organization.
 #[derive(Debug, Clone, Default, PartialEq)]

@@ -6,7 +6,7 @@ use booking::ids::{OrderId, PlanId};
 use booking::inventory::PlaceState;
 use booking::limits::EXPIRED_PER_TICK_MAX;
 use booking::notices::{Object, Point};
-use booking::shared::Shared;
+use booking::store::shared::Shared;
 use booking::{Change, Command, Idempotency, Loader, RULES_VERSION, Reply, invariants};
 
 use super::house::{House, arena, place_hold, sell};

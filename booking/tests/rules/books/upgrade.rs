@@ -4,13 +4,14 @@ use booking::books::report::By;
 use booking::books::tenders::Method;
 use booking::command::Pay;
 use booking::refunds::RefundState;
-use booking::{Command, books, invariants};
+use booking::rules_version;
+use booking::{Command, invariants};
 
 use super::{Office, SHOW, TICKET, all_by};
 
 #[test]
 fn older_orders_are_posted_once_under_their_own_dates() {
-    let mut office = Office::new_under(books::SINCE - 1);
+    let mut office = Office::new_under(rules_version::BOOKS - 1);
     office.is_strict = false;
     let old = (0..550).map(|_| {
         let hold = office.hold(SHOW, 1);
@@ -27,7 +28,7 @@ fn older_orders_are_posted_once_under_their_own_dates() {
 
     office.pass(60_000);
     let upgraded_ms = office.house.now_ms;
-    office.house.must(Command::RaiseRulesVersion(books::SINCE));
+    office.house.must(Command::RaiseRulesVersion(rules_version::BOOKS));
     let till = office.open("Foyer", 10_000, 1).unwrap().id;
     office.pass(1);
     assert_eq!((office.house.state.books_since(), office.house.state.next_due_ms()), (None, Some(upgraded_ms + 1)));

@@ -4,8 +4,9 @@ use booking::admission::{Holder, Way};
 use booking::command::{EraseBuyer, Fact, ScanTicket, TransferTicket};
 use booking::ids::{OrderId, OrganizationId, ShowtimeId};
 use booking::limits::{DAY_MS, NOTICE_KEPT_MS};
-use booking::notices::{self, Kind, Object, Point};
+use booking::notices::{Kind, Object, Point};
 use booking::orders::{Order, OrderState};
+use booking::rules_version;
 use booking::{Command, State, invariants};
 
 use super::super::house::SHOP;
@@ -83,10 +84,10 @@ fn changes_are_kept_for_a_month_and_the_horizon_says_what_is_gone() {
 
 #[test]
 fn the_feed_of_an_upgraded_cluster_starts_at_the_upgrade() {
-    let mut till = Till::new_under(notices::SINCE - 1);
+    let mut till = Till::new_under(rules_version::CHANGE_FEED - 1);
     let id = till.paid(&[(1, &[0])]);
     assert!(kinds(&till, Point::default()).is_empty(), "older nodes keep no feed");
-    till.house.must(Command::RaiseRulesVersion(notices::SINCE));
+    till.house.must(Command::RaiseRulesVersion(rules_version::CHANGE_FEED));
     assert_eq!(till.house.state.horizon(SHOP), now(&till));
     till.refund(id, Some(SHOP), &[], false).unwrap();
     assert_eq!(kinds(&till, till.house.state.horizon(SHOP)), ["order.refunded", "ticket.voided", "refund.created"]);

@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use booking::State;
 use booking::catalogue::{Event, Showtime};
 use booking::ids::{EntryId, OrderId, OrganizationId};
-use booking::notices::{self, Object, Point};
+use booking::notices::{Object, Point};
 use booking::orders::{Order, Ticket};
 use booking::refunds::Refund;
+use booking::rules_version;
 use booking::waitlist::Entry;
 
 /// What readers see of each object, by its id.
@@ -64,7 +65,7 @@ impl Mirror {
     /// Reads what is new.
     pub(super) fn follow(&mut self, state: &State) {
         let Some(copy) = &mut self.copy else {
-            self.copy = (state.meta().rules_version >= notices::SINCE).then(|| everything(state));
+            self.copy = (state.meta().rules_version >= rules_version::CHANGE_FEED).then(|| everything(state));
             return;
         };
         for organization in state.organizations() {

@@ -11,10 +11,10 @@ use crate::ids::ShowtimeId;
 use crate::inventory::StoredPlaces;
 use crate::notices::Object;
 use crate::orders::Order;
-use crate::record::{Record, RecordKey};
 use crate::rounds::timetable;
 use crate::state::{Meta, State};
-use crate::table::Journal;
+use crate::store::record::{Record, RecordKey};
+use crate::store::table::Journal;
 
 /// Makes a state from records, given in any order.
 #[derive(Default)]
@@ -49,11 +49,10 @@ impl Loader {
     /// The state. Fails if records contradict one another.
     pub fn finish(self) -> Result<State, String> {
         let Self { mut state, mut loading } = self;
-        let showtimes: Vec<_> = state.catalogue.showtimes.iter().map(|(id, s)| (*id, s.details.plan)).collect();
+        let showtimes: Vec<_> = state.showtimes().map(|showtime| (showtime.id, showtime.details.plan)).collect();
         for (id, plan) in showtimes {
-            let plan =
-                state.catalogue.plans.get(&plan).cloned().ok_or_else(|| format!("the plan of {id} is missing"))?;
-            state.seating.inventories.finish(&mut loading, id, &plan)?;
+            let plan = state.plan(plan).cloned().ok_or_else(|| format!("the plan of {id} is missing"))?;
+            state.inventories.finish(&mut loading, id, &plan)?;
         }
         if let Some(id) = loading.places.keys().next() {
             return Err(format!("there are places of {id}, which is missing"));
@@ -62,7 +61,7 @@ impl Loader {
         for organization in timetable::organizations(&state) {
             timetable::follow(&mut state, organization);
         }
-        let on_alert: Vec<ShowtimeId> = state.messages.alerts.showtimes().collect();
+        let on_alert: Vec<ShowtimeId> = state.alerts.showtimes().collect();
         for showtime in on_alert {
             alerts::follow(&mut state, showtime);
         }
@@ -97,7 +96,7 @@ fn share(state: &State, record: &mut Record) {
         && let Object::Order(order) = &mut Arc::make_mut(notice).object
     {
         // One command can lead to several notices of the same version, such as "placed" and "paid".
-        match state.notices.all.iter().next_back().map(|(_, last)| &last.object) {
+        match state.last_notice().map(|last| &last.object) {
             Some(Object::Order(last)) if last == order => *order = last.clone(),
             _ => share_order(order, state.order(order.id)),
         }

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use crate::table::CowMap;
+use crate::store::table::CowMap;
 
 /// First bits of a key that name its bucket. At the bounds of [`crate::limits::IDEMPOTENCY_MAX`] for either kind of
 /// answer a bucket has some 490 entries: what the first write after a clone copies.

@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use crate::catalogue::{Event, Showtime, Venue};
-use crate::chunks::ChunkMap;
 use crate::ids::OrganizationId;
 use crate::images::Image;
 use crate::keys::ApiKey;
 use crate::limits;
 use crate::plan::Plan;
 use crate::rejection::Rejection;
-use crate::table::{Index, Stored};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Stored};
 use crate::text;
 use crate::vouchers::Voucher;
 

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
-use crate::table::CowMap;
+use crate::store::table::CowMap;
 
 /// Most bytes of one chunk (entries only, not what they point to): what the first write after a clone copies.
 const CHUNK_BYTES: usize = 16 * 1024;

@@ -8,11 +8,12 @@ use std::marker::PhantomData;
 use std::ops::RangeBounds;
 use std::sync::Arc;
 
-use crate::buckets::BucketMap;
-use crate::chunks::ChunkMap;
-use crate::digest::Digest;
-use crate::record::{Record, RecordKey};
-use crate::stored::Loading;
+use crate::state::State;
+use crate::store::buckets::BucketMap;
+use crate::store::chunks::ChunkMap;
+use crate::store::digest::Digest;
+use crate::store::loader::Loading;
+use crate::store::record::{Record, RecordKey};
 
 /// What the changes of one proposal did to the records.
 #[derive(Debug, Default)]
@@ -36,26 +37,58 @@ impl Journal {
 }
 
 /// A kind of record: `record` has all of them.
-pub(crate) trait Stored: Clone + Hash {
+pub(crate) trait Stored: Clone + Hash + 'static {
     /// What names one of them.
     type Key: Ord + Copy + Hash;
     /// Its name among all records.
     fn record_key(key: Self::Key) -> RecordKey;
     /// One of them among all records.
     fn record(value: Arc<Self>) -> Record;
+    /// All records of this kind, read-only: for code that looks across modules, such as invariants and snapshots.
+    fn scan(state: &State) -> impl Iterator<Item = (Self::Key, &Arc<Self>)>;
 }
 
 /// Who owns the records of a kind: a [`Table`], or what has them in it.
 pub(crate) trait Owner<V: Stored> {
     /// The record under the key.
     fn find(&self, key: V::Key) -> Option<&Arc<V>>;
-    /// Hands out every record.
-    fn each(&self, each: &mut dyn FnMut(V::Key, &Arc<V>));
+    /// Every record, in key order.
+    fn scan(&self) -> impl Iterator<Item = (V::Key, &Arc<V>)>;
     /// Takes a stored record in.
     fn load(&mut self, loading: &mut Loading, key: V::Key, value: Arc<V>);
     /// Whether what is derived of the records says what they say. For the invariants.
     fn agrees(&self) -> bool;
 }
+
+/// Implements [`Owner`] for a module's struct of tables, so that they can be stored and loaded while the fields stay
+/// private to the module.
+macro_rules! owner {
+    ($owner:ty { $($table:ident: $value:ty),+ $(,)? }) => {
+        const _: () = {
+            use $crate::store::loader::Loading;
+            use $crate::store::table::{Owner, Stored};
+
+            $(impl Owner<$value> for $owner {
+                fn find(&self, key: <$value as Stored>::Key) -> Option<&std::sync::Arc<$value>> {
+                    self.$table.find(key)
+                }
+
+                fn scan(&self) -> impl Iterator<Item = (<$value as Stored>::Key, &std::sync::Arc<$value>)> {
+                    self.$table.scan()
+                }
+
+                fn load(&mut self, loading: &mut Loading, key: <$value as Stored>::Key, value: std::sync::Arc<$value>) {
+                    self.$table.load(loading, key, value);
+                }
+
+                fn agrees(&self) -> bool {
+                    self.$table.agrees()
+                }
+            })+
+        };
+    };
+}
+pub(crate) use owner;
 
 /// What the records of a kind are found and counted by: made of the records alone, and kept by their table.
 pub(crate) trait Index<V: Stored>: Default + PartialEq {
@@ -204,8 +237,8 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Owner<V> for Table<V, I,
         self.get(&key)
     }
 
-    fn each(&self, each: &mut dyn FnMut(V::Key, &Arc<V>)) {
-        self.iter().for_each(|(key, value)| each(*key, value));
+    fn scan(&self) -> impl Iterator<Item = (V::Key, &Arc<V>)> {
+        self.iter().map(|(key, value)| (*key, value))
     }
 
     fn load(&mut self, loading: &mut Loading, key: V::Key, value: Arc<V>) {

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::chunks::ChunkMap;
 use crate::ids::ShowtimeId;
+use crate::store::chunks::ChunkMap;
 
 /// When something comes to its end (ms), at which showtime, and what.
 pub(crate) type Due<I> = (u64, ShowtimeId, I);

@@ -1,0 +1,45 @@
+//! The only functions that insert, change or remove an order.
+
+use std::sync::Arc;
+
+use crate::change::Change;
+use crate::command::Actor;
+use crate::contacts::{self, ContactId};
+use crate::ids::OrderId;
+use crate::orders::{Order, OrderStep};
+use crate::state::{Context, State};
+use crate::{limits, merchants, moving};
+
+pub(crate) fn insert(state: &mut State, cx: &mut Context, order: Order) -> Arc<Order> {
+    let order = Arc::new(order);
+    state.orders.all.insert(&mut cx.journal, order.id, order.clone());
+    cx.changes.push(Change::OrderChanged(order.id));
+    order
+}
+
+/// Adds a step to an order's history, unless it is full: then only what ends something is told.
+pub(crate) fn add_step(order: &mut Order, now_ms: u64, actor: Actor, step: OrderStep) {
+    let last = matches!(step, OrderStep::Declined(_) | OrderStep::Reseated(..) | OrderStep::Reissued(_));
+    let room = if last { limits::ORDER_STEPS_MAX / 2 } else { limits::ORDER_STEPS_MAX };
+    if order.history.len() < room {
+        order.history.push((now_ms, actor, step));
+    }
+}
+
+/// Changes an order's record and says so.
+pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, with: impl FnOnce(&mut Order, u64)) {
+    let (now_ms, index) = (cx.now_ms, cx.at.index);
+    state.orders.all.update(&mut cx.journal, id, |order| {
+        with(order, now_ms);
+        order.version = index;
+    });
+    cx.changes.push(Change::OrderChanged(id));
+}
+
+/// Removes an order, and the records that other modules keep under its id.
+pub(crate) fn remove(state: &mut State, cx: &mut Context, id: OrderId) {
+    contacts::changing::forget(state, cx, ContactId::Order(id));
+    merchants::forget(state, cx, id);
+    moving::forget(state, cx, id);
+    state.orders.all.remove(&mut cx.journal, id);
+}
