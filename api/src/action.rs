@@ -8,8 +8,9 @@ use axum::body::{Body, Bytes};
 use axum::extract::{FromRequest, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
+use booking::Payload;
 use booking::audit::Origin;
-use booking::command::{Actor, Command, Idempotency, Request as Asked};
+use booking::command::{Actor, Idempotency, Request as Asked};
 use futures_util::StreamExt;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -108,19 +109,19 @@ impl Action {
     }
 
     /// What to propose so that it happens once. `mark` is given each form of the body.
-    pub(crate) fn marked(
+    pub(crate) fn marked<C: Payload>(
         &self,
         app: &App,
-        command: Command,
+        command: C,
         mark: impl Fn(&[u8]) -> Result<Idempotency, Problem>,
-    ) -> Result<Marked, Problem> {
+    ) -> Result<Marked<C::Reply>, Problem> {
         let (body, other) = idempotency::forms(app, self.headers(), &self.body);
-        let request = Box::new(self.request(mark(&body)?, command));
-        Ok(Marked { request, other: other.as_deref().map(mark).transpose()? })
+        let request = self.request(mark(&body)?, command);
+        Ok(Marked::new(request, other.as_deref().map(mark).transpose()?))
     }
 
     /// What to propose for whoever calls. From where is told of those whose deeds the audit log has, and of nobody else.
-    pub(crate) fn request(&self, mark: Idempotency, command: Command) -> Asked {
+    pub(crate) fn request<C>(&self, mark: Idempotency, command: C) -> Asked<C> {
         let origin = self.caller.is_audited().then(|| Box::new(self.origin()));
         Asked { actor: self.caller.actor(), idempotency: Some(mark), command, origin }
     }

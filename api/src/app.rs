@@ -11,7 +11,8 @@ use std::time::Duration;
 
 use axum::http::HeaderMap;
 use booking::contacts::Way;
-use booking::{Command, Request, State};
+use booking::ids::OrganizationId;
+use booking::{Payload, ReplyType, Request, State};
 use raft::{Answer, Clock, Cluster, FormerSecret, SystemClock};
 
 use crate::accounts::attempts::Attempts;
@@ -20,6 +21,7 @@ use crate::audit::Guesses;
 use crate::certificate::{Certificate, TlsFiles};
 use crate::error::Error;
 use crate::idempotency;
+use crate::idempotency::Marked;
 use crate::images::Sent;
 use crate::issuer::access::Known;
 use crate::issuer::ring::Ring;
@@ -368,15 +370,24 @@ impl App {
     }
 
     /// Has a command carried out. `lane` is the organization whose turn it takes.
-    pub(crate) fn propose(
+    pub(crate) fn propose<C: Payload>(
         &self,
         action: &Action,
-        lane: u128,
-        command: Command,
-    ) -> impl Future<Output = Result<Answer, Problem>> {
+        lane: impl Into<Option<OrganizationId>>,
+        command: C,
+    ) -> impl Future<Output = Result<Answer<C::Reply>, Problem>> {
         // Outside the future, which would otherwise keep room for the command until the answer comes.
         let marked = action.marked(self, command, |body| action.mark_of(body));
-        async move { marked?.propose(self, lane).await }
+        self.propose_marked(marked, lane.into())
+    }
+
+    /// Apart from `propose`, so that it is compiled once for each type of reply and not for each command.
+    async fn propose_marked<R: ReplyType>(
+        &self,
+        marked: Result<Marked<R>, Problem>,
+        lane: Option<OrganizationId>,
+    ) -> Result<Answer<R>, Problem> {
+        marked?.propose(self, lane).await
     }
 
     /// Looks something up; if this node does not know it, makes sure that it is not just behind and looks again.
@@ -427,6 +438,6 @@ pub(crate) fn draw() -> u128 {
 }
 
 /// A request from the node itself. It takes effect once, however often it is forwarded.
-pub(crate) fn own_request(command: Command) -> Request {
+pub(crate) fn own_request<C>(command: C) -> Request<C> {
     Request { idempotency: Some(idempotency::minted()), ..Request::of_node(command) }
 }

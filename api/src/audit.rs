@@ -11,10 +11,10 @@ use axum::body::{Body, Bytes};
 use axum::extract::State as Shared;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
-use booking::audit::{CLUSTER, Deed};
+use booking::audit::{AuditLog, Deed};
 use booking::command::ReportAction;
 use booking::ids::{ClientId, KeyId, OrganizationId, UserId};
-use booking::{Actor, Command, Request, State};
+use booking::{Actor, Command, Payload, Request, State};
 use futures_util::stream;
 use serde::Serialize;
 use tokio::sync::Notify;
@@ -111,7 +111,7 @@ fn view(deed: &Deed, (actor_name, user_name): Names) -> DeedJson {
 
 /// Which deeds are wanted.
 struct Wanted {
-    whose: OrganizationId,
+    log: AuditLog,
     actor: Option<String>,
     action: Option<String>,
     object: Option<String>,
@@ -137,7 +137,7 @@ fn is_actor(text: &str) -> bool {
 }
 
 impl Wanted {
-    fn of(whose: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
+    fn of(log: AuditLog, query: &ListQuery) -> Result<Self, Problem> {
         let actions: Vec<&str> = booking::audit::Action::ALL.iter().map(|action| action.name()).collect();
         if query.action.as_deref().is_some_and(|name| !actions.contains(&name)) {
             return Err(Problem::malformed("query", "action", &format!("expected one of {}", actions.join(", "))));
@@ -151,7 +151,7 @@ impl Wanted {
         }
         let (actor, action, object) = (query.actor.clone(), query.action.clone(), query.object.clone());
         let done = (query.from.map_or(0, |at| at.0), query.until.map_or(u64::MAX, |at| at.0));
-        Ok(Self { whose, actor, action, object, done })
+        Ok(Self { log, actor, action, object, done })
     }
 
     fn wants(&self, deed: &Deed) -> bool {
@@ -167,7 +167,7 @@ impl Wanted {
         for _ in 0..LOOKED_AT_MAX / AT_ONCE_MAX {
             // Nothing is applied while they are taken out: so none is looked at here.
             let some: Vec<Arc<Deed>> =
-                app.cluster.state().deeds_until(self.whose, last).rev().take(AT_ONCE_MAX).cloned().collect();
+                app.cluster.state().deeds_until(self.log, last).rev().take(AT_ONCE_MAX).cloned().collect();
             let all = some.len() < AT_ONCE_MAX;
             for deed in some {
                 if page.deeds.len() >= limit {
@@ -200,10 +200,10 @@ impl Wanted {
         ("until" = Option<Time>, Query, description = "Before this time")),
     responses((status = 200, description = "A page of the audit log", body = Page<DeedJson>)))]
 pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<Reply, Problem> {
-    let whose = reading.caller.authorized()?.organization;
+    let log = reading.caller.authorized()?.organization.into();
     let query: ListQuery = reading.query()?;
     query.only(&FILTERS)?;
-    page(&app, whose, &query).await
+    page(&app, log, &query).await
 }
 
 #[utoipa::path(get, path = "/api/v1/cluster/audit", tag = "Cluster", summary = "List the cluster's audit log",
@@ -219,14 +219,15 @@ pub(crate) async fn list_any(Shared(app): Shared<App>, reading: Reading) -> Resu
     page(&app, any(&query)?, &query).await
 }
 
-fn any(query: &ListQuery) -> Result<OrganizationId, Problem> {
+fn any(query: &ListQuery) -> Result<AuditLog, Problem> {
     let filters: Vec<&str> = FILTERS.into_iter().chain(["organization"]).collect();
     query.only(&filters)?;
-    Ok(ListQuery::filter("organization", query.organization.as_ref())?.unwrap_or(CLUSTER))
+    let organization: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
+    Ok(organization.map_or(AuditLog::Cluster, AuditLog::from))
 }
 
-async fn page(app: &App, whose: OrganizationId, query: &ListQuery) -> Result<Reply, Problem> {
-    let wanted = Wanted::of(whose, query)?;
+async fn page(app: &App, log: AuditLog, query: &ListQuery) -> Result<Reply, Problem> {
+    let wanted = Wanted::of(log, query)?;
     let (limit, before) = (query.limit()?, query.after::<u64>()?);
     fresh(app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let found = wanted.find(app, (before, limit));
@@ -265,10 +266,10 @@ fn line(deed: &DeedJson) -> String {
         ("until" = Option<Time>, Query, description = "Before this time")),
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
-    let whose = reading.caller.authorized()?.organization;
+    let log = reading.caller.authorized()?.organization.into();
     let query: ListQuery = reading.query()?;
     query.only(&FILTERS)?;
-    table(app, whose, &query).await
+    table(app, log, &query).await
 }
 
 #[utoipa::path(get, path = "/api/v1/cluster/audit.csv", tag = "Cluster",
@@ -282,13 +283,13 @@ pub(crate) async fn export(Shared(app): Shared<App>, reading: Reading) -> Result
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export_any(Shared(app): Shared<App>, reading: Reading) -> Result<Response, Problem> {
     let query: ListQuery = reading.query()?;
-    let whose = any(&query)?;
-    table(app, whose, &query).await
+    let log = any(&query)?;
+    table(app, log, &query).await
 }
 
-async fn table(app: App, whose: OrganizationId, query: &ListQuery) -> Result<Response, Problem> {
+async fn table(app: App, log: AuditLog, query: &ListQuery) -> Result<Response, Problem> {
     query.whole()?;
-    let wanted = Wanted::of(whose, query)?;
+    let wanted = Wanted::of(log, query)?;
     fresh(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let index = app.cluster.applied();
     let head = stream::iter([Ok::<_, Infallible>(Bytes::from_static(COLUMNS.as_bytes()))]);
@@ -315,7 +316,7 @@ pub(crate) async fn must_report(
     object: String,
 ) -> Result<(), Problem> {
     let command = Command::ReportAction(ReportAction { action: what, object: object.into(), user: None });
-    let answer = app.cluster.propose(0, action.request(idempotency::minted(), command)).await?;
+    let answer = app.cluster.propose(None, action.request(idempotency::minted(), command)).await?;
     answer.accepted()?;
     Ok(())
 }
@@ -349,8 +350,8 @@ pub(crate) fn guessed(app: &App, action: &Action, email: &str, what: booking::au
 }
 
 /// Has the node say something to the rules in a moment, where nobody can wait for it.
-pub(crate) fn later(app: &App, command: Command) {
-    push(app, own_request(command));
+pub(crate) fn later(app: &App, command: impl Payload) {
+    push(app, own_request(command).untyped());
 }
 
 fn push(app: &App, request: Request) {
@@ -370,7 +371,7 @@ pub(crate) async fn tell_guesses(app: &App) -> Infallible {
             waiting.pop_front()
         } {
             // One that cannot be written down now is told anew, if what it is about goes on.
-            drop(app.cluster.propose(0, request).await);
+            drop(app.cluster.propose(None, request).await);
         }
     }
 }
@@ -382,7 +383,7 @@ pub(crate) async fn forget_old(app: &App) -> Infallible {
         let until_ms = app.now_ms().saturating_sub(app.config.audit_kept.as_millis() as u64);
         let due = app.cluster.state().deed_before(until_ms).is_some();
         if due {
-            drop(app.cluster.propose(0, own_request(Command::ForgetDeeds(until_ms))).await);
+            drop(app.cluster.propose(None, own_request(Command::ForgetDeeds(until_ms))).await);
         }
         tokio::time::sleep(if due { PAUSE } else { LOOK_EACH }).await;
     }

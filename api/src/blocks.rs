@@ -1,7 +1,6 @@
 //! `/api/v1/showtimes/{showtime}/blocks`: places that staff take off sale and put back.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::blocks::Block;
 use booking::command::{BlockPlaces, UnblockPlaces};
 use booking::ids::{BlockId, OrganizationId, ShowtimeId};
@@ -88,7 +87,7 @@ pub(crate) async fn create(
     let house = find(&app, showtime, organization).await?;
     let named = body.areas.iter().map(|a| (&*a.area, a.quantity));
     let Places { seats, areas } = resolve(&house.plan, body.places.iter().map(String::as_str), named)?;
-    let command = Command::BlockPlaces(BlockPlaces {
+    let command = BlockPlaces {
         id: app.mint(BlockId::mint),
         organization,
         showtime,
@@ -96,10 +95,10 @@ pub(crate) async fn create(
         seats,
         areas,
         reason: body.reason,
-    });
-    let answer = app.propose(&action, organization.0, command).await?;
+    };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, Some(&house.plan)))?;
-    let block = answer.block()?;
+    let block = answer.reply()?;
     // A repeated answer may be of the plan before.
     let house = app.after(answer.index, |s| House::on_plan(s, showtime, block.plan)).await?;
     Ok(Reply::created(&view(block, &house))?.answered(&answer))
@@ -135,8 +134,8 @@ pub(crate) async fn delete(
 ) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::UnblockPlaces(UnblockPlaces { organization, showtime, id });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = UnblockPlaces { organization, showtime, id };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

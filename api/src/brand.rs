@@ -2,10 +2,10 @@
 //! Deliberately not here: creating organizations (see `organizations`).
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::UpdateOrganization;
 use booking::ids::OrganizationId;
 use booking::organizations::{Brand, Organization, Texts};
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -163,7 +163,7 @@ pub(crate) async fn update(
     let named = conditional::expected(action.headers())?;
     let expected = named.unwrap_or(before.version);
     let update = UpdateOrganization { id, expected, name, brand };
-    let answer = app.propose(&action, id.0, Command::UpdateOrganization(Box::new(update))).await?;
+    let answer = app.propose(&action, id, update).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer).unless_named(named));
     }

@@ -4,11 +4,10 @@
 use std::sync::atomic::Ordering;
 
 use axum::extract::State as Shared;
-use booking::audit as deeds;
 use booking::command::{Actor, Idempotency};
 use booking::ids::OrganizationId;
 use booking::keys::Scope;
-use booking::{Command, Request};
+use booking::{Command, Request, audit as deeds};
 use futures_util::future::join_all;
 use raft::Member;
 use serde::{Deserialize, Serialize};
@@ -383,13 +382,13 @@ pub(crate) async fn init(Shared(app): Shared<App>, action: Action) -> Result<Rep
         Err(error) => return Err(error.into()),
     }
     // Ids carry the time, which begins with the first entry.
-    app.cluster.propose(0, Request::of_node(Command::Tick)).await?;
+    app.cluster.propose(None, Request::of_node(Command::Tick)).await?;
     // One mark for all attempts: two at the same time found one organization.
     let mark = Idempotency { key: 0x666f_756e_6465_6400, fingerprint: 0, minted: false };
     let command = organizations::command(&app, name);
-    let request = Box::new(Request { actor: Actor::Node, idempotency: Some(mark), command, origin: None });
+    let request = Request { actor: Actor::Node, idempotency: Some(mark), command, origin: None };
     let scopes = Scope::NAMES.map(|(scope, _)| scope).to_vec();
-    let (answer, organization, key) = organizations::found(&app, Marked { request, other: None }, scopes).await?;
+    let (answer, organization, key) = organizations::found(&app, Marked::new(request, None), scopes).await?;
     let cluster = format!("{:032x}", app.cluster.status().cluster_id);
     Ok(Reply::created(&FoundedJson { cluster, organization, key })?.answered(&answer))
 }

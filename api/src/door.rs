@@ -3,7 +3,6 @@
 //! `history`: the scans of a ticket; `list` `uploads`: scanning offline.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::admission::{Holder, Scanned, Verdict, Way};
 use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
@@ -16,15 +15,14 @@ use utoipa::ToSchema;
 use crate::action::Action;
 use crate::app::App;
 use crate::caller::Caller;
-use crate::orders;
 use crate::orders::view::{For, OrderJson, houses, view as order_view};
 use crate::outcome::Outcome;
-use crate::people;
 use crate::problem::{Kind, Problem};
 use crate::reading::Id;
 use crate::reply::Reply;
 use crate::tickets::{self, Shown, TicketJson};
 use crate::time::Time;
+use crate::{orders, people};
 
 pub(crate) mod attendance;
 pub(crate) mod history;
@@ -173,7 +171,7 @@ fn is_imported(order: &Order) -> bool {
     matches!(order.payment, Payment::Imported(_)) && !order.buyer.name.is_empty()
 }
 
-fn found(app: &App, scanned: &Scanned, answer: &Answer) -> Result<Reply, Problem> {
+fn found(app: &App, scanned: &Scanned, answer: &Answer<Box<Scanned>>) -> Result<Reply, Problem> {
     let order = scanned.order.and_then(|id| app.cluster.state().order(id).cloned());
     let houses = order.as_ref().and_then(|order| houses(&app.cluster.state(), order)).unwrap_or_default();
     let ticket = order.as_ref().and_then(|order| tickets::view(order, &houses, order.ticket(scanned.ticket)?));
@@ -206,8 +204,8 @@ pub(crate) async fn scan(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, actio
             return Ok(Reply::ok(&json)?.at(app.cluster.applied()));
         }
     };
-    let answer = app.propose(&action, organization.0, Command::ScanTicket(command)).await?;
-    let scanned = answer.scanned()?;
+    let answer = app.propose(&action, organization, command).await?;
+    let scanned = answer.reply()?;
     found(&app, scanned, &answer)
 }
 
@@ -218,23 +216,22 @@ async fn of_door(app: &App, caller: &Caller, id: ShowtimeId) -> Result<Organizat
     Ok(organization)
 }
 
-/// The command that transfers a ticket, and the organization in whose turn it is carried out.
-async fn transferring(
-    app: &App,
-    action: &Action,
-    (id, holder): (TicketId, Holder),
-) -> Result<(OrganizationId, Command), Problem> {
+/// In which right a caller transfers a ticket.
+enum Transferrer {
+    /// The order's buyer, or staff of this organization.
+    Owner(Option<OrganizationId>),
+    /// Whoever this generation of the ticket was transferred to.
+    Holder(u16),
+}
+
+/// Who transfers a ticket, and the organization whose turn the command takes.
+async fn transferrer(app: &App, action: &Action, id: TicketId) -> Result<(OrganizationId, Transferrer), Problem> {
     let order = app.must_find(|s| s.order_of_ticket(id).cloned()).await?;
     let is_in_force = app.cluster.state().meta().rules_version >= rules_version::HOLDER_TRANSFERS;
     match (orders::acting(app, action, order.id).await, action.caller.held_ticket(app, id)) {
-        (Ok((organization, lane)), _) => {
-            Ok((lane, Command::TransferTicket(Box::new(TransferTicket { organization, ticket: id, holder }))))
-        }
+        (Ok((organization, lane)), _) => Ok((lane, Transferrer::Owner(organization))),
         // Whether it is theirs still is for the rules to say: a repeat gets the answer that was lost.
-        (Err(_), Some(generation)) if is_in_force => {
-            let transfer = TransferHeldTicket { ticket: id, generation, holder };
-            Ok((order.organization, Command::TransferHeldTicket(Box::new(transfer))))
-        }
+        (Err(_), Some(generation)) if is_in_force => Ok((order.organization, Transferrer::Holder(generation))),
         (Err(problem), _) => Err(problem),
     }
 }
@@ -251,16 +248,22 @@ pub(crate) async fn transfer(Shared(app): Shared<App>, Id(id): Id<TicketId>, act
     let holder =
         Holder { name: people::name("/name", &body.name)?, email: people::address_if_any("/email", &body.email)? };
     let writes = !holder.email.is_empty();
-    let (lane, command) = transferring(&app, &action, (id, holder)).await?;
-    let staff = if let Command::TransferTicket(transfer) = &command { transfer.organization } else { None };
+    let (lane, by) = transferrer(&app, &action, id).await?;
+    let staff = if let Transferrer::Owner(staff) = by { staff } else { None };
     if staff.is_none() && writes {
         action.sends_letter(&app)?;
     }
-    let by_holder = matches!(command, Command::TransferHeldTicket(_));
-    let answer = app.propose(&action, lane.0, command).await?;
-    let order = answer.order()?;
+    let answer = match by {
+        Transferrer::Owner(organization) => {
+            app.propose(&action, lane, TransferTicket { organization, ticket: id, holder }).await?
+        }
+        Transferrer::Holder(generation) => {
+            app.propose(&action, lane, TransferHeldTicket { ticket: id, generation, holder }).await?
+        }
+    };
+    let order = answer.reply()?;
     let token = app.tokens.ticket(id, order.ticket(id).map_or(0, |ticket| ticket.generation));
-    if by_holder {
+    if let Transferrer::Holder(_) = by {
         return Ok(Reply::ok(&TransferredJson::Ticket(PassedAgainJson { token }))?.answered(&answer));
     }
     let houses = houses(&app.cluster.state(), order).ok_or_else(|| Kind::Internal.problem())?;

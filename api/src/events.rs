@@ -2,7 +2,7 @@
 //! its questions for buyers.
 
 use axum::extract::State as Shared;
-use booking::Command;
+use booking::Added;
 use booking::catalogue::{Event, EventDetails, EventState, Visibility};
 use booking::command::{CreateEvent, DeleteEvent, UpdateEvent};
 use booking::ids::{EventId, OrganizationId};
@@ -204,13 +204,14 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let organization = action.caller.authorized()?.organization;
     let body: EventBody = action.json()?;
     let intervals = body.intervals;
-    let create = CreateEvent { id: app.mint(EventId::mint), organization, details: body.details()? };
-    let command = match intervals {
-        Some(count) => Command::CreateEventWithIntervals(Box::new(create), count),
-        None => Command::CreateEvent(create),
+    let command = CreateEvent {
+        id: app.mint(EventId::mint),
+        organization,
+        details: body.details()?,
+        intervals: Added(intervals),
     };
-    let answer = app.propose(&action, organization.0, command).await?;
-    let event = answer.event()?;
+    let answer = app.propose(&action, organization, command).await?;
+    let event = answer.reply()?;
     Ok(Reply::created(&view(event, intervals, &app.cluster.state()))?.answered(&answer).version(event.version))
 }
 
@@ -228,7 +229,7 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
     let seen = query
         .sorted(state.events(), |e| e.id)?
         .filter(|e| of.is_none_or(|o| e.organization == o) && visibility::lists_event(&reading.caller, e));
-    Ok(Reply::ok(&page(seen, limit, |e| e.id, |e| view(e, state.intervals(e.id), &state)))?.at(state.index()).hashed())
+    Ok(Reply::ok(&page(seen, limit, |e| e.id, |e| view(e, *e.intervals, &state)))?.at(state.index()).hashed())
 }
 
 #[utoipa::path(get, path = "/api/v1/events/{event}", tag = "Catalogue", summary = "Get an event",
@@ -237,7 +238,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<EventId>, reading:
     reading.fresh(&app, Consistency::Local).await?;
     let state = app.cluster.state();
     let event = visibility::event(&state, &reading.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
-    let reply = Reply::ok(&view(event, state.intervals(id), &state))?.at(state.index());
+    let reply = Reply::ok(&view(event, *event.intervals, &state))?.at(state.index());
     Ok(match images::variant(&event.details.images, &state) {
         Some(variant) => reply.variant(event.version, &variant),
         None => reply.version(event.version),
@@ -253,21 +254,22 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<EventId>, action
     let organization = action.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let mine = |s: &booking::State| s.event(id).filter(|e| e.organization == organization).cloned();
-    let (event, before) = app.must_find(|s| Some((mine(s)?, s.intervals(id)))).await?;
+    let event = app.must_find(mine).await?;
+    let before = *event.intervals;
     let body = patch::merge(&action, &EventBody::of(&event.details, before))?;
     let (intervals, details) = (body.intervals, body.details()?);
     let named = conditional::expected(action.headers())?;
     let expected = named.unwrap_or(event.version);
-    let update = UpdateEvent { organization, id, expected, details };
-    // The plain command also works while some nodes still run an older version.
-    let command = if intervals == before {
-        Command::UpdateEvent(update)
-    } else {
-        Command::UpdateEventWithIntervals(Box::new(update), intervals)
+    let command = UpdateEvent {
+        organization,
+        id,
+        expected,
+        details,
+        intervals: Added((intervals != before).then_some(intervals)),
     };
-    let answer = app.propose(&action, organization.0, command).await?;
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, None).unless_named(named))?;
-    let event = answer.event()?;
+    let event = answer.reply()?;
     Ok(Reply::ok(&view(event, intervals, &app.cluster.state()))?.answered(&answer).version(event.version))
 }
 
@@ -276,8 +278,8 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<EventId>, action
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<EventId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::DeleteEvent(DeleteEvent { organization, id });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = DeleteEvent { organization, id };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

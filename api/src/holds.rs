@@ -7,16 +7,17 @@ use std::sync::Arc;
 
 use axum::extract::State as Shared;
 use booking::command::{
-    AreaQuantity, AreaTickets, BestAvailable, ExtendHold, Overrides, PlaceHold, PlaceQueuedHold, PlaceStaffHold,
-    ReleaseHold, SeatType, TypeQuantity,
+    Access, AreaQuantity, AreaTickets, BestAvailable, ExtendHold, Overrides, PlaceHold, ReleaseHold, SeatType,
+    TypeQuantity,
 };
 use booking::holds::{Hold, HoldState};
 use booking::ids::{HoldId, OrderId, OrganizationId, ShowtimeId};
 use booking::inventory::Inventory;
 use booking::keys::Scope;
-use booking::{Command, Rejection, best_available, limits};
+use booking::{Added, Rejection, best_available, limits};
 use raft::Answer;
-use serde::de::{MapAccess, Visitor, value::MapAccessDeserializer};
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
@@ -351,7 +352,7 @@ fn command(
     house: &House,
     body: &HoldBody,
     (inventory, terms): (Option<Arc<Inventory>>, Terms),
-) -> Result<Command, Problem> {
+) -> Result<PlaceHold, Problem> {
     let staff = if body.overrides.is_empty() { None } else { Some(action.caller.staff(Scope::Sell)?.organization) };
     let [before_sale, after_sale, group] =
         [Override::BeforeSale, Override::AfterSale, Override::Group].map(|one| body.overrides.contains(&one));
@@ -373,12 +374,12 @@ fn command(
     };
     let id = if let Terms::Proved(id) = terms { id } else { app.mint(HoldId::mint) };
     let (showtime, plan, voucher) = (house.showtime.id, house.plan.id, code(body.voucher.clone())?);
-    let hold = PlaceHold { id, showtime, plan, seats, best, areas, types, voucher };
+    let hold = PlaceHold { id, showtime, plan, seats, best, areas, types, voucher, access: Added(None) };
     let overrides = Overrides { before_sale, after_sale, group };
     Ok(match (staff, terms) {
-        (None, Terms::Open | Terms::Proved(_)) => Command::PlaceHold(hold),
-        (None, Terms::Admitted(entrance)) => Command::PlaceQueuedHold(Box::new(PlaceQueuedHold { hold, entrance })),
-        (Some(organization), _) => Command::PlaceStaffHold(Box::new(PlaceStaffHold { organization, hold, overrides })),
+        (None, Terms::Open | Terms::Proved(_)) => hold,
+        (None, Terms::Admitted(entrance)) => hold.with_access(Access::Queue(entrance)),
+        (Some(organization), _) => hold.with_access(Access::Staff { organization, overrides }),
     })
 }
 
@@ -409,7 +410,7 @@ pub(crate) async fn place(
         }
         let terms = gate::check(&app, &action, &house.showtime).await?;
         let command = command(&app, &action, &house, &body, (inventory, terms))?;
-        let answer = app.propose(&action, organization.0, command).await?;
+        let answer = app.propose(&action, organization, command).await?;
         if let Err(Rejection::PlanChanged) = &answer.outcome {
             app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;
             continue;
@@ -417,7 +418,7 @@ pub(crate) async fn place(
         answer.accepted_or(|why| {
             gate::refusal(&app, showtime, why).unwrap_or_else(|| Problem::rejected(why, Some(&house.plan)))
         })?;
-        let hold = answer.hold()?;
+        let hold = answer.reply()?;
         // Prices or the plan may have changed since, and a voucher's code is looked up.
         let house = if house.suits(&hold.places) {
             house
@@ -444,11 +445,11 @@ fn actor(app: &App, action: &Action, id: HoldId) -> Result<Option<OrganizationId
 }
 
 /// The organization whose turn a request about the hold takes.
-fn lane(app: &App, id: HoldId) -> u128 {
-    app.cluster.state().hold(id).map_or(0, |h| h.organization.0)
+fn lane(app: &App, id: HoldId) -> Option<OrganizationId> {
+    app.cluster.state().hold(id).map(|hold| hold.organization)
 }
 
-async fn house(app: &App, hold: &Hold, answer: &Answer) -> Result<House, Problem> {
+async fn house(app: &App, hold: &Hold, answer: &Answer<Arc<Hold>>) -> Result<House, Problem> {
     app.after(answer.index, |s| House::of_places(s, hold.showtime, &hold.places)).await
 }
 
@@ -458,8 +459,8 @@ async fn house(app: &App, hold: &Hold, answer: &Answer) -> Result<House, Problem
 pub(crate) async fn extend(Shared(app): Shared<App>, Id(id): Id<HoldId>, action: Action) -> Result<Reply, Problem> {
     let organization = actor(&app, &action, id)?;
     action.no_body()?;
-    let answer = app.propose(&action, lane(&app, id), Command::ExtendHold(ExtendHold { id, organization })).await?;
-    let hold = answer.hold()?;
+    let answer = app.propose(&action, lane(&app, id), ExtendHold { id, organization }).await?;
+    let hold = answer.reply()?;
     // No `now`: a repeat must give the same answer.
     Ok(Reply::ok(&view(&house(&app, hold, &answer).await?, hold, None, None))?.answered(&answer))
 }
@@ -470,8 +471,8 @@ pub(crate) async fn extend(Shared(app): Shared<App>, Id(id): Id<HoldId>, action:
 pub(crate) async fn release(Shared(app): Shared<App>, Id(id): Id<HoldId>, action: Action) -> Result<Reply, Problem> {
     let organization = actor(&app, &action, id)?;
     action.no_body()?;
-    let answer = app.propose(&action, lane(&app, id), Command::ReleaseHold(ReleaseHold { id, organization })).await?;
-    let hold = answer.hold()?;
+    let answer = app.propose(&action, lane(&app, id), ReleaseHold { id, organization }).await?;
+    let hold = answer.reply()?;
     let (state, _) = state_of(hold, None);
     Ok(Reply::ok(&ReleasedJson { id, state })?.answered(&answer))
 }

@@ -2,10 +2,13 @@
 //! JSON is hashed in a normal form, so that white space and the order of members do not matter.
 //! Deliberately not here: recorded responses (see `booking::idempotency`).
 
+use std::marker::PhantomData;
+
 use axum::body::Bytes;
 use axum::http::{HeaderMap, HeaderValue, Method};
-use booking::Rejection;
 use booking::command::{Actor, Idempotency, Request, ScanTicket};
+use booking::ids::OrganizationId;
+use booking::{Payload, Rejection, ReplyType};
 use raft::Answer;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -88,19 +91,24 @@ fn normal_form(body: &[u8]) -> Option<Vec<u8>> {
 }
 
 /// A request with its mark, and the mark of its body's other form (see [`forms`]).
-pub(crate) struct Marked {
+pub(crate) struct Marked<R> {
     pub(crate) request: Box<Request>,
-    pub(crate) other: Option<Idempotency>,
+    other: Option<Idempotency>,
+    reply: PhantomData<fn() -> R>,
 }
 
-impl Marked {
+impl<R: ReplyType> Marked<R> {
+    pub(crate) fn new(request: Request<impl Payload<Reply = R>>, other: Option<Idempotency>) -> Self {
+        Self { request: Box::new(request.untyped()), other, reply: PhantomData }
+    }
+
     /// Has it carried out. If its key is taken, that may be by this very request in its other form: then it gets that
     /// answer. Only such a repeat, or a key that really was reused, costs a second entry in the log.
-    pub(crate) async fn propose(mut self, app: &App, lane: u128) -> Result<Answer, Problem> {
+    pub(crate) async fn propose(mut self, app: &App, lane: Option<OrganizationId>) -> Result<Answer<R>, Problem> {
         loop {
-            let answer = app.cluster.propose(lane, &*self.request).await?;
+            let answer = app.cluster.propose_untyped(lane, &self.request).await?;
             if self.other.is_none() || !matches!(answer.outcome, Err(Rejection::IdempotencyKeyReused)) {
-                return Ok(answer);
+                return Ok(answer.typed()?);
             }
             self.request.idempotency = self.other.take();
         }

@@ -170,6 +170,9 @@ pub mod plans {
     pub mod generate {
         pub use crate::plans::generate::{HallBody, Numbering, RowLabels, read, row_label, seat_number};
     }
+    pub mod import {
+        pub use crate::plans::import::ParsedPlan;
+    }
     pub mod json {
         pub use crate::plans::json::read;
     }

@@ -6,10 +6,10 @@ use std::convert::Infallible;
 use std::sync::{Mutex, PoisonError};
 
 use axum::extract::State as Shared;
-use booking::command::{CreateApiKey, RevokeApiKey};
+use booking::command::{CreateApiKey, MarkKeysUsed, RevokeApiKey};
 use booking::ids::{KeyId, OrganizationId};
 use booking::keys::{ApiKey, Scope};
-use booking::{Command, limits};
+use booking::limits;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
 use utoipa::ToSchema;
@@ -167,8 +167,8 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     scopes.dedup();
     let mut command = make(&app, organization, &body.name, scopes.iter().map(|s| s.scope()).collect());
     command.expires_at_ms = body.expires_at.map(|t| t.0);
-    let answer = app.propose(&action, organization.0, Command::CreateApiKey(command)).await?;
-    let id = answer.key()?;
+    let answer = app.propose(&action, organization, command).await?;
+    let id = answer.reply()?;
     let secret = made(&app, *id, answer.index).await?;
     let view = KeyJson {
         id: *id,
@@ -203,8 +203,8 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<KeyId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::RevokeApiKey(RevokeApiKey { organization, id });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = RevokeApiKey { organization, id };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }
@@ -247,8 +247,8 @@ pub(crate) async fn tell_used(app: &App) -> Infallible {
         if keys.is_empty() {
             continue;
         }
-        let request = own_request(Command::MarkKeysUsed(keys));
+        let request = own_request(MarkKeysUsed(keys));
         // What could not be told now is told with the next key, or within the hour.
-        drop(app.cluster.propose(0, request).await);
+        drop(app.cluster.propose(None, request).await);
     }
 }

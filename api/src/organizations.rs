@@ -1,22 +1,23 @@
 //! `/api/v1/organizations`: organizations, created by operators. Deliberately not here: members (see `accounts`).
 
 use axum::extract::State as Shared;
+use booking::Request;
 use booking::command::{CreateOrganization, Idempotency};
 use booking::ids::OrganizationId;
 use booking::keys::Scope;
-use booking::{Command, Request};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::App;
 use crate::idempotency::Marked;
+use crate::keys;
 use crate::lists::{ListQuery, Page, page};
 use crate::outcome::Outcome;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Reading, fresh};
 use crate::reply::Reply;
-use crate::{keys, time::Time};
+use crate::time::Time;
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -43,24 +44,24 @@ pub(crate) struct OrganizationJson {
 /// makes both once.
 pub(crate) async fn found(
     app: &App,
-    marked: Marked,
+    marked: Marked<OrganizationId>,
     scopes: Vec<Scope>,
-) -> Result<(raft::Answer, OrganizationId, String), Problem> {
+) -> Result<(raft::Answer<OrganizationId>, OrganizationId, String), Problem> {
     let (actor, origin) = (marked.request.actor, marked.request.origin.clone());
-    let answer = marked.propose(app, 0).await?;
-    let id = *answer.organization()?;
-    let command = Command::CreateApiKey(keys::make(app, id, "first key", scopes));
+    let answer = marked.propose(app, None).await?;
+    let id = *answer.reply()?;
+    let command = keys::make(app, id, "first key", scopes);
     let key = id.0 ^ 0x6669_7273_7420_6b65_7920_6f66_2061_6e20;
     let mark = Idempotency { key, fingerprint: key, minted: false };
-    let made = app.cluster.propose(0, Request { actor, idempotency: Some(mark), command, origin }).await?;
-    let key = made.key()?;
+    let made = app.cluster.propose(None, Request { actor, idempotency: Some(mark), command, origin }).await?;
+    let key = made.reply()?;
     Ok((answer, id, keys::made(app, *key, made.index).await?))
 }
 
 /// The command that makes an organization.
-pub(crate) fn command(app: &App, name: &str) -> Command {
+pub(crate) fn command(app: &App, name: &str) -> CreateOrganization {
     let id = app.mint(OrganizationId::mint);
-    Command::CreateOrganization(CreateOrganization { id, name: name.into() })
+    CreateOrganization { id, name: name.into() }
 }
 
 #[utoipa::path(post, path = "/api/v1/organizations", tag = "Organization", summary = "Create an organization",

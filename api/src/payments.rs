@@ -139,7 +139,7 @@ pub(crate) async fn take(app: &App, from: Option<AccountId>, heard: Heard) -> Re
         return Reply::ok(&TakenJson { known: true });
     }
     let request = Request::of_node(*command);
-    let answer = app.cluster.propose(lane.0, request).await?;
+    let answer = app.cluster.propose(lane, request).await?;
     let known = match &answer.outcome {
         Ok(_) => true,
         // Of an order, a payment or a refund that is not here: its sender can do nothing about it.

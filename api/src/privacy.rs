@@ -4,7 +4,7 @@
 use axum::extract::State as Shared;
 use booking::command::{EraseBuyer, SetRetention};
 use booking::ids::{OrderId, OrganizationId};
-use booking::{Command, Reply as Done};
+use booking::reply::Erased;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -72,12 +72,12 @@ pub(crate) async fn erase(
     if preview {
         return Reply::ok(&ErasureJson { orders, tickets_to_come, erased: false });
     }
-    let erase = |after| Command::EraseBuyer(EraseBuyer { organization, email: email.clone(), after });
-    let mut answer = app.propose(&action, organization.0, erase(OrderId(0))).await?;
+    let erase = |after| EraseBuyer { organization, email: email.clone(), after };
+    let mut answer = app.propose(&action, organization, erase(OrderId(0))).await?;
     // Many orders are gone through bit by bit.
-    while let Ok(Done::Erased { upto: Some(upto) }) = &answer.outcome {
+    while let Ok(Erased { upto: Some(upto) }) = &answer.outcome {
         let request = action.request(idempotency::minted(), erase(*upto));
-        answer = app.cluster.propose(organization.0, request).await?;
+        answer = app.cluster.propose(organization, request).await?;
     }
     answer.accepted()?;
     Ok(Reply::ok(&ErasureJson { orders, tickets_to_come, erased: true })?.answered(&answer))
@@ -108,8 +108,8 @@ pub(crate) async fn update(
 ) -> Result<Reply, Problem> {
     action.caller.authorized()?.must_work_for(organization)?;
     let body: RetentionJson = action.json()?;
-    let command = Command::SetRetention(SetRetention { organization, months: body.months });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetRetention { organization, months: body.months };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::ok(&body)?.answered(&answer))
 }

@@ -215,7 +215,7 @@ impl Problem {
     }
 
     /// Says that it was decided at a log index.
-    pub(crate) fn answered(mut self, answer: &Answer) -> Self {
+    pub(crate) fn answered<R>(mut self, answer: &Answer<R>) -> Self {
         self.0.index = Some(answer.index);
         self.0.replayed = answer.replayed;
         self
@@ -405,6 +405,7 @@ impl From<raft::Error> for Problem {
             raft::Error::TooFewKept { .. } => Kind::NoMajority.detail(error.to_string()),
             raft::Error::AlreadyJoined => Kind::Conflict.detail("the node already belongs to a cluster"),
             raft::Error::Membership(why) => Kind::Conflict.detail(why),
+            raft::Error::UnexpectedReply => Kind::Internal.problem(),
             raft::Error::Options(why) | raft::Error::Io(why) => {
                 tracing::error!(why, "the cluster refused a request");
                 Kind::Internal.problem()

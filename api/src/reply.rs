@@ -85,7 +85,7 @@ impl Reply {
     }
 
     /// It was decided by this answer of the cluster.
-    pub(crate) fn answered(mut self, answer: &Answer) -> Self {
+    pub(crate) fn answered<R>(mut self, answer: &Answer<R>) -> Self {
         self.index = Some(answer.index);
         self.replayed = answer.replayed;
         self

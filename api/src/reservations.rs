@@ -4,11 +4,12 @@
 use std::sync::Arc;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::Reserve;
 use booking::holds::Hold;
 use booking::ids::{HoldId, ShowtimeId};
+use booking::reply::Reserved;
 use booking::reservations::{Reservation, Until};
-use booking::{Command, Reply as Done, State};
 use search::names::{Part, tidy};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -23,7 +24,7 @@ use crate::orders::view::BuyerJson;
 use crate::outcome::Outcome;
 use crate::people;
 use crate::places::House;
-use crate::problem::{Kind, Problem};
+use crate::problem::Problem;
 use crate::reading::Reading;
 use crate::reply::Reply;
 use crate::time::Time;
@@ -121,9 +122,8 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let (phone, language) = (phone.map(Into::into), language.map(Into::into));
     let buyer = people::buyer(&BuyerJson { name: name.into(), email: email.into(), phone, language })?;
     let reserve = Reserve { organization, hold, buyer, note: tidy(&note).into(), until };
-    let answer = app.propose(&action, organization.0, Command::Reserve(Box::new(reserve))).await?;
-    answer.accepted()?;
-    let Ok(Done::Reservation(reservation, hold)) = &answer.outcome else { return Err(Kind::Internal.problem()) };
+    let answer = app.propose(&action, organization, reserve).await?;
+    let Reserved { reservation, hold } = answer.reply()?;
     let shown = app.after(answer.index, |state| Shown::of(state, reservation, hold)).await?;
     Ok(Reply::created(&shown.view())?.answered(&answer))
 }

@@ -56,7 +56,7 @@ pub(crate) async fn keep(app: &App) -> Infallible {
         if app.tokens.is_newest(&app.tokens) && app.tokens.good().count() > 1 {
             let outdated = [merchants::sealing::outdated, webhooks::secrets::outdated, wallets::credentials::outdated];
             for command in outdated.map(|of| of(app)).into_iter().flatten() {
-                if let Err(error) = app.cluster.propose(0, own_request(command)).await {
+                if let Err(error) = app.cluster.propose(None, own_request(command)).await {
                     tracing::warn!(%error, "cannot encrypt a stored key with the new cluster secret yet");
                     break;
                 }

@@ -6,8 +6,8 @@ use axum::extract::State as Shared;
 use booking::catalogue::{OrphanRule, Showtime, ShowtimeDetails, ShowtimeState};
 use booking::command::{CreateShowtime, DeleteShowtime, UpdateShowtime};
 use booking::ids::{EventId, OrganizationId, PlanId, ShowtimeId, VenueId};
+use booking::limits;
 use booking::plan::Plan;
-use booking::{Command, limits};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -336,9 +336,9 @@ pub(crate) async fn create(Shared(app): Shared<App>, Id(event): Id<EventId>, act
     let warnings = stage.settle(&mut details);
     let id = app.mint(ShowtimeId::mint);
     let create = CreateShowtime { id, organization, event, details, plan: stage.made };
-    let command = Command::CreateShowtime(Box::new(create));
-    let answer = app.propose(&action, organization.0, command).await?;
-    let showtime = answer.showtime()?;
+    let command = create;
+    let answer = app.propose(&action, organization, command).await?;
+    let showtime = answer.reply()?;
     let now_ms = app.now_ms();
     let told = app.after(answer.index, |state| Some(view(state, showtime, true, now_ms))).await?;
     let told = ShowtimeJson { warnings, ..told };
@@ -400,11 +400,11 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
     let warnings = known.map_or_else(Vec::new, |plan| names::settle(&mut details, &plan));
     let named = conditional::expected(action.headers())?;
     let expected = named.unwrap_or(showtime.version);
-    let command = Command::UpdateShowtime(Box::new(UpdateShowtime { organization, id, expected, details }));
+    let command = UpdateShowtime { organization, id, expected, details };
     let plan = app.cluster.state().plan(showtime.details.plan).cloned();
-    let answer = app.propose(&action, organization.0, command).await?;
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, plan.as_deref()).unless_named(named))?;
-    let showtime = answer.showtime()?;
+    let showtime = answer.reply()?;
     let now_ms = app.now_ms();
     let told = app.after(answer.index, |state| Some(view(state, showtime, true, now_ms))).await?;
     let told = ShowtimeJson { warnings, ..told };
@@ -418,8 +418,8 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::DeleteShowtime(DeleteShowtime { organization, id });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = DeleteShowtime { organization, id };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

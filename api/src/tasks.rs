@@ -1,12 +1,12 @@
 //! `/api/v1/tasks`: tasks for the payment provider, and what staff do about those that keep failing.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::{ResolveTask, RetryTask};
 use booking::ids::{OrderId, RefundId, TaskId};
 use booking::tasks::{Duty, Task};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 use utoipa::ToSchema;
 
 use crate::action::Action;
@@ -104,8 +104,8 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
     Ok(Reply::ok(&page(seen, limit, |t| t.id, |t| view(t)))?.at(state.index()).hashed())
 }
 
-fn changed(answer: &Answer) -> Result<Reply, Problem> {
-    let task = answer.task()?;
+fn changed(answer: &Answer<Arc<Task>>) -> Result<Reply, Problem> {
+    let task = answer.reply()?;
     Ok(Reply::ok(&view(task))?.answered(answer))
 }
 
@@ -114,8 +114,8 @@ fn changed(answer: &Answer) -> Result<Reply, Problem> {
     responses((status = 200, description = "The task", body = TaskJson)))]
 pub(crate) async fn retry(Shared(app): Shared<App>, Id(id): Id<TaskId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
-    let command = Command::RetryTask(RetryTask { organization, id });
-    changed(&app.propose(&action, organization.0, command).await?)
+    let command = RetryTask { organization, id };
+    changed(&app.propose(&action, organization, command).await?)
 }
 
 #[utoipa::path(post, path = "/api/v1/tasks/{task}/resolve", tag = "Holds and orders", summary = "Resolve a failed task",
@@ -125,6 +125,6 @@ pub(crate) async fn retry(Shared(app): Shared<App>, Id(id): Id<TaskId>, action: 
 pub(crate) async fn resolve(Shared(app): Shared<App>, Id(id): Id<TaskId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     let body: ResolveBody = action.json()?;
-    let command = Command::ResolveTask(ResolveTask { organization, id, done: body.done, note: body.note });
-    changed(&app.propose(&action, organization.0, command).await?)
+    let command = ResolveTask { organization, id, done: body.done, note: body.note };
+    changed(&app.propose(&action, organization, command).await?)
 }

@@ -123,9 +123,9 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let organization = action.caller.authorized()?.organization;
     let details = action.json::<VenueBody>()?.details(None)?;
     let id = app.mint(VenueId::mint);
-    let command = Command::CreateVenue(CreateVenue { id, organization, details });
-    let answer = app.propose(&action, organization.0, command).await?;
-    let venue = answer.venue()?;
+    let command = CreateVenue { id, organization, details };
+    let answer = app.propose(&action, organization, command).await?;
+    let venue = answer.reply()?;
     Ok(Reply::created(&view(&app.cluster.state(), venue))?.answered(&answer).version(venue.version))
 }
 
@@ -167,10 +167,10 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VenueId>, action
     let details = patch::merge(&action, &VenueBody::of(&venue.details))?.details(Some(&venue.details.zone))?;
     let named = conditional::expected(action.headers())?;
     let expected = named.unwrap_or(venue.version);
-    let command = Command::UpdateVenue(UpdateVenue { organization, id, expected, details });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = UpdateVenue { organization, id, expected, details };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, None).unless_named(named))?;
-    let venue = answer.venue()?;
+    let venue = answer.reply()?;
     // The notes are as new as the venue.
     let is_there = |state: &State| state.venue(id).filter(|now| now.version >= venue.version).map(|_| ());
     app.after(answer.index, is_there).await?;
@@ -182,8 +182,8 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VenueId>, action
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<VenueId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::DeleteVenue(DeleteVenue { organization, id });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = DeleteVenue { organization, id };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

@@ -4,10 +4,11 @@
 use axum::extract::State as Shared;
 use booking::command::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 use booking::ids::{BlockId, EventId, OrganizationId, ShowtimeId, VoucherId};
+use booking::limits;
 use booking::money::Money;
 use booking::prices::reckoning::Discount;
+use booking::reply::NewVouchers;
 use booking::vouchers::{Code, Voucher, VoucherDetails, VoucherScope};
-use booking::{Command, Reply as Done, limits};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -263,8 +264,8 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let code = body.code.take().map_or_else(|| drawn(""), |typed| names::code(&typed));
     let first = app.mint(VoucherId::mint);
     let command = CreateVouchers { first, organization, codes: vec![code], details: body.details()? };
-    let answer = app.propose(&action, organization.0, Command::CreateVouchers(Box::new(command))).await?;
-    let voucher = answer.voucher()?;
+    let answer = app.propose(&action, organization, command).await?;
+    let NewVouchers::One(voucher) = answer.reply()? else { return Err(Kind::Internal.problem()) };
     Ok(Reply::created(&view(voucher))?.answered(&answer).version(voucher.version))
 }
 
@@ -290,12 +291,10 @@ pub(crate) async fn bulk(Shared(app): Shared<App>, action: Action) -> Result<Rep
     let codes = (0..body.count).map(|_| drawn(prefix)).collect();
     let first = app.mint(VoucherId::mint);
     let command = CreateVouchers { first, organization, codes, details: body.voucher.details()? };
-    let answer = app.propose(&action, organization.0, Command::CreateVouchers(Box::new(command))).await?;
-    let (first, count) = match &answer.outcome {
-        Ok(Done::Vouchers { first, count }) => (*first, *count),
-        Ok(Done::Voucher(voucher)) => (voucher.id, 1),
-        Ok(_) => return Err(Kind::Internal.problem()),
-        Err(rejection) => return Err(Problem::rejected(rejection, None).answered(&answer)),
+    let answer = app.propose(&action, organization, command).await?;
+    let (first, count) = match answer.reply()? {
+        NewVouchers::Many { first, count } => (*first, *count),
+        NewVouchers::One(voucher) => (voucher.id, 1),
     };
     app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;
     let items = {
@@ -372,10 +371,10 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VoucherId>, acti
     let details = body.details()?;
     let named = conditional::expected(action.headers())?;
     let expected = named.unwrap_or(voucher.version);
-    let command = Command::UpdateVoucher(Box::new(UpdateVoucher { organization, id, expected, details }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = UpdateVoucher { organization, id, expected, details };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, None).unless_named(named))?;
-    let voucher = answer.voucher()?;
+    let voucher = answer.reply()?;
     Ok(Reply::ok(&view(voucher))?.answered(&answer).version(voucher.version))
 }
 
@@ -386,8 +385,8 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<VoucherId>, acti
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<VoucherId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::DeleteVoucher(DeleteVoucher { organization, id });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = DeleteVoucher { organization, id };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

@@ -14,9 +14,8 @@ use booking::command::{
 use booking::ids::{BlockId, EntryId, HoldId, PlanId, RoundId, ShowtimeId};
 use booking::orders::Buyer;
 use booking::rounds::{Audience, Message};
-use booking::rules_version;
 use booking::waitlist::Wishes;
-use booking::{Command, Idempotency, Reply, best_available};
+use booking::{Command, Idempotency, Reply, best_available, rules_version};
 
 use house::{House, SHOP, arena, hold_of, place_hold, sell};
 use measure::measure;

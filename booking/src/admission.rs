@@ -4,18 +4,16 @@
 mod attendance;
 
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket};
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
-use crate::letters;
-use crate::limits;
-use crate::orders::{OrderStep, Ticket};
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderStep, Ticket, add_step, change};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{letters, limits, text};
 
 pub(crate) use attendance::Attendances;
 pub use attendance::{Attendance, Gate};
@@ -136,7 +134,12 @@ pub struct Scanned {
 }
 
 /// Scans a ticket. What is wrong with it is the answer, not a refusal: it is what the door wants to know.
-pub(crate) fn scan(state: &mut State, cx: &mut Context, actor: Actor, c: &ScanTicket) -> Result<Reply, Rejection> {
+pub(crate) fn scan(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &ScanTicket,
+) -> Result<Box<Scanned>, Rejection> {
     text::at_most("gate", &c.gate, limits::LABEL_CHARS_MAX)?;
     let mine = state.showtime(c.showtime).is_some_and(|s| s.organization == c.organization);
     if !mine {
@@ -144,7 +147,7 @@ pub(crate) fn scan(state: &mut State, cx: &mut Context, actor: Actor, c: &ScanTi
     }
     let order = state.order_of_ticket(c.ticket).filter(|o| o.organization == c.organization).cloned();
     let ticket = order.as_ref().and_then(|order| order.ticket(c.ticket));
-    let answer = |verdict, order| Ok(Reply::Scanned(Box::new(Scanned { verdict, ticket: c.ticket, order })));
+    let answer = |verdict, order| Ok(Box::new(Scanned { verdict, ticket: c.ticket, order }));
     let (Some(order), Some(ticket)) = (&order, ticket) else { return answer(Verdict::Unknown, None) };
     let showtime = order.parts.get(usize::from(ticket.part)).map(|part| part.showtime).unwrap_or_default();
     // A door that was offline tells when it was; nobody was let in in the future.
@@ -241,7 +244,7 @@ pub(crate) fn transfer(
     cx: &mut Context,
     actor: Actor,
     c: &TransferTicket,
-) -> Result<Reply, Rejection> {
+) -> Result<Arc<Order>, Rejection> {
     pass_on(state, cx, actor, (c.ticket, c.organization, None), &c.holder)
 }
 
@@ -251,7 +254,7 @@ pub(crate) fn transfer_held(
     cx: &mut Context,
     actor: Actor,
     c: &TransferHeldTicket,
-) -> Result<Reply, Rejection> {
+) -> Result<Arc<Order>, Rejection> {
     pass_on(state, cx, actor, (c.ticket, None, Some(c.generation)), &c.holder)
 }
 
@@ -262,7 +265,7 @@ fn pass_on(
     actor: Actor,
     (id, organization, held): (TicketId, Option<OrganizationId>, Option<u16>),
     holder: &Holder,
-) -> Result<Reply, Rejection> {
+) -> Result<Arc<Order>, Rejection> {
     text::name("name", &holder.name)?;
     text::at_most("email", &holder.email, limits::NAME_CHARS_MAX)?;
     let order = state.order_of_ticket(id).map(|order| order.id).ok_or(Rejection::NotFound(Thing::Ticket))?;
@@ -288,5 +291,5 @@ fn pass_on(
     cx.changes.extend(part.map(|part| Change::AttendanceChanged(part.showtime)));
     change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, OrderStep::Transferred(id)));
     letters::orders::passed_on(state, cx, order.id, id);
-    find(state, order.id, organization).map(Reply::Order)
+    find(state, order.id, organization)
 }

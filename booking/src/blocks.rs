@@ -6,19 +6,16 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::moving::Renumbering;
-use crate::change::Reply;
 use crate::command::{AreaQuantity, BlockPlaces, UnblockPlaces};
 use crate::holds::{FromBlock, check_areas, check_seats, expire_due};
 use crate::ids::{BlockId, OrganizationId, PlanId, ShowtimeId};
 use crate::inventory::PlaceState;
-use crate::limits;
 use crate::orders::TicketPlace;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{limits, text};
 
 /// Places off sale.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -82,7 +79,7 @@ impl State {
     }
 }
 
-pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Result<Reply, Rejection> {
+pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Result<Arc<Block>, Rejection> {
     expire_due(state, cx, c.showtime);
     let showtime = state.showtime(c.showtime).filter(|s| s.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -119,15 +116,15 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
     });
     move_block(state, cx, &block, (PlaceState::Free, PlaceState::Blocked));
     state.blocks.all.insert(&mut cx.journal, c.id, block.clone());
-    Ok(Reply::Block(block))
+    Ok(block)
 }
 
-pub(crate) fn unblock(state: &mut State, cx: &mut Context, c: &UnblockPlaces) -> Result<Reply, Rejection> {
+pub(crate) fn unblock(state: &mut State, cx: &mut Context, c: &UnblockPlaces) -> Result<Arc<Block>, Rejection> {
     let mine = |b: &&Arc<Block>| b.organization == c.organization && b.showtime == c.showtime;
     let block = state.blocks.all.get(&c.id).filter(mine).cloned().ok_or(Rejection::NotFound(Thing::Block))?;
     move_block(state, cx, &block, (PlaceState::Blocked, PlaceState::Free));
     state.blocks.all.remove(&mut cx.journal, c.id);
-    Ok(Reply::Block(block))
+    Ok(block)
 }
 
 fn move_block(state: &mut State, cx: &mut Context, block: &Block, moved: (PlaceState, PlaceState)) {

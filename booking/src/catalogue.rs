@@ -1,12 +1,15 @@
-//! What is on offer: venues, events, showtimes with their price tiers. Types here, rules in `catalogue/`.
+//! What is on offer: venues, events, showtimes with their price tiers.
 //! Deliberately not here: seats (see `inventory`) and the import of plans (see `plan`).
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
+
 use crate::catalogue::questions::Question;
-use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId, VenueId};
+
+use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use crate::images::EventImage;
 use crate::letters::showtime::Telling;
 use crate::limits;
@@ -16,15 +19,14 @@ use crate::prices::{PriceTier, Prices};
 use crate::refunds::RefundRule;
 use crate::refunds::showtime::Refunding;
 use crate::store::census::Census;
-use crate::store::table::Table;
-use crate::store::table::owner;
+use crate::store::table::{Table, owner};
 
 pub mod briefings;
 pub mod completeness;
 pub(crate) mod deleting;
 pub(crate) mod events;
 mod index;
-pub mod intervals;
+
 pub mod moving;
 pub mod notes;
 pub mod questions;
@@ -33,37 +35,7 @@ pub(crate) mod showtimes;
 pub(crate) mod venues;
 pub mod views;
 
-/// What staff say of a venue.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct VenueDetails {
-    /// Its name.
-    pub name: Box<str>,
-    /// Street and number.
-    pub address: Box<str>,
-    /// City.
-    pub city: Box<str>,
-    /// ISO 3166 country code of two capital letters.
-    pub country: Box<str>,
-    /// IANA time zone.
-    pub zone: Box<str>,
-    /// Latitude and longitude in millionths of a degree.
-    pub geo: Option<(i32, i32)>,
-}
-
-/// A house.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Venue {
-    /// Its id.
-    pub id: VenueId,
-    /// Whose it is.
-    pub organization: OrganizationId,
-    /// What staff say of it.
-    pub details: VenueDetails,
-    /// Log index of the last change: the version that `expected` names.
-    pub version: u64,
-    /// Made at, in ms.
-    pub created_at_ms: u64,
-}
+pub use venues::{Venue, VenueDetails};
 
 /// The life of an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -132,6 +104,8 @@ pub struct Event {
     pub created_at_ms: u64,
     /// Changed last at, in ms.
     pub changed_at_ms: u64,
+    /// Zero tells buyers that there is no interval; without a number they are told nothing.
+    pub intervals: Added<u8, 9>,
 }
 
 /// Whether single seats may be left over between others.
@@ -229,6 +203,8 @@ pub struct Showtime {
     pub created_at_ms: u64,
     /// Changed last at, in ms.
     pub changed_at_ms: u64,
+    /// What the staff at the doors need to know; never an empty text. Buyers do not see it.
+    pub briefing: Added<Box<str>, 9>,
 }
 
 /// A showtime begins at another time than was said before.
@@ -265,24 +241,10 @@ impl Showtime {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Catalogue {
     venues: Table<Venue, Census>,
-    venue_notes: Table<notes::VenueNotes>,
-    venue_views: Table<views::VenueViews>,
     plans: Table<Plan, Census>,
     events: Table<Event, Census>,
-    intervals: Table<intervals::Intervals>,
     showtimes: index::Showtimes,
-    briefings: Table<briefings::Briefing>,
     old_prices: Table<Prices>,
 }
 
-owner!(Catalogue {
-    venues: Venue,
-    venue_notes: notes::VenueNotes,
-    venue_views: views::VenueViews,
-    plans: Plan,
-    events: Event,
-    intervals: intervals::Intervals,
-    showtimes: Showtime,
-    briefings: briefings::Briefing,
-    old_prices: Prices
-});
+owner!(Catalogue { venues: Venue, plans: Plan, events: Event, showtimes: Showtime, old_prices: Prices });

@@ -1,142 +1,15 @@
-//! What happened: replies to the caller, and changes for whoever follows the state (live feed, search, caches).
+//! What a command did: changes for whoever follows the state (live feed, search, caches).
 
-use std::sync::Arc;
-
-use serde::{Deserialize, Serialize};
-
-use crate::admission::Scanned;
-use crate::bank::credits::{Credit, Tally};
-use crate::blocks::Block;
-use crate::books::gifts::Gift;
-use crate::books::invoices::Invoice;
-use crate::books::tills::Till;
-use crate::catalogue::{Event, Showtime, Venue};
-use crate::holds::Hold;
 use crate::ids::{
-    ClientId, EntryId, EventId, GrantId, HoldId, ImageId, KeyId, LinkId, MailId, OrderId, OrganizationId, PlanId,
-    RoundId, SessionId, ShowtimeId, SigningKeyId, TaskId, UserId, VenueId, VoucherId, WebhookId,
+    ClientId, EntryId, EventId, GrantId, HoldId, ImageId, KeyId, MailId, OrderId, OrganizationId, PlanId, SessionId,
+    ShowtimeId, TaskId, UserId, VenueId, VoucherId, WebhookId,
 };
-use crate::images::Image;
 use crate::inventory::PlaceState;
-use crate::issuer::Client;
-use crate::orders::Order;
-use crate::queues::Joined;
 use crate::rejection::Rejection;
-use crate::reservations::Reservation;
+use crate::reply::Reply;
 use crate::store::record::RecordKey;
-use crate::tasks::Task;
-use crate::vouchers::Voucher;
-use crate::waitlist::{Entry, Waitlist};
 use crate::wallets::PassId;
-use crate::webhooks::Webhook;
 use crate::webhooks::deliveries::DeliveryId;
-
-/// The answer to a command that was carried out. Part of idempotency records: append-only.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Reply {
-    /// Done; nothing more to say.
-    Done,
-    /// Time moved on.
-    Ticked {
-        /// Whether more holds are due: tick again at once.
-        more: bool,
-    },
-    /// The organization was made or changed.
-    Organization(OrganizationId),
-    /// The key was made or ended.
-    ApiKey(KeyId),
-    /// The venue as it is now.
-    Venue(Arc<Venue>),
-    /// The plan was taken in.
-    Plan(PlanId),
-    /// The event as it is now.
-    Event(Arc<Event>),
-    /// The showtime as it is now.
-    Showtime(Arc<Showtime>),
-    /// The block as it is now.
-    Block(Arc<Block>),
-    /// The hold as it is now.
-    Hold(Arc<Hold>),
-    /// The order as it is now.
-    Order(Arc<Order>),
-    /// The picture was taken in.
-    Image(Arc<Image>),
-    /// The voucher as it is now.
-    Voucher(Arc<Voucher>),
-    /// Vouchers were made under consecutive ids.
-    Vouchers {
-        /// The first id.
-        first: VoucherId,
-        /// How many.
-        count: u32,
-    },
-    /// Showtimes that were made, in the order of their ids.
-    Showtimes(Box<[ShowtimeId]>),
-    /// The task as it is now.
-    Task(Arc<Task>),
-    /// What a scan found.
-    Scanned(Box<Scanned>),
-    /// The user was made or changed.
-    User(UserId),
-    /// The session began.
-    Session(SessionId),
-    /// The link was sent.
-    Link(LinkId),
-    /// The signing key is published.
-    SigningKey(SigningKeyId),
-    /// The client as it is now.
-    Client(Arc<Client>),
-    /// The grant was given or goes on.
-    Grant {
-        /// Which.
-        id: GrantId,
-        /// Number of the refresh token that is good now.
-        generation: u32,
-    },
-    /// The grant ended, because something of it was shown twice, or too late.
-    GrantEnded,
-    /// The entry on a waitlist as it is now.
-    Entry(Arc<Entry>),
-    /// The waitlist as it is now.
-    Waitlist(Arc<Waitlist>),
-    /// The message goes out, or does no more.
-    Message(RoundId),
-    /// What is personal was erased.
-    Erased {
-        /// In orders up to this one; ask again for the rest. None: in all.
-        upto: Option<OrderId>,
-    },
-    /// Orders of another ticket system were taken in; what was known before does not count.
-    Imported {
-        /// Orders that were made.
-        orders: u32,
-        /// Their tickets.
-        tickets: u32,
-    },
-    /// Buyers of such orders were sent their new tickets.
-    ImportedSent {
-        /// So many.
-        sent: u32,
-        /// Orders that did not have their turn yet; ask again.
-        left: u32,
-    },
-    /// The reservation as it is now, with its hold.
-    Reservation(Arc<Reservation>, Arc<Hold>),
-    /// The till as it is now.
-    Till(Arc<Till>),
-    /// The gift voucher that was sold.
-    Gift(Arc<Gift>),
-    /// The invoice that was issued.
-    Invoice(Arc<Invoice>),
-    /// What became of the credits of a bank statement.
-    Credits(Tally),
-    /// The credit as it is now.
-    Credit(Arc<Credit>),
-    /// What became of each person who wanted to join a queue.
-    Joined(Box<[Joined]>),
-    /// The webhook as it is now.
-    Webhook(Arc<Webhook>),
-}
 
 /// What happened, past tense.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -249,4 +122,6 @@ pub struct Applied {
     pub changes: Vec<Change>,
     /// Records that are different now; may repeat a key.
     pub touched: Vec<RecordKey>,
+    /// Whether records are stored in another form from now on, so that a copy of them has to be made anew.
+    pub touched_all: bool,
 }

@@ -6,39 +6,30 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::alerts;
 use crate::bank::{credits, reminders};
-use crate::blocks;
 use crate::books::{following, schedule};
 use crate::catalogue::moving::Renumbering;
 use crate::catalogue::{EventState, Showtime, ShowtimeState};
-use crate::change::{Change, Reply};
-use crate::command::{
-    Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, PlaceQueuedHold, PlaceStaffHold, ReleaseHold,
-};
-use crate::example;
+use crate::change::Change;
+use crate::command::{Access, Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, ReleaseHold};
 use crate::holds::choice::{Choice, Chooser};
 use crate::ids::{BlockId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use crate::inventory::{Inventory, PlaceState};
+use crate::issuer::signing;
 use crate::keys::Scope;
-use crate::letters;
-use crate::limits;
 use crate::payments::reports;
 use crate::prices::places::PricedPlaces;
-use crate::privacy;
-use crate::queues::{self, Entrance, turns};
-use crate::refunds;
+use crate::queues::{self, turns};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::reservations;
-use crate::rounds;
+use crate::reply::Ticked;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::deadlines::{Deadlines, Due};
 use crate::store::shared::Shared;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
+use crate::store::table::{Index, Table, owner};
 use crate::vouchers::redemption::Redemption;
 use crate::waitlist::{inviting, joining};
+use crate::{alerts, blocks, example, letters, limits, privacy, refunds, reservations, rounds};
 
 mod choice;
 
@@ -187,38 +178,16 @@ pub(crate) fn own<'a>(
     (seats, areas)
 }
 
-pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceHold) -> Result<Reply, Rejection> {
-    place_with(state, cx, (actor, None), c, Overrides::default())
-}
-
-pub(crate) fn place_queued(
-    state: &mut State,
-    cx: &mut Context,
-    actor: Actor,
-    c: &PlaceQueuedHold,
-) -> Result<Reply, Rejection> {
-    place_with(state, cx, (actor, Some(c.entrance)), &c.hold, Overrides::default())
-}
-
-pub(crate) fn place_for_staff(
-    state: &mut State,
-    cx: &mut Context,
-    actor: Actor,
-    c: &PlaceStaffHold,
-) -> Result<Reply, Rejection> {
-    if state.showtime(c.hold.showtime).is_none_or(|showtime| showtime.organization != c.organization) {
-        return Err(Rejection::NotFound(Thing::Showtime));
-    }
-    place_with(state, cx, (actor, None), &c.hold, c.overrides)
-}
-
-fn place_with(
-    state: &mut State,
-    cx: &mut Context,
-    (actor, entrance): (Actor, Option<Entrance>),
-    c: &PlaceHold,
-    overrides: Overrides,
-) -> Result<Reply, Rejection> {
+pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceHold) -> Result<Arc<Hold>, Rejection> {
+    let (overrides, entrance) = match c.access.as_deref() {
+        None => (Overrides::default(), None),
+        Some(Access::Queue(entrance)) => (Overrides::default(), Some(*entrance)),
+        Some(Access::Staff { organization, overrides }) => {
+            let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == *organization);
+            showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
+            (*overrides, None)
+        }
+    };
     expire_due(state, cx, c.showtime);
     let showtime = state.showtime(c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     on_sale_with(state, &showtime, cx.now_ms, overrides)?;
@@ -271,7 +240,7 @@ fn place_with(
     if let Some(voucher) = hold.places.voucher() {
         state.count_use(cx, voucher, |voucher| voucher.held += 1);
     }
-    Ok(Reply::Hold(put(state, cx, hold)))
+    Ok(put(state, cx, hold))
 }
 
 fn put(state: &mut State, cx: &mut Context, hold: Hold) -> Arc<Hold> {
@@ -399,7 +368,7 @@ pub(crate) fn find(state: &State, id: HoldId, organization: Option<OrganizationI
     Ok(hold)
 }
 
-pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Result<Reply, Rejection> {
+pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Result<Arc<Hold>, Rejection> {
     let showtime = find(state, c.id, c.organization)?.showtime;
     expire_due(state, cx, showtime);
     let hold = find(state, c.id, c.organization)?;
@@ -455,7 +424,7 @@ pub(crate) fn renumber(state: &mut State, cx: &mut Context, showtime: ShowtimeId
     }
 }
 
-pub(crate) fn release(state: &mut State, cx: &mut Context, c: &ReleaseHold) -> Result<Reply, Rejection> {
+pub(crate) fn release(state: &mut State, cx: &mut Context, c: &ReleaseHold) -> Result<Arc<Hold>, Rejection> {
     let showtime = find(state, c.id, c.organization)?.showtime;
     expire_due(state, cx, showtime);
     match find(state, c.id, c.organization)?.state {
@@ -469,8 +438,8 @@ pub(crate) fn release(state: &mut State, cx: &mut Context, c: &ReleaseHold) -> R
     reply(state, c.id)
 }
 
-fn reply(state: &State, id: HoldId) -> Result<Reply, Rejection> {
-    state.holds.all.get(&id).map(|h| Reply::Hold(h.clone())).ok_or(Rejection::NotFound(Thing::Hold))
+fn reply(state: &State, id: HoldId) -> Result<Arc<Hold>, Rejection> {
+    state.holds.all.get(&id).cloned().ok_or(Rejection::NotFound(Thing::Hold))
 }
 
 /// Ends an active hold. Unless an order took it over, its places are free again, or back in their block.
@@ -540,9 +509,10 @@ pub(crate) fn expire_due(state: &mut State, cx: &mut Context, showtime: Showtime
 
 /// Ends what is due anywhere, the earliest first, at most [`limits::EXPIRED_PER_TICK_MAX`] of it; then some letters to
 /// showtimes' buyers are written, some orders of cancelled showtimes refunded, and some people invited to an extra date.
-pub(crate) fn tick(state: &mut State, cx: &mut Context) -> Reply {
+pub(crate) fn tick(state: &mut State, cx: &mut Context) -> Ticked {
+    signing::forget_ended(state, cx);
     let reply = expire_earliest(state, cx);
-    if matches!(reply, Reply::Ticked { more: false }) {
+    if !reply.more {
         letters::showtime::go_on(state, cx);
         alerts::tick(state, cx);
         rounds::writing::go_on(state, cx);
@@ -560,18 +530,18 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) -> Reply {
             || state.extra_dates.next().is_some()
             || following::is_opening(state)
             || queues::forgetting::is_due(state);
-        return Reply::Ticked { more };
+        return Ticked { more };
     }
     reply
 }
 
-fn expire_earliest(state: &mut State, cx: &mut Context) -> Reply {
+fn expire_earliest(state: &mut State, cx: &mut Context) -> Ticked {
     for _ in 0..limits::EXPIRED_PER_TICK_MAX {
         let due = next_due(state).filter(|(at_ms, ..)| *at_ms <= cx.now_ms);
-        let Some((.., what)) = due else { return Reply::Ticked { more: false } };
+        let Some((.., what)) = due else { return Ticked { more: false } };
         expire(state, cx, what);
     }
-    Reply::Ticked { more: next_due(state).is_some_and(|(at_ms, ..)| at_ms <= cx.now_ms) }
+    Ticked { more: next_due(state).is_some_and(|(at_ms, ..)| at_ms <= cx.now_ms) }
 }
 
 /// Forgets ended holds whose time is over, and the oldest of too many: a bounded number.

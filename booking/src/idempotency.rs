@@ -5,14 +5,13 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::Idempotency;
 use crate::limits;
 use crate::rejection::Rejection;
+use crate::reply::Reply;
 use crate::store::chunks::ChunkMap;
 use crate::store::record::{Record, RecordKey};
-use crate::store::table::owner;
-use crate::store::table::{HashedTable, Index, Journal};
+use crate::store::table::{HashedTable, Index, Journal, owner};
 
 /// A recorded answer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -98,7 +97,9 @@ impl crate::State {
     /// Hands out the same records as [`Self::records`], but the answers last and in the order in which they end. That is
     /// roughly their order in memory, and that of their holds and orders, so it misses the cache less often than key order.
     pub fn records_by_age(&self, each: &mut dyn FnMut(RecordKey, Record)) {
-        Self { answers: Answers::default(), ..self.clone() }.records(each);
+        let mut without_answers = self.clone();
+        without_answers.answers = Answers::default();
+        without_answers.records(each);
         let AnswerIndex { brief, lasting } = self.answers.all.index();
         for (&(_, key), ()) in brief.iter().chain(lasting.iter()) {
             if let Some(answer) = self.answers.all.get(&key) {

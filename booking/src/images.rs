@@ -5,21 +5,19 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::AddImage;
 use crate::ids::{ImageId, OrganizationId};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::store::census::Census;
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{Added, limits, text};
 
 pub(crate) mod looks;
 
-pub use looks::{Focus, ImageLook, LookId};
+pub use looks::{Focus, ImageLook};
 
 /// One width of a picture.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -51,6 +49,8 @@ pub struct Image {
     pub unused_since_ms: Option<u64>,
     /// Made at, in ms.
     pub created_at_ms: u64,
+    /// How pages show it; missing until its colours have been analysed.
+    pub look: Added<ImageLook, 9>,
 }
 
 impl Image {
@@ -68,7 +68,7 @@ pub struct EventImage {
     pub alt: Box<str>,
 }
 
-pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<Reply, Rejection> {
+pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<Arc<Image>, Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -88,10 +88,11 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<R
         uses: 0,
         unused_since_ms: Some(cx.now_ms),
         created_at_ms: cx.now_ms,
+        look: Added(None),
     });
     state.images.all.insert(&mut cx.journal, c.id, image.clone());
     cx.changes.push(Change::ImageAdded(c.id));
-    Ok(Reply::Image(image))
+    Ok(image)
 }
 
 /// Refuses pictures that are not there, too many of them, and descriptions without bounds.
@@ -130,7 +131,7 @@ pub(crate) fn forget_unused(state: &mut State, cx: &mut Context) {
     for _ in 0..limits::CLEARED_PER_PROPOSAL_MAX {
         let due = state.images.all.index().unused.first().and_then(|(&(at, id), ())| (at <= cx.now_ms).then_some(id));
         let Some(image) = due.and_then(|id| state.images.all.remove(&mut cx.journal, id)) else { return };
-        state.images.looks.remove(&mut cx.journal, LookId(image.id));
+
         cx.changes.push(Change::ImageForgotten(image.id));
     }
 }
@@ -138,10 +139,9 @@ pub(crate) fn forget_unused(state: &mut State, cx: &mut Context) {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Images {
     all: Table<Image, ImageIndex>,
-    looks: Table<ImageLook>,
 }
 
-owner!(Images { all: Image, looks: ImageLook });
+owner!(Images { all: Image });
 
 /// What pictures are found and counted by.
 #[derive(Debug, Clone, Default, PartialEq)]

@@ -3,16 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::blocks::Block;
-use crate::catalogue::Event;
-use crate::catalogue::Showtime;
-use crate::catalogue::views::VenueViews;
+use crate::catalogue::{Event, Showtime};
 use crate::holds::{Hold, HoldState};
 use crate::ids::{ImageId, ShowtimeId};
 use crate::images::Image;
-use crate::images::ImageLook;
 use crate::inventory::{Inventory, PlaceState};
-use crate::orders::Order;
-use crate::orders::{OrderPart, Payment, TicketPlace, answers};
+use crate::orders::{Order, OrderPart, Payment, TicketPlace, answers};
 use crate::organizations::Organization;
 use crate::prices::places::PricedPlaces;
 use crate::rounds::timetable;
@@ -20,8 +16,7 @@ use crate::state::State;
 use crate::store::digest::Digest;
 use crate::store::record::{Record, RecordKey};
 use crate::store::table::Stored;
-use crate::vouchers::Voucher;
-use crate::vouchers::redemption;
+use crate::vouchers::{Voucher, redemption};
 use crate::waitlist::Waitlist;
 
 mod accounts;
@@ -202,7 +197,7 @@ fn check_indexes(state: &State, broken: &mut Vec<String>) {
 fn check_images(state: &State, broken: &mut Vec<String>) {
     let mut uses: BTreeMap<ImageId, u32> = BTreeMap::new();
     let brands = Organization::scan(state).flat_map(|(_, organization)| organization.brand.images());
-    let views = VenueViews::scan(state).flat_map(|(_, views)| views.images());
+    let views = state.venues().flat_map(|venue| venue.views.iter().flatten()).map(|view| &view.image);
     for shown in Event::scan(state).flat_map(|(_, e)| &e.details.images).chain(brands).chain(views) {
         *uses.entry(shown.image).or_default() += 1;
     }
@@ -214,9 +209,6 @@ fn check_images(state: &State, broken: &mut Vec<String>) {
     }
     if let Some((id, _)) = uses.first_key_value() {
         broken.push(format!("{id} is shown and not there"));
-    }
-    for (id, _) in ImageLook::scan(state).filter(|(id, _)| state.image(id.0).is_none()) {
-        broken.push(format!("{} is not there and has a look", id.0));
     }
 }
 
@@ -284,7 +276,7 @@ fn check_digest(state: &State, broken: &mut Vec<String>) {
         }
         _ => record.add_to(&mut digest, key),
     });
-    if digest != state.digest {
+    if digest != state.stored_digest() {
         broken.push("the kept digest differs from one made from scratch".to_owned());
     }
 }

@@ -5,16 +5,14 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{CreateApiKey, RevokeApiKey};
 use crate::ids::{KeyId, OrganizationId};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::state::Context;
-use crate::state::State;
+use crate::state::{Context, State};
 use crate::store::census::Census;
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
+use crate::store::table::{Index, Table, owner};
 use crate::{limits, text};
 
 /// What an API key may do. Append-only.
@@ -123,7 +121,7 @@ impl State {
     }
 }
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateApiKey) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateApiKey) -> Result<KeyId, Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -150,25 +148,24 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateApiKey) -> R
     };
     state.api_keys.all.insert(&mut cx.journal, c.id, Arc::new(key));
     cx.changes.push(Change::ApiKeyChanged(c.id));
-    Ok(Reply::ApiKey(c.id))
+    Ok(c.id)
 }
 
-pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeApiKey) -> Result<Reply, Rejection> {
+pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeApiKey) -> Result<KeyId, Rejection> {
     let key = state.api_keys.all.get(&c.id).filter(|k| k.organization == c.organization);
     key.ok_or(Rejection::NotFound(Thing::ApiKey))?;
     state.api_keys.all.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::ApiKeyChanged(c.id));
-    Ok(Reply::ApiKey(c.id))
+    Ok(c.id)
 }
 
 /// Keeps that keys were used, to the hour: other nodes may have told already.
-pub(crate) fn mark_used(state: &mut State, cx: &mut Context, keys: &[KeyId]) -> Reply {
+pub(crate) fn mark_used(state: &mut State, cx: &mut Context, keys: &[KeyId]) {
     for id in keys {
         if state.api_keys.all.get(id).is_some_and(|key| key.is_use_news(cx.now_ms)) {
             state.api_keys.all.update(&mut cx.journal, *id, |key| key.used_at_ms = Some(cx.now_ms));
         }
     }
-    Reply::Done
 }
 
 impl ApiKey {

@@ -7,7 +7,7 @@
 //!
 //! | file | what |
 //! |---|---|
-//! | `command` `change` `rejection` | what is asked; replies and changes; why not |
+//! | `command/` `reply` `change` `rejection` | the command table; results, changes and refusals |
 //! | `state` | the state, `apply`, reading |
 //! | `catalogue/` `plan` | venues, events, showtimes; seating plans |
 //! | `inventory` `layout` | who has which place; which places are near and behind one another |
@@ -38,6 +38,7 @@
 //! | `issuer/` | what tokens for programs rest on: signing keys, clients, grants |
 //! | `idempotency` | recorded answers |
 //! | `store/` | records, tables, indexes, the digest, and loading the state |
+//! | `legacy/` | the forms in which rules up to version 8 stored records and commands |
 //! | `rules_version` | which rules version brought which feature |
 //! | `invariants` `limits` | what must always hold; every bound |
 //! | `ids` `money` `text` | small values; checks of what staff enter |
@@ -64,6 +65,7 @@ pub mod inventory;
 pub mod issuer;
 pub mod keys;
 mod layout;
+pub mod legacy;
 pub mod letters;
 pub mod limits;
 pub mod merchants;
@@ -80,6 +82,7 @@ pub mod privacy;
 pub mod queues;
 pub mod refunds;
 pub mod rejection;
+pub mod reply;
 pub mod reservations;
 pub mod rounds;
 pub mod rules_version;
@@ -93,10 +96,12 @@ pub mod waitlist;
 pub mod wallets;
 pub mod webhooks;
 
-pub use change::{Applied, Change, Reply};
-pub use command::{Actor, Command, Idempotency, Proposal, Request};
+pub use change::{Applied, Change};
+pub use command::{Actor, Command, Idempotency, Payload, Proposal, Request};
 pub use rejection::{Rejection, Thing};
+pub use reply::{Reply, ReplyType};
 pub use rules_version::{FIRST_RULES_VERSION, RULES_VERSION};
 pub use state::{Position, State};
+pub use store::added::Added;
 pub use store::loader::Loader;
 pub use store::record::{Record, RecordKey};

@@ -5,16 +5,14 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{CreateOrganization, RotateTicketKey, UpdateOrganization};
 use crate::ids::OrganizationId;
 use crate::images::{self, EventImage};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
+use crate::store::table::{Table, owner};
+use crate::{limits, text};
 
 /// A tenant: everything a venue owns belongs to one.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -75,7 +73,7 @@ pub(crate) struct Organizations {
 
 owner!(Organizations { all: Organization });
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization) -> Result<OrganizationId, Rejection> {
     text::name("name", &c.name)?;
     if state.organizations.all.contains(&c.id) {
         return Err(Conflict::OrganizationIdTaken.into());
@@ -90,10 +88,10 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization
     };
     state.organizations.all.insert(&mut cx.journal, c.id, Arc::new(organization));
     cx.changes.push(Change::OrganizationChanged(c.id));
-    Ok(Reply::Organization(c.id))
+    Ok(c.id)
 }
 
-pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization) -> Result<Reply, Rejection> {
+pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization) -> Result<OrganizationId, Rejection> {
     let before = state.organizations.all.get(&c.id).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
     if before.version != c.expected {
         return Err(Rejection::VersionConflict { version: before.version });
@@ -118,11 +116,15 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization
         organization.version = cx.at.index;
     });
     cx.changes.push(Change::OrganizationChanged(c.id));
-    Ok(Reply::Organization(c.id))
+    Ok(c.id)
 }
 
 /// Has new ticket codes signed with another key. Codes of the keys before stay good for as long as doors take them.
-pub(crate) fn rotate_ticket_key(state: &mut State, cx: &mut Context, c: &RotateTicketKey) -> Result<Reply, Rejection> {
+pub(crate) fn rotate_ticket_key(
+    state: &mut State,
+    cx: &mut Context,
+    c: &RotateTicketKey,
+) -> Result<OrganizationId, Rejection> {
     let mut organization =
         state.organizations.all.get(&c.organization).ok_or(Rejection::NotFound(Thing::Organization))?.clone();
     let after = Arc::make_mut(&mut organization);
@@ -132,7 +134,7 @@ pub(crate) fn rotate_ticket_key(state: &mut State, cx: &mut Context, c: &RotateT
     if state.passes_of(c.organization, None).next().is_some() {
         cx.changes.push(Change::PassesChanged(c.organization));
     }
-    Ok(Reply::Organization(c.organization))
+    Ok(c.organization)
 }
 
 impl State {

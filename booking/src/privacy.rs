@@ -8,24 +8,17 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::alerts;
-use crate::change::Reply;
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention};
 use crate::ids::{EntryId, OrderId, OrganizationId, ShowtimeId};
-use crate::limits;
 use crate::orders::Order;
 use crate::orders::desk::{self, Holders};
 use crate::rejection::{Rejection, Thing, Violation};
-use crate::reservations;
+use crate::reply::Erased;
 use crate::rounds::timetable::Turn;
-use crate::rules_version;
 use crate::state::{Context, State};
-use crate::store::table::Stored;
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
-use crate::waitlist::Waitlist;
-use crate::waitlist::joining;
+use crate::store::table::{Stored, Table, owner};
+use crate::waitlist::{Waitlist, joining};
+use crate::{alerts, limits, reservations, rules_version, text};
 
 /// A month, in ms: 30 days.
 const MONTH_MS: u64 = 2_592_000_000;
@@ -61,26 +54,26 @@ pub(crate) struct Privacy {
 owner!(Privacy { retentions: Retention });
 
 /// Staff say how long personal data is kept; without months, for as long as there are orders.
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetRetention) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetRetention) -> Result<(), Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
     let id = RetentionId(c.organization);
     let Some(months) = c.months else {
         state.privacy.retentions.remove(&mut cx.journal, id);
-        return Ok(Reply::Done);
+        return Ok(());
     };
     text::between("months", months, 1, limits::RETENTION_MONTHS_MAX)?;
     // From the first show on: a shorter time also holds for what is long over.
     let (upto, order) = ((0, ShowtimeId(0)), OrderId(0));
     let retention = Retention { organization: c.organization, months, upto, order };
     state.privacy.retentions.insert(&mut cx.journal, id, Arc::new(retention));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Erases whoever has an address, in what an organization knows: orders, tickets that were passed on to them, answers, notes, e-mails about
 /// them, places on waitlists. A bounded number of orders is looked at; the reply says where to go on.
-pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &EraseBuyer) -> Result<Reply, Rejection> {
+pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &EraseBuyer) -> Result<Erased, Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -98,15 +91,15 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
             rewritten += 1;
         }
         if rewritten == limits::ORDERS_REWRITTEN_MAX {
-            return Ok(Reply::Erased { upto: Some(*id) });
+            return Ok(Erased { upto: Some(*id) });
         }
     }
     if some.len() == limits::ORDERS_SEARCHED_MAX {
-        return Ok(Reply::Erased { upto: some.last().copied() });
+        return Ok(Erased { upto: some.last().copied() });
     }
     leave_lists(state, cx, c)?;
     reservations::erase(state, cx, c.organization, &c.email);
-    Ok(Reply::Erased { upto: None })
+    Ok(Erased { upto: None })
 }
 
 /// Whoever is erased waits for nothing.

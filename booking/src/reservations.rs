@@ -6,19 +6,18 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::{Showtime, ShowtimeState};
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, Reserve};
 use crate::holds::{self, HoldState};
 use crate::ids::{HoldId, OrganizationId, ShowtimeId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::orders::{Buyer, placing};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
+use crate::reply::Reserved;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{limits, text};
 
 /// Until when seats are kept. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -108,7 +107,7 @@ impl Index<Reservation> for ReservationIndex {
 }
 
 /// Keeps a hold under a name, or changes its reservation.
-pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Reserve) -> Result<Reply, Rejection> {
+pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Reserve) -> Result<Reserved, Rejection> {
     let showtime = holds::find(state, c.hold, Some(c.organization))?.showtime;
     holds::expire_due(state, cx, showtime);
     holds::find(state, c.hold, None)?.must_be_active()?;
@@ -151,7 +150,10 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         keep(state, cx, c.hold, ends_at_ms);
     }
     let (reservation, hold) = (state.reservation(c.hold).cloned(), state.hold(c.hold).cloned());
-    reservation.zip(hold).map(|(of, hold)| Reply::Reservation(of, hold)).ok_or(Rejection::NotFound(Thing::Hold))
+    reservation
+        .zip(hold)
+        .map(|(reservation, hold)| Reserved { reservation, hold })
+        .ok_or(Rejection::NotFound(Thing::Hold))
 }
 
 /// Sets the deadline and the reminder, and tells the buyer.

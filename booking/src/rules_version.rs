@@ -4,7 +4,7 @@
 //! version in the state has reached its number. The leader raises that version once every member supports it.
 
 /// The newest rules version that this program knows.
-pub const RULES_VERSION: u32 = 8;
+pub const RULES_VERSION: u32 = 9;
 /// Every log begins under these rules, whichever program reads it.
 pub const FIRST_RULES_VERSION: u32 = 1;
 
@@ -29,3 +29,5 @@ pub const MERCHANTS: u32 = 6;
 pub const QUEUES: u32 = 7;
 /// The change feed, webhooks, wallet passes and the widget's sites.
 pub const CHANGE_FEED: u32 = 8;
+/// Records and commands can have [`Added`](crate::Added) fields, which replace the forms in `legacy`.
+pub const ADDED_FIELDS: u32 = 9;

@@ -4,18 +4,14 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::SetSites;
 use crate::ids::OrganizationId;
-use crate::limits;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
-use crate::store::table::Index;
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{limits, text};
 
 /// The origins of an organization's sites; never empty.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -47,7 +43,7 @@ pub(crate) struct WidgetSites {
 owner!(WidgetSites { all: Sites });
 
 /// Replaces the list.
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSites) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSites) -> Result<(), Rejection> {
     state.organization(c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
     text::count("origins", c.origins.len(), 0, limits::SITES_MAX)?;
     c.origins.iter().try_for_each(|origin| text::at_most("origins", origin, limits::ORIGIN_CHARS_MAX))?;
@@ -56,7 +52,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSites) -> Result<R
     } else {
         state.sites.all.insert(&mut cx.journal, c.organization, Arc::new(Sites(c.origins.clone())));
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Reading.

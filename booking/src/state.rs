@@ -5,59 +5,34 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::links;
-use crate::accounts::sessions;
-use crate::accounts::users;
-use crate::accounts::{factor, members, passkeys};
-use crate::admission;
-use crate::alerts;
-use crate::audit;
-use crate::bank::{self, Bank, credits};
-use crate::blocks;
-use crate::books::{Books, following, gifts, invoices, schedule, settling, shop, tills};
-use crate::catalogue::{briefings, deleting, events, intervals, notes, series, showtimes, venues, views};
-use crate::change::{Applied, Change, Reply};
+use crate::accounts::{links, sessions};
+use crate::bank::Bank;
+use crate::books::{Books, following};
+use crate::change::{Applied, Change};
 use crate::command::{Command, Proposal};
-use crate::contacts;
-use crate::example;
 use crate::holds::{self, HoldState};
 use crate::idempotency::{Answer, Answers};
 use crate::ids::ShowtimeId;
-use crate::images;
-use crate::issuer::clients;
-use crate::issuer::grants;
-use crate::issuer::signing;
-use crate::letters;
-use crate::letters::consent;
-use crate::letters::quiet;
-use crate::letters::templates;
-use crate::limits;
-use crate::merchants::{self, Merchants, disputes};
-use crate::moving;
+use crate::legacy::records::{self as legacy, DigestOffset, SideTables};
+use crate::merchants::Merchants;
 use crate::notices::{self, Notices};
-use crate::orders::{awaits, desk, placing, reissuing, reseating};
-use crate::organizations;
-use crate::payments::reports;
-use crate::privacy;
-use crate::queues::{self, Queues};
-use crate::refunds;
+use crate::orders::awaits;
+use crate::queues::Queues;
 use crate::rejection::Rejection;
-use crate::reservations;
-use crate::rounds;
-use crate::rules_version;
+use crate::reply::Reply;
 use crate::rules_version::FIRST_RULES_VERSION;
-use crate::sites;
 use crate::store::digest::Digest;
 use crate::store::record::RecordKey;
 use crate::store::table::Journal;
-use crate::tasks::{self};
-use crate::vouchers;
+use crate::waitlist::Waitlists;
 use crate::waitlist::extra::ExtraDates;
 use crate::waitlist::sharing::{self, CameBack};
-use crate::waitlist::{Waitlists, delaying, inviting, joining};
 use crate::wallets::{self, Wallets};
-use crate::webhooks::{self, Webhooks, deliveries};
-use crate::{accounts, catalogue, inventory, issuer, keys, orders};
+use crate::webhooks::Webhooks;
+use crate::{
+    accounts, alerts, audit, blocks, catalogue, contacts, example, images, inventory, issuer, keys, letters, limits,
+    moving, orders, organizations, privacy, reservations, rounds, rules_version, sites, tasks, vouchers,
+};
 
 mod reading;
 
@@ -117,8 +92,10 @@ pub(crate) struct Context {
 #[derive(Debug, Clone, Default)]
 pub struct State {
     pub(crate) meta: Meta,
-    /// Digest of all records but `meta`.
-    pub(crate) digest: Digest,
+    /// Digest of all records in memory but `meta`.
+    digest: Digest,
+    legacy_offset: DigestOffset,
+    pub(crate) side_tables: SideTables,
     pub(crate) organizations: organizations::Organizations,
     pub(crate) api_keys: keys::ApiKeys,
     pub(crate) privacy: privacy::Privacy,
@@ -168,7 +145,12 @@ impl State {
             at,
             answer_key: request.idempotency.map(|mark| mark.key),
             changes: Vec::with_capacity(8),
-            journal: Journal { digest: self.digest, touched, replaced: Vec::new() },
+            journal: Journal {
+                digest: self.digest,
+                legacy_offset: self.legacy_offset(),
+                touched,
+                replaced: Vec::new(),
+            },
             tasks_made: 0,
             refunds_made: 0,
             mails_made: 0,
@@ -190,10 +172,9 @@ impl State {
             let (reply, replayed) = found.map_or_else(|r| (Err(r), false), |answer| (answer.reply.clone(), true));
             return self.applied(cx, reply, replayed);
         }
-        let draft = audit::drafts::draft(self, &request.command);
-        let reply = self.dispatch(&mut cx, request.actor, &request.command);
-        let reply =
-            if self.follows(rules_version::REASONS) { reply } else { reply.map_err(Rejection::for_older_rules) };
+        let draft = request.command.audit_draft(self);
+        let reply = request.command.run(self, &mut cx, request.actor);
+        let reply = self.for_rules_in_force(reply);
         sharing::settle(self, &mut cx);
         following::changes(self, &mut cx, request.actor, &request.command);
         if let Some(draft) = draft {
@@ -216,162 +197,37 @@ impl State {
 
     fn applied(&mut self, mut cx: Context, reply: Result<Reply, Rejection>, replayed: bool) -> Applied {
         notices::write(self, &mut cx);
-        self.digest = cx.journal.digest;
-        Applied { reply, replayed, changes: cx.changes, touched: cx.journal.touched }
+        self.keep_digest(&cx.journal);
+        let touched_all = cx.journal.legacy_offset.is_some() && self.legacy_offset().is_none();
+        Applied { reply, replayed, changes: cx.changes, touched: cx.journal.touched, touched_all }
     }
 
-    #[expect(clippy::too_many_lines, reason = "one table, a line for each command")]
-    fn dispatch(
-        &mut self,
-        cx: &mut Context,
-        actor: crate::command::Actor,
-        command: &Command,
-    ) -> Result<Reply, Rejection> {
-        match command {
-            Command::Tick => {
-                signing::forget_ended(self, cx);
-                Ok(holds::tick(self, cx))
-            }
-            Command::RaiseRulesVersion(version) => Ok(self.raise_rules_version(cx, *version)),
-            Command::CreateOrganization(c) => organizations::create(self, cx, c),
-            Command::CreateApiKey(c) => keys::create(self, cx, c),
-            Command::RevokeApiKey(c) => keys::revoke(self, cx, c),
-            Command::CreateVenue(c) => venues::create(self, cx, c),
-            Command::UpdateVenue(c) => venues::update(self, cx, c),
-            Command::DeleteVenue(c) => venues::delete(self, cx, c),
-            Command::ImportPlan(plan) => venues::import_plan(self, cx, plan),
-            Command::CreateEvent(c) => events::create(self, cx, c),
-            Command::UpdateEvent(c) => events::update(self, cx, c),
-            Command::CreateEventWithIntervals(c, count) => intervals::create(self, cx, c, *count),
-            Command::UpdateEventWithIntervals(c, count) => intervals::update(self, cx, c, *count),
-            Command::DeleteEvent(c) => events::delete(self, cx, c),
-            Command::CreateShowtime(c) => showtimes::create(self, cx, c),
-            Command::UpdateShowtime(c) => showtimes::update(self, cx, c),
-            Command::BlockPlaces(c) => blocks::block(self, cx, c),
-            Command::UnblockPlaces(c) => blocks::unblock(self, cx, c),
-            Command::PlaceHold(c) => holds::place(self, cx, actor, c),
-            Command::ExtendHold(c) => holds::extend(self, cx, c),
-            Command::ReleaseHold(c) => holds::release(self, cx, c),
-            Command::PlaceOrder(c) => placing::place(self, cx, actor, c),
-            Command::AddImage(c) => images::add(self, cx, c),
-            Command::CreateVouchers(c) => vouchers::create(self, cx, c),
-            Command::UpdateVoucher(c) => vouchers::update(self, cx, c),
-            Command::DeleteVoucher(c) => vouchers::delete(self, cx, c),
-            Command::CreateShowtimes(c) => series::create(self, cx, c),
-            Command::CancelOrder(c) => reports::cancel(self, cx, actor, c),
-            Command::RefundOrder(c) => refunds::refund(self, cx, actor, c, None),
-            Command::ReportPayment(c) => reports::report(self, cx, actor, c),
-            Command::ReportRefund(c) => refunds::reports::report(self, cx, actor, c),
-            Command::ChangeMerchant(c) => merchants::change(self, cx, c),
-            Command::ReportDispute(c) => disputes::report(self, cx, c),
-            Command::ReportTrouble(c) => tasks::report_trouble(self, cx, c),
-            Command::RetryTask(c) => tasks::retry(self, cx, c),
-            Command::ResolveTask(c) => tasks::resolve(self, cx, actor, c),
-            Command::ScanTicket(c) => admission::scan(self, cx, actor, c),
-            Command::TransferTicket(c) => admission::transfer(self, cx, actor, c),
-            Command::TransferHeldTicket(c) => admission::transfer_held(self, cx, actor, c),
-            Command::RotateTicketKey(c) => organizations::rotate_ticket_key(self, cx, c),
-            Command::UpdateOrder(c) => desk::update(self, cx, actor, c),
-            Command::RefundShowtime(c) => refunds::showtime::begin(self, cx, actor, c),
-            Command::AskLink(c) => links::ask(self, cx, c),
-            Command::Invite(c) => links::invite(self, cx, c),
-            Command::RevokeInvitation(c) => links::revoke(self, cx, c),
-            Command::FollowLink(c) => links::follow(self, cx, c),
-            Command::BeginSession(c) => sessions::begin(self, cx, c),
-            Command::EndSessions(c) => sessions::end(self, cx, c),
-            Command::SetPassword(c) => users::set_password(self, cx, c),
-            Command::UpdateUser(c) => users::update(self, cx, c),
-            Command::DeleteUser(c) => users::delete(self, cx, actor, c),
-            Command::SetRole(c) => members::set_role(self, cx, c),
-            Command::SetOperator(c) => members::set_operator(self, cx, c),
-            Command::AddSigningKey(c) => signing::add(self, cx, c),
-            Command::CreateClient(c) => clients::create(self, cx, c),
-            Command::UpdateClient(c) => clients::update(self, cx, c),
-            Command::DeleteClient(c) => clients::delete(self, cx, c),
-            Command::Authorize(c) => grants::authorize(self, cx, c),
-            Command::RedeemCode(c) => grants::redeem(self, cx, c),
-            Command::RefreshGrant(c) => grants::refresh(self, cx, c),
-            Command::EndGrant(c) => grants::end(self, cx, c),
-            Command::UpdateOrganization(c) => organizations::update(self, cx, c),
-            Command::Reseat(c) => reseating::reseat(self, cx, actor, c),
-            Command::ReportLetter(c) => letters::report(self, cx, c),
-            Command::RetryLetter(c) => letters::retry(self, cx, c),
-            Command::SendTickets(c) => letters::orders::send(self, cx, c),
-            Command::FindOrders(c) => letters::orders::ask(self, cx, c),
-            Command::TrySecondFactor(user) => factor::count_try(self, cx, *user),
-            Command::SetSecondFactor(c) => factor::set(self, cx, c),
-            Command::AddPasskey(c) => passkeys::add(self, cx, c),
-            Command::RemovePasskey(c) => passkeys::remove(self, cx, c),
-            Command::RemoveSecondFactor(c) => factor::remove(self, cx, c),
-            Command::TransferOwnership(c) => members::transfer(self, cx, c),
-            Command::MarkKeysUsed(keys) => Ok(keys::mark_used(self, cx, keys)),
-            Command::ReportAction(c) => audit::report(c),
-            Command::ForgetDeeds(until_ms) => Ok(audit::forget(self, cx, *until_ms)),
-            Command::JoinWaitlist(c) => joining::join(self, cx, c),
-            Command::ConfirmEntry(id) => joining::confirm(self, cx, *id),
-            Command::ChangeEntry(c) => joining::wish(self, cx, c),
-            Command::LeaveWaitlist(c) => joining::leave(self, cx, c),
-            Command::SetWaitlist(c) => joining::set(self, cx, c),
-            Command::OfferSeats(c) => sharing::offer(self, cx, c),
-            Command::SaveTemplate(c) => templates::save(self, cx, c),
-            Command::UseTemplate(c) => templates::put_into_use(self, cx, c),
-            Command::ResetTemplate(id) => templates::reset(self, cx, *id),
-            Command::ReportTemplate(c) => Ok(templates::report(self, cx, c)),
-            Command::TryTemplate(c) => templates::send_trial(self, cx, c),
-            Command::AskAlert(c) => alerts::ask(self, cx, c),
-            Command::Subscribe(c) => consent::subscribe(self, cx, c),
-            Command::SetQuietHours(c) => quiet::set(self, cx, c),
-            Command::DelayOffer(c) => delaying::delay(self, cx, c),
-            Command::ChangeContact(c) => contacts::changing::change(self, cx, c),
-            Command::SetImageLook(c) => images::looks::set(self, cx, actor, c),
-            Command::InviteWaiting(c) => inviting::invite(self, cx, c),
-            Command::SetBriefing(c) => briefings::set(self, cx, c),
-            Command::SetVenueNotes(c) => notes::set(self, cx, c),
-            Command::SetVenueViews(c) => views::set(self, cx, c),
-            Command::EraseBuyer(c) => privacy::erase(self, cx, actor, c),
-            Command::SetRetention(c) => privacy::set(self, cx, c),
-            Command::ImportOrders(c) => moving::import(self, cx, actor, c),
-            Command::SendImported(c) => moving::send(self, cx, c),
-            Command::SendMessage(c) => rounds::staff::send(self, cx, c),
-            Command::StopMessage(c) => rounds::staff::stop(self, cx, c),
-            Command::SetMessages(c) => rounds::staff::set(self, cx, c),
-            Command::DeleteShowtime(c) => deleting::delete_showtime(self, cx, c),
-            Command::DeletePlan(c) => deleting::delete_plan(self, cx, c),
-            Command::MakeExample(c) => example::make(self, cx, actor, c),
-            Command::RemoveExample(c) => example::removing::begin(self, cx, actor, c),
-            Command::PlaceStaffHold(c) => holds::place_for_staff(self, cx, actor, c),
-            Command::Reserve(c) => reservations::reserve(self, cx, actor, c),
-            Command::PayOut(c) => settling::pay_out(self, cx, actor, c),
-            Command::PayInvoice(c) => settling::pay_invoice(self, cx, actor, c),
-            Command::ReissueTickets(c) => reissuing::reissue(self, cx, actor, c),
-            Command::OpenTill(c) => tills::open(self, cx, actor, c),
-            Command::MoveCash(c) => tills::move_cash(self, cx, actor, c),
-            Command::CloseTill(c) => tills::close(self, cx, actor, c),
-            Command::SellGift(c) => gifts::sell(self, cx, actor, c),
-            Command::SetInvoicing(c) => invoices::set(self, cx, c),
-            Command::IssueInvoice(c) => invoices::issue(self, cx, c),
-            Command::SetReportSchedule(c) => schedule::set(self, cx, c),
-            Command::SetBankAccount(c) => bank::set(self, cx, c),
-            Command::ImportCredits(c) => credits::import(self, cx, actor, c),
-            Command::RecordCredit(c) => credits::record(self, cx, actor, c),
-            Command::DecideCredit(c) => credits::decide(self, cx, actor, c),
-            Command::SetGiftShop(c) => shop::set(self, cx, c),
-            Command::OrderGift(c) => shop::order(self, cx, actor, c),
-            Command::RefundToGift(c) => refunds::refund(self, cx, actor, &c.refund, Some(&c.gift)),
-            Command::SetQueue(c) => queues::set(self, cx, c),
-            Command::JoinQueue(c) => queues::join(self, cx, c),
-            Command::MoveQueue(c) => queues::move_on(self, cx, c),
-            Command::PlaceQueuedHold(c) => holds::place_queued(self, cx, actor, c),
-            Command::AskQueueLink(c) => queues::ask_link(self, cx, c),
-            Command::ChangeWebhook(c) => webhooks::change(self, cx, c),
-            Command::ReportDelivery(c) => Ok(deliveries::report(self, cx, c)),
-            Command::SetSites(c) => sites::set(self, cx, c),
-            Command::ChangeWallet(c) => wallets::change(self, cx, c),
-            Command::ChangePass(c) => wallets::change_pass(self, cx, c),
+    /// A reply is recorded and sent to other nodes, so it must have a form that all of them know.
+    fn for_rules_in_force(&self, mut reply: Result<Reply, Rejection>) -> Result<Reply, Rejection> {
+        if let Ok(reply) = &mut reply
+            && self.legacy_offset().is_some()
+        {
+            legacy::strip_reply(reply);
         }
+        if self.follows(rules_version::REASONS) { reply } else { reply.map_err(Rejection::for_older_rules) }
     }
 
-    fn raise_rules_version(&mut self, cx: &mut Context, version: u32) -> Reply {
+    /// Present as long as records are stored in their old form.
+    pub(crate) fn legacy_offset(&self) -> Option<DigestOffset> {
+        (!self.follows(rules_version::ADDED_FIELDS)).then_some(self.legacy_offset)
+    }
+
+    pub(crate) fn keep_digest(&mut self, journal: &Journal) {
+        self.digest = journal.digest;
+        self.legacy_offset = journal.legacy_offset.unwrap_or_default();
+    }
+
+    /// Digest of all records but `meta`, as they are stored.
+    pub(crate) fn stored_digest(&self) -> Digest {
+        self.legacy_offset().unwrap_or_default().apply_to(self.digest)
+    }
+
+    pub(crate) fn raise_rules_version(&mut self, cx: &mut Context, version: u32) {
         if version >= rules_version::BOOKS && !self.follows(rules_version::BOOKS) {
             following::open(self, cx);
         }
@@ -380,7 +236,6 @@ impl State {
         }
         // A node that does not know the version stops before it gets here (`raft::machine`).
         self.meta.rules_version = self.meta.rules_version.max(version);
-        Reply::Done
     }
 
     /// Whether rules that came with a version are in force.
@@ -396,14 +251,7 @@ impl State {
 
 /// Until when (ms) the answer to a command is kept, for a key that the caller chose, and whether that is for a day.
 fn answer_kept(command: &Command, reply: &Result<Reply, Rejection>, now_ms: u64) -> (u64, bool) {
-    let is_hold = matches!(
-        command,
-        Command::PlaceHold(_)
-            | Command::PlaceStaffHold(_)
-            | Command::PlaceQueuedHold(_)
-            | Command::ExtendHold(_)
-            | Command::ReleaseHold(_)
-    );
+    let is_hold = matches!(command, Command::PlaceHold(_) | Command::ExtendHold(_) | Command::ReleaseHold(_));
     if !is_hold {
         return (now_ms + limits::IDEMPOTENCY_MS, true);
     }

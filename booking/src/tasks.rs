@@ -8,20 +8,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, ReportTrouble, ResolveTask, RetryTask};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId};
-use crate::limits;
-use crate::orders;
 use crate::orders::OrderStep;
 use crate::orders::tickets::nth;
-use crate::payments::Input;
-use crate::payments::reports;
-use crate::refunds;
+use crate::payments::{Input, reports};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::store::table::Table;
-use crate::store::table::owner;
+use crate::store::table::{Table, owner};
+use crate::{limits, orders, refunds};
 
 /// What is to be done. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -100,23 +96,23 @@ fn find(state: &State, id: TaskId, organization: OrganizationId) -> Result<&Arc<
     state.tasks.all.get(&id).filter(|t| t.organization == organization).ok_or(Rejection::NotFound(Thing::Task))
 }
 
-pub(crate) fn report_trouble(state: &mut State, cx: &mut Context, c: &ReportTrouble) -> Result<Reply, Rejection> {
-    let Some(task) = state.tasks.all.get(&c.id) else { return Ok(Reply::Done) };
+pub(crate) fn report_trouble(state: &mut State, cx: &mut Context, c: &ReportTrouble) -> Result<(), Rejection> {
+    let Some(task) = state.tasks.all.get(&c.id) else { return Ok(()) };
     let known = task.trouble.as_ref();
     let why: Box<str> = c.why.chars().take(limits::REASON_CHARS_MAX).collect();
     // What waits for staff is theirs: a late word of whoever tried before does not take it back.
     if known.is_some_and(|t| t.for_good || (t.why == why && t.for_good == c.for_good)) {
-        return Ok(Reply::Done);
+        return Ok(());
     }
     let since_ms = known.map_or(cx.now_ms, |t| t.since_ms);
     state.tasks.all.update(&mut cx.journal, c.id, |task| {
         task.trouble = Some(Trouble { since_ms, why, for_good: c.for_good });
     });
     cx.changes.push(Change::TaskChanged(c.id));
-    Ok(Reply::Done)
+    Ok(())
 }
 
-pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryTask) -> Result<Reply, Rejection> {
+pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryTask) -> Result<Arc<Task>, Rejection> {
     let task = find(state, c.id, c.organization)?;
     if let Duty::Refund(refund) = task.duty {
         let order = task.order;
@@ -127,11 +123,16 @@ pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryTask) -> Resul
         task.since_ms = cx.now_ms;
     });
     cx.changes.push(Change::TaskChanged(c.id));
-    find(state, c.id, c.organization).map(|task| Reply::Task(task.clone()))
+    find(state, c.id, c.organization).cloned()
 }
 
 /// Staff looked it up at the provider and say what came of it. Only of a task that is in trouble.
-pub(crate) fn resolve(state: &mut State, cx: &mut Context, actor: Actor, c: &ResolveTask) -> Result<Reply, Rejection> {
+pub(crate) fn resolve(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &ResolveTask,
+) -> Result<Arc<Task>, Rejection> {
     let task = find(state, c.id, c.organization)?.clone();
     if task.trouble.is_none() {
         return Err(Conflict::TaskInProgress.into());
@@ -159,7 +160,7 @@ pub(crate) fn resolve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         }
         (None, Duty::CreateIntent | Duty::Capture | Duty::Settle | Duty::Void) => {}
     }
-    Ok(Reply::Task(task))
+    Ok(task)
 }
 
 pub(crate) fn set_trouble(state: &mut State, cx: &mut Context, id: TaskId, trouble: Trouble) {

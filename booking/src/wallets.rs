@@ -9,19 +9,17 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::ShowtimeState;
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{ChangePass, ChangeWallet, PassChange, WalletChange};
 use crate::ids::{OrganizationId, ShowtimeId, TicketId};
-use crate::limits;
 use crate::merchants::Sealed;
 use crate::orders::Ticket;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{limits, text};
 
 /// Whose wallet. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -140,7 +138,7 @@ impl Index<Pass> for PassIndex {
 }
 
 /// Saves or removes credentials.
-pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeWallet) -> Result<Reply, Rejection> {
+pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeWallet) -> Result<(), Rejection> {
     state.organization(c.id.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
     let version = cx.at.index;
     let after = match &c.change {
@@ -153,7 +151,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeWallet) -> R
         }),
         WalletChange::Reseal { old, new } => {
             let Some(wallet) = state.wallet(c.id).filter(|wallet| wallet.credentials == *old) else {
-                return Ok(Reply::Done);
+                return Ok(());
             };
             Some(Wallet { credentials: new.clone(), version, ..Wallet::clone(wallet) })
         }
@@ -164,11 +162,11 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeWallet) -> R
         None => drop(state.wallets.all.remove(&mut cx.journal, c.id)),
     }
     cx.changes.push(Change::PassesChanged(c.id.organization));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Adds or removes a pass, or records what came of an update.
-pub(crate) fn change_pass(state: &mut State, cx: &mut Context, c: &ChangePass) -> Result<Reply, Rejection> {
+pub(crate) fn change_pass(state: &mut State, cx: &mut Context, c: &ChangePass) -> Result<(), Rejection> {
     let known = state.pass(c.id).cloned();
     match (&c.change, known) {
         (PassChange::Add { push_token }, _) => add(state, cx, c.id, push_token)?,
@@ -186,7 +184,7 @@ pub(crate) fn change_pass(state: &mut State, cx: &mut Context, c: &ChangePass) -
         }
         (PassChange::Told(_) | PassChange::Failed(_), None) => {}
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 fn add(state: &mut State, cx: &mut Context, id: PassId, push_token: &str) -> Result<(), Rejection> {

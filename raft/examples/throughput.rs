@@ -92,7 +92,7 @@ async fn main() -> Result<(), Failure> {
                 let done = if reads {
                     node.linearizable().await.is_ok()
                 } else {
-                    node.propose(client % 8, request).await.is_ok()
+                    node.propose(OrganizationId(client % 8), request).await.is_ok()
                 };
                 if done {
                     took.push(asked.elapsed());

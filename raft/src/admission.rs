@@ -10,6 +10,7 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
+use booking::command::Priority;
 use booking::{Actor, Request};
 
 use crate::clock::Clock;
@@ -34,7 +35,7 @@ impl Errand {
         if matches!(request.actor, Actor::Node) && request.idempotency.is_none() {
             return Self::Duty;
         }
-        if request.command.goes_on() { Self::GoesOn } else { Self::Begins }
+        if request.command.priority() == Priority::InProgress { Self::GoesOn } else { Self::Begins }
     }
 }
 
@@ -188,6 +189,7 @@ mod tests {
             tickets: Vec::new(),
             keeps_fees: false,
             reason: "".into(),
+            gift: Added(None),
         }));
         let begin = Command::DeleteVenue(DeleteVenue { id: VenueId(1), organization: OrganizationId(1) });
         let (_clock, admission) = started(100);

@@ -1,7 +1,8 @@
 //! The handle that the rest of the program has of consensus. Only the interface: what happens is told in the modules
 //! that it calls.
 
-use std::borrow::Borrow;
+use booking::ids::OrganizationId;
+use booking::{Payload, ReplyType, Request};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
@@ -81,13 +82,31 @@ impl Cluster {
     }
 
     /// Has a request carried out, through whichever node leads, and returns what came of it once it is durable on a
-    /// majority and applied. `lane` (an organization) takes turns with others.
+    /// majority and applied. Organizations take turns; requests without one share a lane.
     ///
     /// Ends within the request deadline: [`Error::NoLeader`] if nothing was logged, [`Error::Unknown`] if it may have
     /// been, [`Error::Busy`] if too many come or wait, [`Error::TooLarge`] above 8 MiB.
-    pub async fn propose(&self, lane: u128, request: impl Borrow<booking::Request>) -> Result<Answer, Error> {
+    pub fn propose<C: Payload>(
+        &self,
+        lane: impl Into<Option<OrganizationId>>,
+        request: Request<C>,
+    ) -> impl Future<Output = Result<Answer<C::Reply>, Error>> {
+        self.propose_for_reply(lane.into(), request.untyped())
+    }
+
+    /// Apart from `propose`, so that it is compiled once for each type of reply and not for each command.
+    async fn propose_for_reply<R: ReplyType>(
+        &self,
+        lane: Option<OrganizationId>,
+        request: Request,
+    ) -> Result<Answer<R>, Error> {
+        self.propose_untyped(lane, &request).await?.typed()
+    }
+
+    /// As [`Self::propose`], for a caller that keeps the request to send it again.
+    pub async fn propose_untyped(&self, lane: Option<OrganizationId>, request: &Request) -> Result<Answer, Error> {
         let began = self.0.timeline.now();
-        let answered = self.0.propose(lane, request.borrow()).await;
+        let answered = self.0.propose(lane, request).await;
         if let Some(took) = began.zip(self.0.timeline.now()) {
             let index = answered.as_ref().ok().map(|answer| answer.index);
             timeline::note_proposal(|| Proposed { took, index, leader: self.0.leadership.borrow().leader });

@@ -5,7 +5,9 @@
 //! append-only. Decoding is bounded by what was received, so a bad length cannot allocate more than that.
 
 use bincode::Options as _;
-use booking::{Record, RecordKey, Request};
+use booking::legacy::commands::twin_request;
+use booking::store::added::{self, UnknownLayout};
+use booking::{FIRST_RULES_VERSION, Record, RecordKey, Request};
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -14,12 +16,16 @@ use crate::types::{Batch, Payload};
 
 /// Most bytes of one request.
 pub(crate) const REQUEST_BYTES_MAX: usize = 8 << 20;
-/// Version of the bytes of entries and records. A released one stays readable: its decoder is kept beside the next one's,
-/// and nodes write the old form until the rules version that brings the new one is in force.
+/// The format of log entries, and of records without added fields.
 const VERSION: u8 = 1;
+/// The format of records with added fields (see `booking::store::added`). It makes a program that knows only format 1
+/// ask for an upgrade instead of reporting damage.
+const VERSION_WITH_FIELDS: u8 = 2;
 const BLANK: u8 = 0;
 const NORMAL: u8 = 1;
 const MEMBERSHIP: u8 = 2;
+/// Room for a hold or its answer, so that encoding one allocates once.
+const USUAL_BYTES: usize = 256;
 /// Version, kind, time, number of requests.
 const BATCH_HEAD: usize = 1 + 1 + 8 + 4;
 
@@ -30,16 +36,19 @@ pub(crate) enum Unreadable {
     Malformed(&'static str),
     /// Written in another version of the bytes than this program reads.
     Version { what: &'static str, found: u8 },
+    /// Has fields that only a newer program knows.
+    Layout(UnknownLayout),
 }
 
 impl std::fmt::Display for Unreadable {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Malformed(what) => write!(f, "malformed bytes: {what}"),
-            Self::Version { what, found } if *found > VERSION => write!(
+            Self::Layout(unknown) => write!(f, "a value cannot be read because {unknown}: upgrade this node"),
+            Self::Version { what, found } if *found > VERSION_WITH_FIELDS => write!(
                 f,
-                "a {what} is in format {found}, but this program reads formats up to {VERSION}: upgrade this node to a \
-                 version that reads format {found}"
+                "a {what} is in format {found}, but this program reads formats up to {VERSION_WITH_FIELDS}: upgrade \
+                 this node to a version that reads format {found}"
             ),
             Self::Version { what, found } => {
                 write!(f, "a {what} is in format {found}, which has never existed; expected format {VERSION}")
@@ -59,7 +68,7 @@ impl From<Unreadable> for std::io::Error {
 /// What follows the version byte.
 fn versioned<'a>(what: &'static str, bytes: &'a [u8]) -> Result<&'a [u8], Unreadable> {
     match bytes.split_first() {
-        Some((&VERSION, rest)) => Ok(rest),
+        Some((&(VERSION | VERSION_WITH_FIELDS), rest)) => Ok(rest),
         Some((&found, _)) => Err(Unreadable::Version { what, found }),
         None => Err(Unreadable::Malformed(what)),
     }
@@ -74,26 +83,46 @@ fn key_options() -> impl bincode::Options {
     bincode::DefaultOptions::new().with_fixint_encoding().with_big_endian().reject_trailing_bytes()
 }
 
+/// Appends a value, and returns the rules version that its added fields need (0 if it has none).
+fn write<T: Serialize>(buffer: &mut Vec<u8>, value: &T) -> u32 {
+    // Writing into memory fails only for types that serde cannot count; ours are derived.
+    added::encode(buffer, |buffer| drop(options().serialize_into(buffer, value)))
+}
+
 /// Plain bytes of a value.
 pub(crate) fn encode<T: Serialize>(value: &T) -> Vec<u8> {
-    // Writing into memory fails only for types that serde cannot count; ours are derived.
-    options().serialize(value).unwrap_or_default()
+    let mut bytes = Vec::with_capacity(USUAL_BYTES);
+    write(&mut bytes, value);
+    bytes
 }
 
 /// The same at the end of a buffer.
 pub(crate) fn put<T: Serialize>(buffer: &mut BytesMut, value: &T) {
-    drop(options().serialize_into(buffer.writer(), value));
+    buffer.put_slice(&encode(value));
 }
 
 /// A value from its plain bytes.
 pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Unreadable> {
-    options()
-        .with_limit(bytes.len() as u64)
-        .deserialize(bytes)
+    added::decode(bytes, |body| options().with_limit(body.len() as u64).deserialize(body))
+        .map_err(Unreadable::Layout)?
         .map_err(|_| Unreadable::Malformed(std::any::type_name::<T>()))
 }
 
-/// Bytes of a request as they are forwarded and logged.
+/// Bytes of a request that every node can read under the rules in force; `None` if it needs newer rules. Looking up
+/// the rules takes a lock, so `rules_version` is called only for requests that the first rules did not have.
+pub(crate) fn encode_request_under(request: &Request, rules_version: impl FnOnce() -> u32) -> Option<Bytes> {
+    let mut bytes = Vec::with_capacity(USUAL_BYTES);
+    let needed = write(&mut bytes, request).max(request.command.since());
+    let in_force = if needed > FIRST_RULES_VERSION { rules_version() } else { FIRST_RULES_VERSION };
+    if needed <= in_force {
+        return Some(bytes.into());
+    }
+    let twin = twin_request(request)?;
+    bytes.clear();
+    (write(&mut bytes, &twin).max(twin.command.since()) <= in_force).then(|| bytes.into())
+}
+
+/// Bytes of a request under the newest rules.
 pub(crate) fn encode_request(request: &Request) -> Bytes {
     encode(request).into()
 }
@@ -168,8 +197,13 @@ pub(crate) fn encode_value(record: &Record) -> Vec<u8> {
 }
 
 fn put_value(buffer: &mut Vec<u8>, record: &Record) {
+    let version_at = buffer.len();
     buffer.push(VERSION);
-    drop(options().serialize_into(buffer, record));
+    if write(buffer, record) > 0
+        && let Some(version) = buffer.get_mut(version_at)
+    {
+        *version = VERSION_WITH_FIELDS;
+    }
 }
 
 /// A record from the copy in sled.
@@ -252,7 +286,7 @@ mod tests {
         let (key, record) = (RecordKey::Meta, booking::State::default().record(&RecordKey::Meta).unwrap());
         let batch = pack(5, [encode_request(&request())].iter()).0.to_vec();
         let value_at = 1 + encode_key(&key).len();
-        for version in [0, VERSION + 1, u8::MAX] {
+        for version in [0, VERSION_WITH_FIELDS + 1, u8::MAX] {
             let refusals = [
                 payload(&newer(batch.clone(), 0, version).into()).err(),
                 payload(&newer(entry_body(&Payload::Blank).to_vec(), 0, version).into()).err(),

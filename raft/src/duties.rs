@@ -98,7 +98,7 @@ async fn tick(node: Arc<Node>) {
             continue;
         }
         let request = Request::of_node(Command::Tick);
-        let answer = node.propose(0, &request).await;
+        let answer = node.propose(None, &request).await;
         if answer.is_ok() {
             ticked_term = term;
         }

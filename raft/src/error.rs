@@ -22,6 +22,8 @@ pub enum Error {
     TooLarge,
     /// Not all nodes know such a request yet: the cluster is being upgraded. Nothing was logged.
     NotYet,
+    /// The answer recorded under the request's idempotency key is that of another kind of command.
+    UnexpectedReply,
     /// The node belongs to no cluster yet: initialize it, or let a cluster add it.
     NotJoined,
     /// The node belongs to a cluster already.
@@ -54,6 +56,7 @@ impl fmt::Display for Error {
             Self::Busy { .. } => f.write_str("too many requests at once; nothing was done"),
             Self::Stopped => f.write_str("the node is shutting down"),
             Self::NotYet => f.write_str("not all nodes run a version that supports this request yet; nothing was done"),
+            Self::UnexpectedReply => f.write_str("the recorded answer belongs to another kind of command"),
             Self::TooLarge => f.write_str("the request is too large for one log entry"),
             Self::NotJoined => f.write_str("the node has not joined a cluster"),
             Self::AlreadyJoined => f.write_str("the node already belongs to a cluster"),

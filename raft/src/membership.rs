@@ -122,7 +122,7 @@ impl Node {
     /// such in a young cluster would keep it from deciding anything.
     async fn takes_entries(self: &Arc<Self>, node: u64) -> Result<bool, Error> {
         let request = Request::of_node(Command::Tick);
-        let index = self.propose(0, &request).await?.index;
+        let index = self.propose(None, &request).await?.index;
         let taken = self.core()?.raft.wait(Some(TAKEN_WITHIN));
         let has_it = |m: &openraft::RaftMetrics<Types>| {
             let matched = m.replication.as_ref().and_then(|all| all.get(&node).copied().flatten());

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use booking::FIRST_RULES_VERSION;
+use booking::ids::OrganizationId;
 use bytes::{Bytes, BytesMut};
 use tokio::sync::oneshot;
 use tokio::time::{Duration, Instant};
@@ -23,6 +23,9 @@ use crate::watched;
 /// before.
 const ASK_AGAIN: Duration = Duration::from_millis(10);
 
+/// How the peer protocol writes the lane of requests that are no organization's.
+const NO_LANE: u128 = 0;
+
 /// An encoded request.
 struct Encoded {
     lane: u128,
@@ -33,19 +36,21 @@ struct Encoded {
 
 impl Node {
     /// See [`crate::Cluster::propose`].
-    pub(crate) async fn propose(self: &Arc<Self>, lane: u128, request: &booking::Request) -> Result<Answer, Error> {
+    pub(crate) async fn propose(
+        self: &Arc<Self>,
+        lane: Option<OrganizationId>,
+        request: &booking::Request,
+    ) -> Result<Answer, Error> {
         self.core()?;
         count(&self.counters.proposals);
         let errand = Errand::of(request);
         if errand == Errand::Begins {
             self.has_room()?;
         }
-        // Every house has the first rules: only for newer ones is the state looked at.
-        let since = request.command.since();
-        if since > FIRST_RULES_VERSION && since > self.replica.read().meta().rules_version {
-            return Err(Error::NotYet);
-        }
-        let encoded = Encoded { lane, weight: request.command.weight(), errand, bytes: codec::encode_request(request) };
+        let bytes =
+            codec::encode_request_under(request, || self.replica.read().meta().rules_version).ok_or(Error::NotYet)?;
+        let encoded =
+            Encoded { lane: lane.map_or(NO_LANE, |id| id.0), weight: request.command.weight(), errand, bytes };
         if encoded.bytes.len() > codec::REQUEST_BYTES_MAX {
             return Err(Error::TooLarge);
         }

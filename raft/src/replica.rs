@@ -166,6 +166,9 @@ impl Replica {
                 changes.extend(applied.changes);
                 if let Some(touched) = &mut touched {
                     touched.note(&applied.touched);
+                    if applied.touched_all {
+                        touched.give_up();
+                    }
                 }
             }
             held.applied = Some(id);

@@ -69,7 +69,7 @@ pub(crate) async fn raise(node: Arc<Node>) {
         {
             tracing::info!(from = now, to = known, "all members support newer rules: they now take effect");
             let request = Request::of_node(Command::RaiseRulesVersion(known));
-            if let Err(error) = node.propose(0, &request).await {
+            if let Err(error) = node.propose(None, &request).await {
                 tracing::warn!(%error, "cannot switch to newer rules yet; will retry");
             }
         }

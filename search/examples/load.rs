@@ -12,6 +12,7 @@ mod world;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use booking::Added;
 use booking::Command;
 use booking::catalogue::VenueDetails;
 use booking::command::{BlockPlaces, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue, UnblockPlaces};
@@ -123,11 +124,11 @@ fn build(world: &World, dice: &mut Dice, events: usize) -> (Vec<String>, Vec<(Or
             let id = VenueId(world.id());
             let details = VenueDetails {
                 name: format!("{} {}", words(dice, 1), ["Halle", "Hall", "Salle"][n % 3]).into(),
-                address: "".into(),
                 city: CITIES[dice.roll(CITIES.len())].into(),
                 country: "DE".into(),
                 zone: "Europe/Berlin".into(),
                 geo: Some((dice.millionths(47, 7), dice.millionths(6, 9))),
+                ..VenueDetails::default()
             };
             world.apply(Command::CreateVenue(CreateVenue { id, organization, details }));
             let large = n == 0;
@@ -147,7 +148,7 @@ fn build(world: &World, dice: &mut Dice, events: usize) -> (Vec<String>, Vec<(Or
             details.languages = vec![["de", "en", "fr"][n % 3].into()];
             titles.push(title);
             let id = EventId(world.id());
-            world.apply(Command::CreateEvent(CreateEvent { id, organization, details }));
+            world.apply(Command::CreateEvent(CreateEvent { id, organization, details, intervals: Added(None) }));
             let is_hot = hot.len() < HOT && n < HOT;
             let plan = plans[if is_hot { 0 } else { 1 + dice.roll(VENUES - 1) }];
             let shown = ShowtimeId(world.id());

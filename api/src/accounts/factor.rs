@@ -7,9 +7,9 @@ use std::fmt::Write as _;
 
 use axum::extract::State as Shared;
 use booking::accounts::{Proof, SecondFactor, User};
-use booking::command::{RemoveSecondFactor, SetSecondFactor};
+use booking::command::{RemoveSecondFactor, SetSecondFactor, TrySecondFactor};
 use booking::ids::UserId;
-use booking::{Command, Rejection, audit, limits};
+use booking::{Rejection, audit, limits};
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 use utoipa::ToSchema;
@@ -17,15 +17,14 @@ use utoipa::ToSchema;
 use super::{AccountJson, changed, passwords, secret_request};
 use crate::action::Action;
 use crate::app::{App, draw};
-use crate::idempotency;
 use crate::outcome::Outcome;
-use crate::people;
 use crate::problem::{Kind, Problem};
 use crate::programme::base;
 use crate::reply::Reply;
 use crate::tickets::qr::Squares;
 use crate::time::Time;
 use crate::tokens::{Derived, Tokens};
+use crate::{idempotency, people};
 
 /// Clocks may differ by so many steps (RFC 6238 section 5.2).
 const DRIFT: u64 = 1;
@@ -122,8 +121,7 @@ pub(super) async fn prove_if_set(
 async fn prove(app: &App, action: &Action, user: &User, shown: &str) -> Result<Proof, Problem> {
     let factor =
         user.second_factor.as_deref().ok_or_else(|| Kind::Conflict.detail("this account has no second factor"))?;
-    let counted =
-        app.cluster.propose(0, action.request(idempotency::minted(), Command::TrySecondFactor(user.id))).await?;
+    let counted = app.cluster.propose(None, action.request(idempotency::minted(), TrySecondFactor(user.id))).await?;
     if let Err(rejection) = &counted.outcome {
         if matches!(rejection, Rejection::TooManyTries { .. }) {
             crate::audit::guessed(app, action, &user.email, audit::Action::CodeGuessed);
@@ -195,7 +193,7 @@ pub(crate) async fn take(Shared(app): Shared<App>, action: Action) -> Result<Rep
             .detail("this is not the current code from the app: check that your phone's clock is right"));
     };
     let command = SetSecondFactor { user, seed, step, session: who.session };
-    let answer = secret_request(&app, &action, Command::SetSecondFactor(command))?.propose(&app, 0).await?;
+    let answer = secret_request(&app, &action, command)?.propose(&app, None).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer));
     }
@@ -220,8 +218,8 @@ pub(crate) async fn remove(Shared(app): Shared<App>, action: Action) -> Result<R
     let body: CodeBody = action.json()?;
     let found = app.must_find(|state| state.user(user).cloned()).await?;
     let proof = Some(prove(&app, &action, &found, &body.code).await?);
-    let command = Command::RemoveSecondFactor(RemoveSecondFactor { user, proof });
-    let answer = secret_request(&app, &action, command)?.propose(&app, 0).await?;
+    let command = RemoveSecondFactor { user, proof };
+    let answer = secret_request(&app, &action, command)?.propose(&app, None).await?;
     changed(&app, &answer, user).await
 }
 
@@ -241,8 +239,8 @@ pub(crate) async fn reset(Shared(app): Shared<App>, action: Action) -> Result<Re
     let body: ResetBody = action.json()?;
     let email = people::known(&app, &body.email).unwrap_or_else(|| people::meant(&body.email));
     let user = app.must_find(|state| state.user_by_address(&email).map(|user| user.id)).await?;
-    let command = Command::RemoveSecondFactor(RemoveSecondFactor { user, proof: None });
-    let answer = app.propose(&action, 0, command).await?;
+    let command = RemoveSecondFactor { user, proof: None };
+    let answer = app.propose(&action, None, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

@@ -1,7 +1,6 @@
 //! `/api/v1/organizations/{organization}/members` and `…/invitations`: the members of an organization and their roles.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::accounts::{Link, User, invited_as};
 use booking::command::{Invite, RevokeInvitation, SetRole, TransferOwnership};
 use booking::ids::{LinkId, OrganizationId, UserId};
@@ -94,15 +93,15 @@ pub(crate) async fn update(
 ) -> Result<Reply, Problem> {
     action.caller.authorized()?.must_work_for(organization)?;
     let body: MemberPatch = action.json()?;
-    let command = Command::SetRole(SetRole { organization, user, role: Some(body.role.role()) });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetRole { organization, user, role: Some(body.role.role()) };
+    let answer = app.propose(&action, organization, command).await?;
     shown(&app, &answer, (organization, user)).await
 }
 
 /// The member as he or she is at an answer.
 async fn shown(
     app: &App,
-    answer: &raft::Answer,
+    answer: &raft::Answer<UserId>,
     (organization, user): (OrganizationId, UserId),
 ) -> Result<Reply, Problem> {
     answer.accepted()?;
@@ -123,8 +122,8 @@ pub(crate) async fn transfer(
     action.no_body()?;
     let owner = || Kind::Conflict.detail("only an owner who is signed in can transfer ownership");
     let from = action.caller.signed_in().ok_or_else(owner)?.user.id;
-    let command = Command::TransferOwnership(TransferOwnership { organization, from, to });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = TransferOwnership { organization, from, to };
+    let answer = app.propose(&action, organization, command).await?;
     shown(&app, &answer, (organization, to)).await
 }
 
@@ -141,11 +140,11 @@ pub(crate) async fn delete(
         action.caller.staff(Scope::Members)?.must_work_for(organization)?;
     }
     action.no_body()?;
-    let command = Command::SetRole(SetRole { organization, user, role: None });
-    done(&app.propose(&action, organization.0, command).await?)
+    let command = SetRole { organization, user, role: None };
+    done(&app.propose(&action, organization, command).await?)
 }
 
-fn done(answer: &raft::Answer) -> Result<Reply, Problem> {
+fn done<R>(answer: &raft::Answer<R>) -> Result<Reply, Problem> {
     answer.accepted()?;
     Ok(Reply::none().answered(answer))
 }
@@ -173,9 +172,9 @@ pub(crate) async fn invite(
     let email = people::known(&app, &body.email).map_or_else(|| people::address("/email", &body.email), Ok)?;
     action.sends_letter(&app)?;
     let id = app.mint(LinkId::mint);
-    let command = Command::Invite(Invite { id, organization, email, role: body.role.role() });
-    let answer = app.propose(&action, organization.0, command).await?;
-    let id = answer.link()?;
+    let command = Invite { id, organization, email, role: body.role.role() };
+    let answer = app.propose(&action, organization, command).await?;
+    let id = answer.reply()?;
     let link = app.after(answer.index, |state| state.link(*id).map(|link| invitation(link))).await?;
     Ok(Reply::created(&link)?.answered(&answer))
 }
@@ -207,6 +206,6 @@ pub(crate) async fn revoke(
 ) -> Result<Reply, Problem> {
     action.caller.authorized()?.must_work_for(organization)?;
     action.no_body()?;
-    let command = Command::RevokeInvitation(RevokeInvitation { organization, id });
-    done(&app.propose(&action, organization.0, command).await?)
+    let command = RevokeInvitation { organization, id };
+    done(&app.propose(&action, organization, command).await?)
 }

@@ -7,10 +7,11 @@
 
 use axum::extract::State as Shared;
 use axum::response::{IntoResponse, Response};
+use booking::Payload;
 use booking::accounts::{Purpose, Role, User};
 use booking::command::{AskLink, DeleteUser, FollowLink, SetPassword, UpdateUser};
 use booking::ids::{LinkId, OrganizationId, UserId};
-use booking::{Command, Reply as Done};
+use booking::reply::LinkOutcome;
 use raft::Answer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -120,7 +121,7 @@ pub(crate) fn view(app: &App, state: &booking::State, user: &User) -> AccountJso
 }
 
 /// The account as it is at an answer.
-async fn account(app: &App, answer: &Answer, user: UserId) -> Result<(Reply, u64), Problem> {
+async fn account<R>(app: &App, answer: &Answer<R>, user: UserId) -> Result<(Reply, u64), Problem> {
     let (view, version) =
         app.after(answer.index, |state| state.user(user).map(|user| (view(app, state, user), user.version))).await?;
     Ok((Reply::ok(&view)?.answered(answer).version(version), version))
@@ -153,8 +154,8 @@ pub(crate) async fn ask(Shared(app): Shared<App>, action: Action) -> Result<Resp
         passwords::prove(&app, &action, user, ("password", body.password.ok_or_else(needed)?)).await?;
     }
     let id = app.mint(LinkId::mint);
-    let command = Command::AskLink(AskLink { id, email, of });
-    let answer = secret_request(&app, &action, command)?.propose(&app, 0).await?;
+    let command = AskLink { id, email, of };
+    let answer = secret_request(&app, &action, command)?.propose(&app, None).await?;
     answer.accepted()?;
     Ok(Reply::accepted().answered(&answer).into_response())
 }
@@ -200,20 +201,22 @@ pub(crate) async fn follow(Shared(app): Shared<App>, action: Action) -> Result<R
     };
     let user = app.mint(UserId::mint);
     let name = body.name.as_deref().map(|name| people::name("/name", name)).transpose()?;
-    let follow = |password| Command::FollowLink(Box::new(FollowLink { link, user, name: name.clone(), password }));
+    let follow = |password| FollowLink { link, user, name: name.clone(), password };
     let mut marked = secret_request(&app, &action, follow(password))?;
     // Whoever follows it is nobody before, and may be a member after.
     marked.request.origin = Some(Box::new(action.origin()));
-    let mut answer = marked.propose(&app, 0).await?;
-    // Many orders get the new address bit by bit.
-    while let Ok(Done::Link(_)) = &answer.outcome {
-        answer = app.cluster.propose(0, action.request(idempotency::minted(), follow(None))).await?;
-    }
-    answer.accepted_or(|rejection| {
+    let mut answer = marked.propose(&app, None).await?;
+    let refuse = |rejection: &booking::Rejection| {
         let is_gone = matches!(rejection, booking::Rejection::NotFound(booking::Thing::Link));
         if is_gone { gone() } else { Problem::rejected(rejection, None) }
-    })?;
-    let user = *answer.user()?;
+    };
+    // Many orders get the new address bit by bit.
+    let user = loop {
+        if let LinkOutcome::Followed(user) = answer.reply_or(refuse)? {
+            break *user;
+        }
+        answer = app.cluster.propose(None, action.request(idempotency::minted(), follow(None))).await?;
+    };
     if let Some(link) = found {
         app.lookups.forgive(&link.email, action.peer());
     }
@@ -231,7 +234,7 @@ pub(crate) async fn follow(Shared(app): Shared<App>, action: Action) -> Result<R
 }
 
 /// A request whose body has a secret in it: what stands in the log for it gives no hint at it.
-pub(crate) fn secret_request(app: &App, action: &Action, command: Command) -> Result<Marked, Problem> {
+pub(crate) fn secret_request<C: Payload>(app: &App, action: &Action, command: C) -> Result<Marked<C::Reply>, Problem> {
     action.marked(app, command, |body| action.mark_of(&app.tokens.request(body)))
 }
 
@@ -261,11 +264,11 @@ pub(crate) async fn update(Shared(app): Shared<App>, action: Action) -> Result<R
     let name = people::name("/name", &body.name)?;
     let now = app.must_find(|s| s.user(user).map(|user| user.version)).await?;
     let expected = crate::conditional::expected(action.headers())?.unwrap_or(now);
-    let answer = app.propose(&action, 0, Command::UpdateUser(UpdateUser { user, expected, name })).await?;
+    let answer = app.propose(&action, None, UpdateUser { user, expected, name }).await?;
     changed(&app, &answer, user).await
 }
 
-async fn changed(app: &App, answer: &Answer, user: UserId) -> Result<Reply, Problem> {
+async fn changed(app: &App, answer: &Answer<UserId>, user: UserId) -> Result<Reply, Problem> {
     answer.accepted()?;
     Ok(account(app, answer, user).await?.0)
 }
@@ -290,7 +293,7 @@ pub(crate) async fn password(Shared(app): Shared<App>, action: Action) -> Result
     let password = passwords::hash(&app, "/new", body.new).await?;
     let session = Some(who.session);
     let command = SetPassword { user: who.user.id, password_at: found.password_at, password, renewed: false, session };
-    let answer = secret_request(&app, &action, Command::SetPassword(command))?.propose(&app, 0).await?;
+    let answer = secret_request(&app, &action, command)?.propose(&app, None).await?;
     changed(&app, &answer, who.user.id).await
 }
 
@@ -308,11 +311,11 @@ pub(crate) async fn delete(Shared(app): Shared<App>, action: Action) -> Result<R
     let who = action.caller.must_be_signed_in()?.clone();
     let body: DeleteBody = action.json()?;
     passwords::prove(&app, &action, who.user.id, ("this", body.password)).await?;
-    let delete = || Command::DeleteUser(DeleteUser { user: who.user.id });
-    let mut answer = secret_request(&app, &action, delete())?.propose(&app, 0).await?;
+    let delete = || DeleteUser { user: who.user.id };
+    let mut answer = secret_request(&app, &action, delete())?.propose(&app, None).await?;
     // Many orders are gone through bit by bit.
-    while let Ok(Done::User(_)) = &answer.outcome {
-        answer = app.cluster.propose(0, action.request(idempotency::minted(), delete())).await?;
+    while let Ok(Some(_)) = &answer.outcome {
+        answer = app.cluster.propose(None, action.request(idempotency::minted(), delete())).await?;
     }
     answer.accepted()?;
     let mut response = Reply::none().answered(&answer).into_response();

@@ -1,7 +1,6 @@
 //! `/api/v1/cluster/operators`: users who run the cluster. The first one is appointed with an API key.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::SetOperator;
 use booking::ids::UserId;
 use serde::Serialize;
@@ -58,9 +57,9 @@ pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<UserId>, action:
     Ok(Reply::none().answered(&set(&app, id, &action, false).await?))
 }
 
-async fn set(app: &App, user: UserId, action: &Action, is_operator: bool) -> Result<raft::Answer, Problem> {
+async fn set(app: &App, user: UserId, action: &Action, is_operator: bool) -> Result<raft::Answer<UserId>, Problem> {
     action.no_body()?;
-    let answer = app.propose(action, 0, Command::SetOperator(SetOperator { user, is_operator })).await?;
+    let answer = app.propose(action, None, SetOperator { user, is_operator }).await?;
     answer.accepted()?;
     Ok(answer)
 }

@@ -12,7 +12,6 @@ use axum::http::HeaderValue;
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use booking::Command;
 use booking::accounts::{Passkey, Proof, Signed};
 use booking::command::{AddPasskey, RemovePasskey};
 use booking::ids::{PasskeyId, UserId};
@@ -212,7 +211,7 @@ pub(crate) async fn add(Shared(app): Shared<App>, action: Action) -> Result<Repl
         count: read.count,
         proof,
     };
-    let answer = secret_request(&app, &action, Command::AddPasskey(Box::new(command)))?.propose(&app, 0).await?;
+    let answer = secret_request(&app, &action, command)?.propose(&app, None).await?;
     changed(&app, &answer, user).await
 }
 
@@ -221,7 +220,7 @@ pub(crate) async fn add(Shared(app): Shared<App>, action: Action) -> Result<Repl
 pub(crate) async fn remove(Shared(app): Shared<App>, Id(id): Id<PasskeyId>, action: Action) -> Result<Reply, Problem> {
     let user = action.caller.must_be_signed_in()?.user.id;
     action.no_body()?;
-    let answer = app.propose(&action, 0, Command::RemovePasskey(RemovePasskey { user, id })).await?;
+    let answer = app.propose(&action, None, RemovePasskey { user, id }).await?;
     changed(&app, &answer, user).await
 }
 

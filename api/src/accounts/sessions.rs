@@ -6,7 +6,7 @@ use axum::response::{IntoResponse, Response};
 use booking::accounts::{Proof, Session, User};
 use booking::command::{BeginSession, EndSessions, SetPassword};
 use booking::ids::SessionId;
-use booking::{Command, Request, State, limits};
+use booking::{Request, State, limits};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -78,7 +78,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
         let command =
             SetPassword { user: user.id, password_at: user.password_at, password, renewed: true, session: None };
         // Another time, if it cannot be done now: signing in does not depend on it.
-        drop(app.cluster.propose(0, action.request(idempotency::minted(), Command::SetPassword(command))).await);
+        drop(app.cluster.propose(None, action.request(idempotency::minted(), command)).await);
     }
     let proof = factor::prove_if_set(&app, &action, &user, body.code.as_deref()).await?;
     let json = view(&app, &app.cluster.state(), &user);
@@ -99,13 +99,13 @@ pub(super) async fn begin(
     let agent = action.headers().get(header::USER_AGENT).and_then(|v| v.to_str().ok()).unwrap_or_default();
     let device = agent.chars().filter(|c| !c.is_control()).take(limits::NAME_CHARS_MAX).collect();
     let command = BeginSession { id, user: user.id, password_at: user.password_at, device, proof };
-    let request = action.request(idempotency::minted(), Command::BeginSession(command));
+    let request = action.request(idempotency::minted(), command);
     // Nobody was signed in when this was asked.
     let request = Request { origin: user.is_audited().then(|| Box::new(action.origin())), ..request };
-    let answer = app.cluster.propose(0, request).await?;
+    let answer = app.cluster.propose(None, request).await?;
     // Refused if the password was changed, the code taken, or the user deleted, while it was compared.
     answer.accepted_or(|_| Kind::SignInFailed.problem())?;
-    set(app, response.headers_mut(), &app.tokens.session(*answer.session()?), limits::SESSION_MS / 1_000);
+    set(app, response.headers_mut(), &app.tokens.session(*answer.reply()?), limits::SESSION_MS / 1_000);
     response.headers_mut().insert(crate::edge::LOG_INDEX, answer.index.into());
     Ok(())
 }
@@ -202,7 +202,7 @@ pub(crate) async fn delete_others(Shared(app): Shared<App>, action: Action) -> R
 }
 
 async fn end(app: &App, action: &Action, command: EndSessions, own: bool) -> Result<Response, Problem> {
-    let answer = app.propose(action, 0, Command::EndSessions(command)).await?;
+    let answer = app.propose(action, None, command).await?;
     answer.accepted()?;
     let mut response = Reply::none().answered(&answer).into_response();
     if own {

@@ -1,11 +1,11 @@
 //! `/api/v1/gift-vouchers`: selling gift vouchers and looking them up. They are spent as tenders.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::books::gifts::Gift;
 use booking::command::{NewGift, SellGift};
 use booking::ids::{GiftId, OrderId};
 use booking::money::{Currency, Money};
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -97,8 +97,8 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let GiftVoucherBody { amount, currency, tenders, code, note } = action.json()?;
     let (gift, tendering) = (new(&app, code.as_deref()), tendering(tenders, Some(currency)));
     let sell = SellGift { organization, gift, value: Money { amount, currency }, note: note.into(), tendering };
-    let answer = app.propose(&action, organization.0, Command::SellGift(Box::new(sell))).await?;
-    Ok(Reply::created(&view(answer.gift()?, 0))?.answered(&answer))
+    let answer = app.propose(&action, organization, sell).await?;
+    Ok(Reply::created(&view(answer.reply()?, 0))?.answered(&answer))
 }
 
 #[utoipa::path(get, path = "/api/v1/gift-vouchers", tag = "Desk and books", summary = "List gift vouchers, newest first",

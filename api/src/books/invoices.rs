@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::books::invoices::{Invoice, InvoiceId, Invoicing, Party, TaxRounding};
 use booking::command::{IssueInvoice, SetInvoicing};
 use booking::ids::OrderId;
@@ -193,8 +192,8 @@ pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Repl
     let organization = action.caller.authorized()?.organization;
     let settings = action.json::<SettingsJson>()?.settings();
     let shown = SettingsJson::of(Some(&settings));
-    let command = Command::SetInvoicing(Box::new(SetInvoicing { organization, settings }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetInvoicing { organization, settings };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::ok(&shown)?.answered(&answer))
 }
@@ -206,8 +205,8 @@ pub(crate) async fn issue(Shared(app): Shared<App>, Id(order): Id<OrderId>, acti
     let organization = action.caller.authorized()?.organization;
     let InvoiceBody { buyer, language } = action.json()?;
     let issue = IssueInvoice { organization, order, buyer: buyer.party(), language: language.map(Into::into) };
-    let answer = app.propose(&action, organization.0, Command::IssueInvoice(Box::new(issue))).await?;
-    Ok(Reply::created(&view(answer.invoice()?))?.answered(&answer))
+    let answer = app.propose(&action, organization, issue).await?;
+    Ok(Reply::created(&view(answer.reply()?))?.answered(&answer))
 }
 
 #[utoipa::path(get, path = "/api/v1/orders/{order}/invoices", tag = "Desk and books", summary = "List an order's invoices",

@@ -1,11 +1,11 @@
 //! `/api/v1/report-schedule`, and what the e-mail with a day's or a week's takings says.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::books::report::{By, Question};
 use booking::books::schedule::{ReportSchedule, ScheduledReport};
 use booking::command::SetReportSchedule;
 use booking::money::Currency;
-use booking::{Command, State};
 use jiff::ToSpan as _;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
@@ -86,8 +86,8 @@ pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Repl
     let (zone, language, days) = (time_zone.into(), language.into(), if every == Every::Day { 1 } else { 7 });
     let schedule = ReportSchedule { to: to.collect::<Result<_, _>>()?, days, zone, language, next_ms };
     let shown = view(Some(&schedule));
-    let command = Command::SetReportSchedule(Box::new(SetReportSchedule { organization, schedule }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetReportSchedule { organization, schedule };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::ok(&shown)?.answered(&answer))
 }

@@ -1,10 +1,10 @@
 //! Debts that are settled at the desk: refunds to pay out, and orders on invoice.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::{PayInvoice, PayOut};
 use booking::ids::{OrderId, OrganizationId, RefundId};
 use booking::money::Currency;
-use booking::{Command, State};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -52,8 +52,8 @@ pub(crate) async fn pay_out(
     let (organization, currency) = find(&app, &action, order).await?;
     let PayoutBody { refund, tenders } = action.json()?;
     let (tendering, gift) = (tendering(tenders, Some(currency)), gifts::new(&app, None));
-    let command = Command::PayOut(Box::new(PayOut { organization, order, refund, tendering, gift }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = PayOut { organization, order, refund, tendering, gift };
+    let answer = app.propose(&action, organization, command).await?;
     changed(&app, &action, &answer, For::Staff, |order| Reply::created(order)).await
 }
 
@@ -63,8 +63,8 @@ pub(crate) async fn pay_out(
 pub(crate) async fn pay(Shared(app): Shared<App>, Id(order): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
     let (organization, currency) = find(&app, &action, order).await?;
     let tendering = tendering(action.json::<InvoicePaymentBody>()?.tenders, Some(currency));
-    let command = Command::PayInvoice(Box::new(PayInvoice { organization, order, tendering }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = PayInvoice { organization, order, tendering };
+    let answer = app.propose(&action, organization, command).await?;
     changed(&app, &action, &answer, For::Staff, |order| Reply::created(order)).await
 }
 

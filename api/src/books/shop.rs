@@ -1,7 +1,6 @@
 //! Gift vouchers online: which ones an organization sells, ordering one, and asking what is left on one.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::books::shop::GiftShop;
 use booking::command::{OrderGift, PayRest, SetGiftShop};
 use booking::ids::{HoldId, OrderId, OrganizationId};
@@ -71,8 +70,8 @@ pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Repl
     let ShopJson { offered, currency, amounts, min, max } = action.json()?;
     let shop = GiftShop { is_offered: offered, currency, amounts, min, max };
     let shown = ShopJson::of(Some(&shop));
-    let command = Command::SetGiftShop(Box::new(SetGiftShop { organization, shop }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetGiftShop { organization, shop };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::ok(&shown)?.answered(&answer))
 }
@@ -155,8 +154,8 @@ pub(crate) async fn order(Shared(app): Shared<App>, action: Action) -> Result<Re
     let ordered = Ordered { gift: gifts::new(&app, None), message: message.trim().into() };
     let order =
         OrderGift { id: app.mint(OrderId::mint), organization, amount, ordered, buyer: people::buyer(&buyer)?, pay };
-    let answer = app.propose(&action, organization.0, Command::OrderGift(Box::new(order))).await?;
-    let (order, _) = once_payable(&app, answer.index, answer.order()?.clone()).await?;
+    let answer = app.propose(&action, organization, order).await?;
+    let (order, _) = once_payable(&app, answer.index, answer.reply()?.clone()).await?;
     let hold = order.keys().next().unwrap_or_default();
     let json = GiftOrderJson { order: view(&app, &order, &[], For::Buyer), hold, token: app.tokens.hold(hold) };
     Ok(Reply::created(&json)?.answered(&answer))

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::books::items::TaxSum;
 use booking::books::tills::{Closing, Counted, Flow, Till};
 use booking::command::{CloseTill, MoveCash, OpenTill};
@@ -215,8 +214,8 @@ pub(crate) async fn open(Shared(app): Shared<App>, action: Action) -> Result<Rep
     let (desk, float) = (tidy(&desk).into(), Money { amount: float, currency });
     let cash_step = step.unwrap_or_else(|| cash_step(currency));
     let open = OpenTill { id: app.mint(TillId::mint), organization, desk, float, cash_step };
-    let answer = app.propose(&action, organization.0, Command::OpenTill(Box::new(open))).await?;
-    Ok(Reply::created(&view(answer.till()?))?.answered(&answer))
+    let answer = app.propose(&action, organization, open).await?;
+    Ok(Reply::created(&view(answer.reply()?))?.answered(&answer))
 }
 
 #[utoipa::path(post, path = "/api/v1/tills/{till}/movements", tag = "Desk and books", summary = "Put cash in or take it out",
@@ -228,9 +227,9 @@ pub(crate) async fn move_cash(
 ) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     let MovementBody { amount, reason } = action.json()?;
-    let command = Command::MoveCash(MoveCash { organization, till, amount, reason: tidy(&reason).into() });
-    let answer = app.propose(&action, organization.0, command).await?;
-    Ok(Reply::created(&view(answer.till()?))?.answered(&answer))
+    let command = MoveCash { organization, till, amount, reason: tidy(&reason).into() };
+    let answer = app.propose(&action, organization, command).await?;
+    Ok(Reply::created(&view(answer.reply()?))?.answered(&answer))
 }
 
 #[utoipa::path(post, path = "/api/v1/tills/{till}/close", tag = "Desk and books", summary = "Close a till",
@@ -241,8 +240,8 @@ pub(crate) async fn close(Shared(app): Shared<App>, Id(till): Id<TillId>, action
     let ClosingBody { counted, expected, terminal, reason, stays } = action.json()?;
     let counted = counted.into_iter().map(|CountedJson { value, count }| Counted { value, count }).collect();
     let close = CloseTill { organization, till, counted, expected, terminal, reason: tidy(&reason).into(), stays };
-    let answer = app.propose(&action, organization.0, Command::CloseTill(Box::new(close))).await?;
-    Ok(Reply::ok(&view(answer.till()?))?.answered(&answer))
+    let answer = app.propose(&action, organization, close).await?;
+    Ok(Reply::ok(&view(answer.reply()?))?.answered(&answer))
 }
 
 #[utoipa::path(get, path = "/api/v1/tills/current", tag = "Desk and books", summary = "Get your open till",

@@ -116,7 +116,9 @@ pub(super) fn data(app: &App, object: &Object) -> DataJson {
         }
         Object::Event(event) => {
             let state = app.cluster.state();
-            data.event = Some(events::view(event, state.intervals(event.id), &state));
+            // Changes from before rules 9 lack the field, so the feed has always shown the current number.
+            let intervals = state.event(event.id).and_then(|current| *current.intervals);
+            data.event = Some(events::view(event, intervals, &state));
         }
         Object::Showtime(showtime) => {
             data.showtime = Some(showtimes::view(&app.cluster.state(), showtime, true, app.now_ms()));

@@ -9,11 +9,11 @@ use std::borrow::Cow;
 use axum::extract::State as Shared;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use booking::State;
 use booking::command::{ChangeContact, ContactChange};
 use booking::contacts::{ContactId, Subscription, Way};
 use booking::ids::{EntryId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use booking::keys::Scope;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -141,14 +141,14 @@ async fn change(
     app: &App,
     action: &Action,
     (id, showtime): (ContactId, Option<ShowtimeId>),
-    (organization, lane): (Option<OrganizationId>, u128),
+    (organization, lane): (Option<OrganizationId>, OrganizationId),
 ) -> Result<Reply, Problem> {
     let change = action.json::<ContactBody>()?.read(app, showtime)?;
     if let (ContactChange::Phone(Some(_)), None) = (&change, organization) {
         // It may be anybody's.
         action.sends_letter(app)?;
     }
-    let command = Command::ChangeContact(Box::new(ChangeContact { id, organization, change }));
+    let command = ChangeContact { id, organization, change };
     let answer = app.propose(action, lane, command).await?;
     answer.accepted()?;
     app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;
@@ -166,7 +166,7 @@ async fn change(
 pub(crate) async fn of_order(Shared(app): Shared<App>, Id(id): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
     let (organization, lane) = orders::acting(&app, &action, id).await?;
     let showtime = app.cluster.state().order(id).and_then(|order| order.parts.first()).map(|part| part.showtime);
-    change(&app, &action, (ContactId::Order(id), showtime), (organization, lane.0)).await
+    change(&app, &action, (ContactId::Order(id), showtime), (organization, lane)).await
 }
 
 #[utoipa::path(patch, path = "/api/v1/waitlist/{entry}/contact", tag = "Waitlist",
@@ -200,11 +200,11 @@ pub(crate) async fn reach(
     app: &App,
     action: &Action,
     order: OrderId,
-    lane: u128,
+    lane: OrganizationId,
     phone: Box<str>,
 ) -> Result<(), Problem> {
     let change = ContactChange::Phone(Some(phone));
     let change = ChangeContact { id: ContactId::Order(order), organization: None, change };
-    let request = action.request(idempotency::minted(), Command::ChangeContact(Box::new(change)));
+    let request = action.request(idempotency::minted(), change);
     app.cluster.propose(lane, request).await?.accepted()
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use axum::extract::State as Shared;
 use booking::command::ScanTicket;
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
-use booking::{Actor, Command, Request};
+use booking::{Actor, Request};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -158,13 +158,13 @@ async fn one(app: &App, organization: OrganizationId, actor: Actor, late: Late) 
         Ok(mark) => mark,
         Err(problem) => return Ok(refused(Some(late.id), &problem)),
     };
-    let request = Request { actor, idempotency: Some(mark), command: Command::ScanTicket(late.command), origin: None };
+    let request = Request { actor, idempotency: Some(mark), command: late.command, origin: None };
     // No answer from the cluster fails the upload as a whole: it is repeated, and what was recorded happens once.
-    let answer = app.cluster.propose(organization.0, request).await?;
+    let answer = app.cluster.propose(organization, request).await?;
     if let Err(problem) = answer.accepted() {
         return Ok(refused(Some(late.id), &problem));
     }
-    let (name, ok, inside) = verdict(&answer.scanned()?.verdict);
+    let (name, ok, inside) = verdict(&answer.reply()?.verdict);
     let (since, gate) = inside.map(|(at_ms, gate)| (Time(at_ms), gate.into())).unzip();
     Ok(UploadedJson { id: Some(late.id), verdict: name, ok, since, gate, why: None })
 }

@@ -11,12 +11,12 @@ use booking::command::{
     SeatType, ShowtimeTimes,
 };
 use booking::ids::{EventId, HoldId, OrderId, OrganizationId, PlanId, ShowtimeId, VenueId};
-use booking::limits;
 use booking::money::Currency;
 use booking::orders::Buyer;
 use booking::plan::{Plan, Run, attribute};
 use booking::prices::{PriceTier, Prices, TicketType};
 use booking::refunds::RefundRule;
+use booking::{Added, limits};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -112,7 +112,7 @@ pub(super) fn example(
     let venue = app.mint(VenueId::mint);
     let plan = hall(&words, organization, venue, app.mint(PlanId::mint))?;
     let VenueWords { name, address, city } = words.venue;
-    let details = VenueDetails { name, address, city, country: "".into(), zone: zone.into(), geo: None };
+    let details = VenueDetails { name, address, city, zone: zone.into(), ..VenueDetails::default() };
     let currency = "EUR".parse().map_err(|_| Kind::Internal.problem())?;
     let (people, sales) = (&words.people, Vec::new());
     let mut making = Making { app, organization, zone, currency, plan: &plan, people, sales };
@@ -178,7 +178,7 @@ impl Making<'_> {
         }
         let times = dates.into_iter().map(|(times, _)| times).collect();
         let details_of_dates = self.details(prices(shape, sections, types));
-        let event = CreateEvent { id, organization, details };
+        let event = CreateEvent { id, organization, details, intervals: Added(None) };
         let showtimes = CreateShowtimes { organization, event: id, details: details_of_dates, plan: None, times };
         ExampleEvent { event, showtimes }
     }
@@ -254,7 +254,17 @@ impl Making<'_> {
         let children = seats.iter().skip(1).filter(|_| children);
         let types = children.map(|seat| SeatType { seat: *seat, ticket_type: CHILD.into() }).collect();
         let (id, plan) = (self.app.mint(HoldId::mint), self.plan.id);
-        let hold = PlaceHold { id, showtime, plan, seats, best: None, areas: Vec::new(), types, voucher: None };
+        let hold = PlaceHold {
+            id,
+            showtime,
+            plan,
+            seats,
+            best: None,
+            areas: Vec::new(),
+            types,
+            voucher: None,
+            access: Added(None),
+        };
         let order = PlaceOrder {
             id: self.app.mint(OrderId::mint),
             organization: Some(self.organization),

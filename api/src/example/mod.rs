@@ -2,9 +2,9 @@
 //! one request. `content`: what it consists of.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::RemoveExample;
 use booking::ids::{EventId, OrganizationId, VenueId};
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -114,7 +114,7 @@ pub(crate) async fn create(
     let ExampleBody { language, zone } = action.json()?;
     check_zone(&zone, None)?;
     let example = content::example(&app, organization, language.as_deref().unwrap_or_default(), &zone)?;
-    let answer = app.propose(&action, organization.0, Command::MakeExample(Box::new(example))).await?;
+    let answer = app.propose(&action, organization, example).await?;
     answer.accepted()?;
     let made = app.after(answer.index, |state| state.example(organization).map(|_| found(state, organization)));
     Ok(Reply::created(&made.await?)?.answered(&answer))
@@ -132,7 +132,7 @@ pub(crate) async fn delete(
 ) -> Result<Reply, Problem> {
     action.caller.authorized()?.must_work_for(organization)?;
     action.no_body()?;
-    let answer = app.propose(&action, organization.0, Command::RemoveExample(RemoveExample { organization })).await?;
+    let answer = app.propose(&action, organization, RemoveExample { organization }).await?;
     answer.accepted()?;
     Ok(Reply::accepted().answered(&answer))
 }

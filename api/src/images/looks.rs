@@ -6,10 +6,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::SetImageLook;
 use booking::ids::ImageId;
 use booking::images::{Focus, Image, ImageLook};
-use booking::{Command, State};
 use pictures::{Paper, ink};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -85,8 +85,8 @@ pub(super) async fn keep(
         return Ok(Some(*kept));
     }
     let (organization, look) = (image.organization, look(paper, Focus::default()));
-    let command = Command::SetImageLook(SetImageLook { organization, id: image.id, look });
-    let answer = match app.cluster.propose(organization.0, action.request(idempotency::minted(), command)).await {
+    let command = SetImageLook { organization, id: image.id, look };
+    let answer = match app.cluster.propose(organization, action.request(idempotency::minted(), command)).await {
         Err(raft::Error::NotYet) => return Ok(None),
         answer => answer?,
     };
@@ -118,8 +118,8 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ImageId>, action
     };
     let ChangeBody { focus } = patch::merge(&action, &ChangeBody { focus: FocusJson::of(known.focus) })?;
     let look = ImageLook { focus: Focus { x: focus.x, y: focus.y }, ..known };
-    let command = Command::SetImageLook(SetImageLook { organization, id, look });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetImageLook { organization, id, look };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::ok(&view(&image, Some(&look)))?.answered(&answer))
 }
@@ -133,8 +133,8 @@ pub(crate) async fn catch_up(app: &App) -> Infallible {
             // One that cannot be read now has its turn again the next time.
             let Ok(paper) = paper_of(app, &image).await else { continue };
             let look = look(paper, Focus::default());
-            let command = Command::SetImageLook(SetImageLook { organization: image.organization, id: image.id, look });
-            if app.cluster.propose(image.organization.0, own_request(command)).await.is_err() {
+            let command = SetImageLook { organization: image.organization, id: image.id, look };
+            if app.cluster.propose(image.organization, own_request(command)).await.is_err() {
                 break;
             }
         }

@@ -10,10 +10,10 @@ pub(crate) use sent::Sent;
 
 use axum::body::Bytes;
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::AddImage;
 use booking::ids::{ImageId, OrganizationId};
 use booking::images::{EventImage, Focus, Image, ImageFile, ImageLook};
-use booking::{Command, State};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
@@ -216,9 +216,9 @@ pub(crate) async fn create(Shared(app): Shared<App>, LargeAction(action): LargeA
         files.push(ImageFile { hash, width: picture.width, height: picture.height, bytes: length });
     }
     let id = app.mint(ImageId::mint);
-    let command = Command::AddImage(AddImage { id, organization, files, color: made.color });
-    let answer = app.propose(&action, organization.0, command).await?;
-    let image = answer.image()?;
+    let command = AddImage { id, organization, files, color: made.color };
+    let answer = app.propose(&action, organization, command).await?;
+    let image = answer.reply()?;
     let look = looks::keep(&app, &action, image, made.paper).await?;
     Ok(Reply::created(&view(image, look.as_ref()))?.answered(&answer))
 }

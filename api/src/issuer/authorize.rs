@@ -11,7 +11,7 @@ use booking::audit::Origin;
 use booking::command::{Actor, Authorize};
 use booking::ids::{ClientId, GrantId};
 use booking::issuer::{Client, CodeTerms, Granted, Stage};
-use booking::{Command, Request, limits};
+use booking::{Request, limits};
 use utoipa::ToSchema;
 
 use super::form::{Form, Parameters, Refusal, unkept, with_query};
@@ -327,10 +327,10 @@ async fn allow(
     let request = Request {
         actor: Actor::User(who.user.id),
         idempotency: Some(idempotency::minted()),
-        command: Command::Authorize(Box::new(command)),
+        command,
         origin: origin.filter(|_| who.user.is_audited()),
     };
-    let Ok(answer) = app.cluster.propose(asked.client.organization.0, request).await else {
+    let Ok(answer) = app.cluster.propose(asked.client.organization, request).await else {
         let refusal = Refusal::new("temporarily_unavailable", "the cluster cannot accept changes at the moment");
         return asked.refused(app, &refusal);
     };

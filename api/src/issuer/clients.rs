@@ -1,7 +1,6 @@
 //! `/api/v1/clients`: the clients of the caller's organization. A secret is shown once and not stored.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::{CreateClient, DeleteClient, UpdateClient};
 use booking::ids::{ClientId, OrganizationId};
 use booking::issuer::{Client, ClientDetails};
@@ -122,9 +121,9 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let details = ClientBody { name, redirect_uris, logout_uris, scopes }.details(&action)?;
     let id = app.mint(ClientId::mint);
     let secret = confidential.then(|| secret_hash(&app.tokens.client(id)));
-    let command = Command::CreateClient(Box::new(CreateClient { id, organization, secret, details }));
-    let answer = app.propose(&action, organization.0, command).await?;
-    let client = answer.client()?;
+    let command = CreateClient { id, organization, secret, details };
+    let answer = app.propose(&action, organization, command).await?;
+    let client = answer.reply()?;
     let secret = again(&app, client).map(|again| again.text);
     let json = ClientJson { secret, ..view(&app, client) };
     Ok(Reply::created(&json)?.version(client.version).answered(&answer))
@@ -161,10 +160,10 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ClientId>, actio
     let body: ClientBody = patch::merge(&action, &ClientBody::of(&current.details))?;
     let expected = named.unwrap_or(current.version);
     let details = body.details(&action)?;
-    let command = Command::UpdateClient(Box::new(UpdateClient { organization, id, expected, details }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = UpdateClient { organization, id, expected, details };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, None).unless_named(named))?;
-    let client = answer.client()?;
+    let client = answer.reply()?;
     Ok(Reply::ok(&view(&app, client))?.version(client.version).answered(&answer))
 }
 
@@ -174,8 +173,8 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ClientId>, actio
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<ClientId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::DeleteClient(DeleteClient { organization, id });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = DeleteClient { organization, id };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

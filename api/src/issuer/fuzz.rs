@@ -31,7 +31,7 @@ const USER: UserId = UserId(1);
 
 async fn must(app: &App, command: Command) -> Reply {
     let request = Request::of_node(command);
-    match app.cluster.propose(0, request).await.map(|answer| answer.outcome) {
+    match app.cluster.propose(None, request).await.map(|answer| answer.outcome) {
         Ok(Ok(reply)) => reply,
         other => panic!("{other:?}"),
     }

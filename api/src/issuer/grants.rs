@@ -1,10 +1,10 @@
 //! `/api/v1/account/grants`: the clients that a user has authorized, and revoking their access.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::EndGrant;
 use booking::ids::{ClientId, GrantId, OrganizationId, SessionId, UserId};
 use booking::issuer::Stage;
-use booking::{Command, State};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -74,7 +74,7 @@ pub(crate) fn of(state: &State, user: UserId) -> Vec<GrantJson> {
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<GrantId>, action: Action) -> Result<Reply, Problem> {
     let user = Some(action.caller.must_be_signed_in()?.user.id);
     action.no_body()?;
-    let answer = app.propose(&action, 0, Command::EndGrant(EndGrant { id, client: None, user })).await?;
+    let answer = app.propose(&action, None, EndGrant { id, client: None, user }).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

@@ -6,9 +6,9 @@
 use axum::extract::State as Shared;
 use axum::http::{HeaderMap, Uri};
 use axum::response::Response;
+use booking::Request;
 use booking::command::{Actor, EndSessions};
 use booking::ids::ClientId;
-use booking::{Command, Request};
 use utoipa::ToSchema;
 
 use super::authorize::go;
@@ -137,8 +137,8 @@ async fn out(app: &App, parameters: &Parameters, headers: &HeaderMap) -> Respons
 /// Ends a session; returns whether it has ended, then or before.
 async fn end(app: &App, claims: &identity::Claims) -> bool {
     let Ok(user) = claims.sub.parse() else { return false };
-    let command = Command::EndSessions(EndSessions { user, id: Some(claims.sid), but: None });
+    let command = EndSessions { user, id: Some(claims.sid), but: None };
     let request = Request { actor: Actor::User(user), idempotency: Some(idempotency::minted()), command, origin: None };
-    let Ok(answer) = app.cluster.propose(0, request).await else { return false };
+    let Ok(answer) = app.cluster.propose(None, request).await else { return false };
     app.cluster.wait_applied(answer.index, BEHIND).await.is_ok() && app.cluster.state().session(claims.sid).is_none()
 }

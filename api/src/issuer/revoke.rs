@@ -2,8 +2,8 @@
 
 use axum::extract::State as Shared;
 use axum::http::StatusCode;
+use booking::Request;
 use booking::command::{Actor, EndGrant};
-use booking::{Command, Request};
 
 use super::form::{Form, Refusal, RefusalJson};
 use super::introspect::OneTokenForm;
@@ -32,7 +32,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, form: Form) -> Result<Statu
         },
     };
     if let Some(id) = grant {
-        let command = Command::EndGrant(EndGrant { id, client: Some(client.id), user: None });
+        let command = EndGrant { id, client: Some(client.id), user: None };
         let request = Request {
             actor: Actor::Client(client.id),
             idempotency: Some(idempotency::minted()),
@@ -40,7 +40,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, form: Form) -> Result<Statu
             origin: None,
         };
         // One that is not there, or another client's, is none that can be given up: the answer is the same.
-        drop(app.cluster.propose(client.organization.0, request).await?);
+        drop(app.cluster.propose(client.organization, request).await?);
     }
     Ok(StatusCode::OK)
 }

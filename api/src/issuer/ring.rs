@@ -13,10 +13,10 @@ use aws_lc_rs::rsa::{KeyPair, KeySize, PublicKeyComponents};
 use aws_lc_rs::signature::{KeyPair as _, ParsedPublicKey, RSA_PKCS1_2048_8192_SHA256};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use booking::Request;
 use booking::command::{Actor, AddSigningKey};
 use booking::ids::SigningKeyId;
 use booking::issuer::SigningKey;
-use booking::{Command, Request};
 use jsonwebtoken::EncodingKey;
 use tokio::sync::oneshot;
 
@@ -119,9 +119,9 @@ pub(crate) async fn rotate(app: &App, actor: Actor) -> Result<SigningKeyId, Prob
     let job = move || drop(made.send(make(&sealing, id)));
     std::thread::Builder::new().name("signing key".to_owned()).spawn(job).map_err(|_| Kind::Internal.problem())?;
     let command = wait.await.ok().flatten().ok_or_else(|| Kind::Internal.detail("cannot create a signing key"))?;
-    let command = Command::AddSigningKey(Box::new(command));
+
     let request = Request { actor, idempotency: Some(idempotency::minted()), command, origin: None };
-    let answer = app.cluster.propose(0, request).await?;
+    let answer = app.cluster.propose(None, request).await?;
     answer.accepted()?;
     Ok(id)
 }

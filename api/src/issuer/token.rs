@@ -10,7 +10,8 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use booking::accounts::{Role, User};
 use booking::command::{Actor, RedeemCode, RefreshGrant};
 use booking::issuer::{Client, Grant, Granted, Stage};
-use booking::{Command, Reply as Done, Request, limits};
+use booking::reply::GrantStatus;
+use booking::{Payload, Request, limits};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
@@ -115,13 +116,13 @@ async fn redeem(app: &App, client: &Client, form: &Form) -> Result<TokensJson, R
         Stage::Live { .. } => None,
     };
     let command = RedeemCode { id, client: client.id, challenge: sha256(verifier), redirect };
-    give(app, (client, form), (Command::RedeemCode(command), nonce.as_deref()), None).await
+    give(app, (client, form), (command, nonce.as_deref()), None).await
 }
 
 async fn refresh(app: &App, client: &Client, form: &Form) -> Result<TokensJson, Refusal> {
     let parameters = &form.parameters;
     let (id, generation) = app.tokens.read_refresh(parameters.must("refresh_token")?).ok_or_else(used)?;
-    let command = Command::RefreshGrant(RefreshGrant { id, client: client.id, generation });
+    let command = RefreshGrant { id, client: client.id, generation };
     give(app, (client, form), (command, None), parameters.get("scope").map(access::read)).await
 }
 
@@ -129,18 +130,17 @@ async fn refresh(app: &App, client: &Client, form: &Form) -> Result<TokensJson, 
 async fn give(
     app: &App,
     (client, form): (&Client, &Form),
-    (command, nonce): (Command, Option<&str>),
+    (command, nonce): (impl Payload<Reply = GrantStatus>, Option<&str>),
     fewer: Option<Vec<Granted>>,
 ) -> Result<TokensJson, Refusal> {
     // No token can be made without it: nothing is used up before there is one.
     app.ring.must_sign(app)?;
     let (actor, origin) = (Actor::Client(client.id), Some(form.origin.clone()));
     let request = Request { actor, idempotency: Some(idempotency::minted()), command, origin };
-    let answer = app.cluster.propose(client.organization.0, request).await?;
+    let answer = app.cluster.propose(client.organization, request).await?;
     let (id, generation) = match &answer.outcome {
-        Ok(Done::Grant { id, generation }) => (*id, *generation),
-        Ok(Done::GrantEnded) | Err(booking::Rejection::NotFound(_)) => return Err(used()),
-        Ok(_) => return Err(Refusal::new("server_error", "something went wrong on this node")),
+        Ok(GrantStatus::Live { id, generation }) => (*id, *generation),
+        Ok(GrantStatus::Ended) | Err(booking::Rejection::NotFound(_)) => return Err(used()),
         Err(rejection) => return Err(rejection.into()),
     };
     app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;

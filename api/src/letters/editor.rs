@@ -6,12 +6,12 @@ use axum::extract::State as Shared;
 use axum::http::{HeaderName, HeaderValue, header};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use booking::command::{SaveTemplate, TryTemplate, UseTemplate};
+use booking::State;
+use booking::command::{ResetTemplate, SaveTemplate, TryTemplate, UseTemplate};
 use booking::ids::{OrderId, OrganizationId};
 use booking::keys::Scope;
 use booking::letters::templates::{Language, Occasion, Template, TemplateId, Wording};
 use booking::letters::{Delivery, Letter, Mail};
-use booking::{Command, State};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -24,12 +24,11 @@ use super::{LOGO_ID, looks};
 use crate::action::{Action, LargeAction};
 use crate::app::App;
 use crate::caller::{Caller, lacks_factor};
-use crate::conditional;
-use crate::images;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading};
 use crate::reply::Reply;
 use crate::time::Time;
+use crate::{conditional, images};
 
 /// Bytes of a draft: a text and a page, whatever their characters are.
 const DRAFT_BYTES_MAX: usize = 1024 * 1024;
@@ -192,7 +191,7 @@ fn must_work(state: &State, app: &App, id: TemplateId, wording: &Wording) -> Res
     })
 }
 
-async fn changed(app: &App, id: TemplateId, answer: &Answer, named: Option<u64>) -> Result<Reply, Problem> {
+async fn changed(app: &App, id: TemplateId, answer: &Answer<()>, named: Option<u64>) -> Result<Reply, Problem> {
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(answer).unless_named(named));
     }
@@ -252,7 +251,7 @@ pub(crate) async fn save(
     must_work(&app.cluster.state(), &app, id, &wording)?;
     let expected = conditional::expected(action.headers())?;
     let save = SaveTemplate { id, expected, wording };
-    let answer = app.propose(&action, id.organization.0, Command::SaveTemplate(Box::new(save))).await?;
+    let answer = app.propose(&action, id.organization, save).await?;
     changed(&app, id, &answer, expected).await
 }
 
@@ -268,8 +267,8 @@ pub(crate) async fn put_into_use(
     must_write(&app, &action.caller, named.0)?;
     action.no_body()?;
     let (id, expected) = (id(named), conditional::expected(action.headers())?);
-    let command = Command::UseTemplate(UseTemplate { id, expected });
-    let answer = app.propose(&action, id.organization.0, command).await?;
+    let command = UseTemplate { id, expected };
+    let answer = app.propose(&action, id.organization, command).await?;
     changed(&app, id, &answer, expected).await
 }
 
@@ -280,7 +279,7 @@ pub(crate) async fn put_into_use(
 pub(crate) async fn reset(Shared(app): Shared<App>, Id(named): Id<Named>, action: Action) -> Result<Reply, Problem> {
     must_write(&app, &action.caller, named.0)?;
     let id = id(named);
-    let answer = app.propose(&action, id.organization.0, Command::ResetTemplate(id)).await?;
+    let answer = app.propose(&action, id.organization, ResetTemplate(id)).await?;
     changed(&app, id, &answer, None).await
 }
 
@@ -297,7 +296,7 @@ pub(crate) async fn test(Shared(app): Shared<App>, Id(named): Id<Named>, action:
     action.sends_letter(&app)?;
     let id = id(named);
     let order = order(&app, &action.caller, id, body.order);
-    let answer = app.propose(&action, id.organization.0, Command::TryTemplate(TryTemplate { id, order, to })).await?;
+    let answer = app.propose(&action, id.organization, TryTemplate { id, order, to }).await?;
     super::accepted(&answer)
 }
 

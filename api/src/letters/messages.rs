@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, HashMap};
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::{SendMessage, StopMessage};
 use booking::ids::{OrganizationId, RoundId, ShowtimeId};
 use booking::rounds::audience::Guest;
 use booking::rounds::{Audience, Course, Message, Notice, Round};
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -314,15 +314,10 @@ pub(crate) async fn send(
     }
     let organization = house.showtime.organization;
     let send = SendMessage { id: app.mint(RoundId::mint), organization, showtime, message };
-    let answer = app.propose(&action, organization.0, Command::SendMessage(Box::new(send))).await?;
-    let id = done(&answer)?;
+    let answer = app.propose(&action, organization, send).await?;
+    let id = *answer.reply()?;
     let message = app.after(answer.index, |state| state.round(id).and_then(|round| view(&app, state, round))).await?;
     Ok(Reply::created(&message)?.answered(&answer))
-}
-
-fn done(answer: &raft::Answer) -> Result<RoundId, Problem> {
-    let id = answer.message()?;
-    Ok(*id)
 }
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/messages", tag = "Messages",
@@ -356,8 +351,8 @@ pub(crate) async fn stop(Shared(app): Shared<App>, Id(id): Id<RoundId>, action: 
     if app.must_find(look).await?.state == StateJson::Sent {
         return Err(Kind::Conflict.detail("the message has already been sent to everybody"));
     }
-    let answer = app.propose(&action, organization.0, Command::StopMessage(StopMessage { organization, id })).await?;
-    done(&answer)?;
+    let answer = app.propose(&action, organization, StopMessage { organization, id }).await?;
+    answer.accepted()?;
     let is_stopped = |message: &MessageJson| matches!(message.state, StateJson::Stopping | StateJson::Stopped);
     let message = app.after(answer.index, |state| look(state).filter(is_stopped)).await?;
     Ok(Reply::ok(&message)?.answered(&answer))

@@ -39,28 +39,27 @@ mod wording;
 pub(crate) mod words;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::{FindOrders, ReportTemplate, SendTickets};
 use booking::contacts::Way;
 use booking::ids::{MailId, OrderId};
 use booking::letters::showtime::Turn;
 use booking::letters::{Delivery, Letter, Mail};
-use booking::{Command, State};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::action::Action;
 use crate::app::App;
-use crate::audit;
 use crate::books::invoice_pdf;
 use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
-use crate::people;
 use crate::problem::Problem;
 use crate::reading::{Consistency, Id, Reading, fresh};
 use crate::reply::Reply;
 use crate::tickets::qr::Squares;
 use crate::time::Time;
+use crate::{audit, people};
 use dress::Dress;
 pub use night::held_until;
 use sheet::{Links, Sheet};
@@ -120,7 +119,7 @@ pub(crate) fn write(app: &App, mail: &Mail) -> Option<Written> {
     let (said, broken) = sent(&state, mail, &sheet, &dress);
     if let Some(broken) = broken {
         tracing::warn!(organization = %broken.id.organization, template = %broken.id, "own words for an e-mail do not work: the original is sent");
-        audit::later(app, Command::ReportTemplate(broken));
+        audit::later(app, broken);
     }
     let text = looks::text(&sheet, &said.text);
     let html = said.html.unwrap_or_else(|| looks::html(&sheet, &dress, (&said.subject, &said.text)));
@@ -196,7 +195,7 @@ fn state_name(delivery: &Delivery) -> &'static str {
     }
 }
 
-fn accepted(answer: &Answer) -> Result<Reply, Problem> {
+fn accepted<R>(answer: &Answer<R>) -> Result<Reply, Problem> {
     answer.accepted()?;
     Ok(Reply::accepted().answered(answer))
 }
@@ -281,8 +280,8 @@ pub(crate) async fn of_order(
     responses((status = 202, description = "The e-mail will be sent shortly")))]
 pub(crate) async fn send(Shared(app): Shared<App>, Id(order): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
-    let command = Command::SendTickets(SendTickets { organization, order });
-    accepted(&app.propose(&action, organization.0, command).await?)
+    let command = SendTickets { organization, order };
+    accepted(&app.propose(&action, organization, command).await?)
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -303,5 +302,5 @@ pub(crate) async fn find(Shared(app): Shared<App>, action: Action) -> Result<Rep
     let as_typed = app.cluster.state().coming_orders(&body.email).next().is_some();
     let email = if as_typed { body.email } else { people::meant(&body.email) };
     app.lookups.admit(&email, action.peer())?;
-    accepted(&app.propose(&action, 0, Command::FindOrders(FindOrders { email })).await?)
+    accepted(&app.propose(&action, None, FindOrders { email }).await?)
 }

@@ -4,13 +4,13 @@
 use std::sync::Arc;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::RetryLetter;
 use booking::contacts::Way;
 use booking::ids::{MailId, OrganizationId};
 use booking::keys::Scope;
 use booking::letters::{Delivery, Mail};
 use booking::limits::MAILS_MAX;
-use booking::{Command, State};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -144,5 +144,5 @@ pub(crate) async fn retry(Shared(app): Shared<App>, Id(id): Id<MailId>, action: 
         app.must_find(|state| state.mail(id).filter(|mail| mail.organization == Some(organization)).map(|_| ()))
             .await?;
     }
-    accepted(&app.propose(&action, 0, Command::RetryLetter(RetryLetter { id })).await?)
+    accepted(&app.propose(&action, None, RetryLetter { id }).await?)
 }

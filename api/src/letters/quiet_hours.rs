@@ -1,10 +1,10 @@
 //! `/api/v1/organizations/{organization}/quiet-hours`: when an organization sends nothing that can wait.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::SetQuietHours;
 use booking::ids::OrganizationId;
 use booking::letters::quiet::QuietHours;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -80,7 +80,7 @@ pub(crate) async fn update(
     action.caller.authorized()?.must_work_for(id)?;
     let body: HoursJson = action.json()?;
     let command = SetQuietHours { organization: id, hours: body.hours()? };
-    let answer = app.propose(&action, id.0, Command::SetQuietHours(command)).await?;
+    let answer = app.propose(&action, id, command).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer));
     }

@@ -2,10 +2,10 @@
 //! e-mail. Deliberately not here: when it is sent (`booking::alerts`).
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::alerts::Sale;
 use booking::command::AskAlert;
 use booking::ids::ShowtimeId;
-use booking::{Command, State};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -99,5 +99,5 @@ pub(crate) async fn ask(
     }
     let organization = app.must_find(|state| state.showtime(showtime).map(|showtime| showtime.organization)).await?;
     let command = AskAlert { showtime, email, language: body.language };
-    accepted(&app.propose(&action, organization.0, Command::AskAlert(Box::new(command))).await?)
+    accepted(&app.propose(&action, organization, command).await?)
 }

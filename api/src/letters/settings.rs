@@ -1,7 +1,6 @@
 //! `/api/v1/organizations/{organization}/message-settings`: which automatic e-mails ticket holders get, and when.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::SetMessages;
 use booking::ids::OrganizationId;
 use booking::rounds::Settings;
@@ -58,8 +57,8 @@ pub(crate) async fn update(
     let body: SettingsJson = action.json()?;
     let SettingsJson { reminder_hours, doors_minutes, thanks } = body;
     let settings = Settings { reminder_hours, doors_minutes, thanks };
-    let command = Command::SetMessages(SetMessages { organization, settings });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetMessages { organization, settings };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::ok(&body)?.answered(&answer))
 }

@@ -5,11 +5,11 @@
 
 use axum::extract::{Request, State as Shared};
 use axum::response::Response;
+use booking::State;
 use booking::command::Subscribe;
 use booking::ids::OrganizationId;
 use booking::letters::Mail;
 use booking::letters::consent::SubscriptionId;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -94,7 +94,7 @@ fn view(state: &State, id: SubscriptionId) -> Option<SubscriptionJson> {
 }
 
 async fn change(app: &App, action: &Action, id: SubscriptionId, subscribed: bool) -> Result<Reply, Problem> {
-    let answer = app.propose(action, id.organization.0, Command::Subscribe(Subscribe { id, subscribed })).await?;
+    let answer = app.propose(action, id.organization, Subscribe { id, subscribed }).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer));
     }

@@ -1,7 +1,6 @@
 //! `/api/v1/stripe`: an organization's own Stripe accounts, as its owner sets them up. Keys go in and never come out.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::{ChangeMerchant, MerchantChange};
 use booking::ids::OrganizationId;
 use booking::merchants::{Account, Mode};
@@ -131,14 +130,14 @@ fn view(app: &App, organization: OrganizationId) -> Result<Reply, Problem> {
     Ok(Reply::ok(&json)?.at(index))
 }
 
-async fn changed(app: &App, organization: OrganizationId, answer: &Answer) -> Result<Reply, Problem> {
+async fn changed(app: &App, organization: OrganizationId, answer: &Answer<()>) -> Result<Reply, Problem> {
     answer.accepted()?;
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     Ok(view(app, organization)?.answered(answer))
 }
 
-fn command(organization: OrganizationId, change: MerchantChange) -> Command {
-    Command::ChangeMerchant(Box::new(ChangeMerchant { organization, change }))
+fn command(organization: OrganizationId, change: MerchantChange) -> ChangeMerchant {
+    ChangeMerchant { organization, change }
 }
 
 fn wrong(pointer: &str, why: impl Into<String>) -> Problem {
@@ -190,7 +189,7 @@ pub(crate) async fn save_keys(Shared(app): Shared<App>, action: Action) -> Resul
     let key = key.map(|key| key_slot.seal(&app.tokens, key)).transpose()?;
     let webhook_secret = secret.map(|secret| secret_slot.seal(&app.tokens, secret)).transpose()?;
     let command = command(organization, MerchantChange::SaveKeys { mode, reference, key, webhook_secret });
-    let answer = secret_request(&app, &action, command)?.propose(&app, organization.0).await?;
+    let answer = secret_request(&app, &action, command)?.propose(&app, Some(organization)).await?;
     changed(&app, organization, &answer).await
 }
 
@@ -204,5 +203,5 @@ pub(crate) async fn set_mode(Shared(app): Shared<App>, action: Action) -> Result
         gateway::of(&app)?;
     }
     let command = command(organization, MerchantChange::Sell(mode.map(Mode::from)));
-    changed(&app, organization, &app.propose(&action, organization.0, command).await?).await
+    changed(&app, organization, &app.propose(&action, organization, command).await?).await
 }

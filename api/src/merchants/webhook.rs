@@ -33,7 +33,7 @@ pub(crate) async fn receive(
         let change = MerchantChange::Heard { webhook_secret: account.webhook_secret.clone() };
         let command = Command::ChangeMerchant(Box::new(ChangeMerchant { organization, change }));
         let request = Request::of_node(command);
-        app.cluster.propose(organization.0, request).await?;
+        app.cluster.propose(organization, request).await?;
     }
     payments::take(&app, Some(AccountId { organization, number }), heard).await
 }

@@ -25,7 +25,7 @@ use booking::ids::{OrderId, OrganizationId, ShowtimeId};
 use booking::limits::IMPORTED_TICKETS_MAX;
 use booking::moving::Finding;
 use booking::orders::TicketPlace;
-use booking::{Command, Rejection, Reply as Done, State};
+use booking::{Rejection, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -259,16 +259,11 @@ pub(crate) async fn create(
     if command.orders.is_empty() {
         return Ok(Reply::ok(&told)?.at(app.cluster.applied()));
     }
-    let answer = app.propose(&action, organization.0, Command::ImportOrders(Box::new(command))).await?;
-    match &answer.outcome {
-        // Of a repeat, what its first did.
-        Ok(Done::Imported { orders, tickets }) => {
-            let (orders, tickets) = (*orders as usize, *tickets as usize);
-            Ok(Reply::ok(&ImportJson { orders, tickets, ..told })?.answered(&answer))
-        }
-        Ok(_) => Err(Kind::Internal.problem()),
-        Err(rejection) => Err(Problem::rejected(rejection, None).answered(&answer)),
-    }
+    let answer = app.propose(&action, organization, command).await?;
+    // A repeated request gets the totals of the first one.
+    let totals = answer.reply()?;
+    let (orders, tickets) = (totals.orders as usize, totals.tickets as usize);
+    Ok(Reply::ok(&ImportJson { orders, tickets, ..told })?.answered(&answer))
 }
 
 #[utoipa::path(get, path = "/api/v1/organizations/{organization}/imports", tag = "Holds and orders",
@@ -301,20 +296,19 @@ pub(crate) async fn send(
         let detail = "publish the events and showtimes first: buyers cannot open an order for a draft";
         return Err(Kind::Conflict.detail(detail).with("showtime", draft.to_string()));
     }
-    let send = |goes_on| Command::SendImported(SendImported { organization, goes_on });
-    let mut answer = app.propose(&action, organization.0, send(false)).await?;
+    let send = |goes_on| SendImported { organization, goes_on };
+    let mut answer = app.propose(&action, organization, send(false)).await?;
     let mut all = 0;
     // Many are gone through bit by bit.
-    while let Ok(Done::ImportedSent { sent, left }) = &answer.outcome {
-        all += *sent;
-        if *left == 0 {
+    loop {
+        let progress = answer.reply()?;
+        all += progress.sent;
+        if progress.left == 0 {
             return Ok(Reply::ok(&SentJson { sent: all })?.answered(&answer));
         }
         let request = action.request(idempotency::minted(), send(true));
-        answer = app.cluster.propose(organization.0, request).await?;
+        answer = app.cluster.propose(organization, request).await?;
     }
-    answer.accepted()?;
-    Err(Kind::Internal.problem())
 }
 
 /// A future showtime that has orders but is still a draft, or belongs to one.

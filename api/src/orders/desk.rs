@@ -1,7 +1,6 @@
 //! `PATCH /api/v1/orders/{order}`: changes to the buyer, the answers and the staff note.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::UpdateOrder;
 use booking::ids::OrderId;
 use booking::keys::Scope;
@@ -14,11 +13,10 @@ use super::view::{For, OrderJson};
 use super::{acting, changed};
 use crate::action::Action;
 use crate::app::App;
-use crate::people;
 use crate::problem::Problem;
 use crate::reading::Id;
 use crate::reply::Reply;
-use crate::{conditional, patch};
+use crate::{conditional, patch, people};
 
 /// Omitted members do not change.
 #[derive(Debug, Default, Deserialize, ToSchema)]
@@ -88,7 +86,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<OrderId>, action
         note,
         answers: given(answers),
     };
-    let answer = app.propose(&action, lane.0, Command::UpdateOrder(Box::new(update))).await?;
+    let answer = app.propose(&action, lane, update).await?;
     changed(&app, &action, &answer, For::acting(organization), |order| Reply::ok(order))
         .await
         .map_err(|problem| problem.unless_named(named))

@@ -24,11 +24,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::{CancelOrder, Pay, PlaceOrder};
 use booking::ids::{HoldId, OrderId, OrganizationId, RefundId};
 use booking::orders::Order;
 use booking::payments::OnlineState;
-use booking::{Command, State};
 use raft::Answer;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -37,16 +37,15 @@ use crate::action::Action;
 use crate::app::{App, BEHIND};
 use crate::books::shop;
 use crate::caller::Caller;
-use crate::contacts;
 use crate::holds::code;
 use crate::lists::{ListQuery, Page};
 use crate::outcome::Outcome;
-use crate::people;
 use crate::places::House;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
 use crate::reply::Reply;
 use crate::time::Time;
+use crate::{contacts, people};
 use answers::AnswerBody;
 use paying::{PaymentBody, pay};
 use search::{Found, Wanted};
@@ -120,11 +119,11 @@ pub(crate) async fn place(Shared(app): Shared<App>, action: Action) -> Result<Re
         shop::admit(&app, &action, lane, gifts).await?;
     }
     costs::check(&app, &action, &order, is_free).await?;
-    let answer = app.propose(&action, lane.0, Command::PlaceOrder(Box::new(order))).await?;
+    let answer = app.propose(&action, lane, order).await?;
     answer.accepted_or(|rejection| answers::refusal(&action, rejection))?;
-    let order = answer.order()?;
+    let order = answer.reply()?;
     if let Some(phone) = phone {
-        contacts::reach(&app, &action, order.id, lane.0, phone).await?;
+        contacts::reach(&app, &action, order.id, lane, phone).await?;
     }
     let (order, houses) = once_payable(&app, answer.index, order.clone()).await?;
     let json = view(&app, &order, &houses, For::acting(organization));
@@ -170,12 +169,12 @@ pub(crate) async fn acting(
 pub(crate) async fn changed(
     app: &App,
     action: &Action,
-    answer: &Answer,
+    answer: &Answer<Arc<Order>>,
     reader: For,
     write: impl Fn(&OrderJson) -> Result<Reply, Problem>,
 ) -> Result<Reply, Problem> {
     answer.accepted_or(|rejection| answers::refusal(action, rejection))?;
-    let order = answer.order()?;
+    let order = answer.reply()?;
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     let houses = houses(&app.cluster.state(), order).ok_or_else(|| Kind::Internal.problem())?;
     Ok(write(&view(app, order, &houses, reader))?.answered(answer))
@@ -191,7 +190,7 @@ pub(crate) async fn cancel(Shared(app): Shared<App>, Id(id): Id<OrderId>, action
     let body: CancelBody = if action.body.is_empty() { CancelBody::default() } else { action.json()? };
     let refund = app.mint(RefundId::mint);
     let cancel = CancelOrder { order: id, organization, refund, reason: body.reason };
-    let answer = app.propose(&action, lane.0, Command::CancelOrder(cancel)).await?;
+    let answer = app.propose(&action, lane, cancel).await?;
     changed(&app, &action, &answer, For::acting(organization), |order| Reply::ok(order)).await
 }
 

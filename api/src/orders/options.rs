@@ -5,7 +5,7 @@ use booking::State;
 use booking::ids::HoldId;
 use booking::keys::Scope;
 use booking::orders::Quote;
-use booking::payments::remote;
+
 use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

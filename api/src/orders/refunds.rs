@@ -1,8 +1,8 @@
 //! `POST /api/v1/orders/{order}/refunds`: refunds tickets; and a preview of the amount.
 
 use axum::extract::State as Shared;
-use booking::Command;
-use booking::command::{RefundOrder, RefundToGift};
+use booking::Added;
+use booking::command::RefundOrder;
 use booking::ids::{OrderId, OrganizationId, RefundId, TicketId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -33,7 +33,15 @@ pub(crate) struct RefundBody {
 
 fn command(app: &App, order: OrderId, organization: Option<OrganizationId>, body: RefundBody) -> RefundOrder {
     let RefundBody { tickets, keep_fees, reason, to_gift_voucher: _ } = body;
-    RefundOrder { id: app.mint(RefundId::mint), order, organization, tickets, keeps_fees: keep_fees, reason }
+    RefundOrder {
+        id: app.mint(RefundId::mint),
+        order,
+        organization,
+        tickets,
+        keeps_fees: keep_fees,
+        reason,
+        gift: Added(None),
+    }
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/refunds", tag = "Holds and orders", summary = "Refund tickets",
@@ -44,12 +52,8 @@ pub(crate) async fn create(Shared(app): Shared<App>, Id(id): Id<OrderId>, action
     let (organization, lane) = acting(&app, &action, id).await?;
     let body: RefundBody = action.json()?;
     let gift = body.to_gift_voucher.then(|| gifts::new(&app, None));
-    let refund = command(&app, id, organization, body);
-    let refund = match gift {
-        Some(gift) => Command::RefundToGift(Box::new(RefundToGift { refund, gift })),
-        None => Command::RefundOrder(Box::new(refund)),
-    };
-    let answer = app.propose(&action, lane.0, refund).await?;
+    let refund = RefundOrder { gift: Added(gift), ..command(&app, id, organization, body) };
+    let answer = app.propose(&action, lane, refund).await?;
     changed(&app, &action, &answer, For::acting(organization), |order| Reply::created(order)).await
 }
 

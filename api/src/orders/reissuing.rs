@@ -1,7 +1,6 @@
 //! `POST /api/v1/orders/{order}/reissue`: new codes for tickets that were lost.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::ReissueTickets;
 use booking::ids::{OrderId, TicketId};
 use serde::Deserialize;
@@ -30,7 +29,7 @@ pub(crate) struct ReissueBody {
 pub(crate) async fn create(Shared(app): Shared<App>, Id(order): Id<OrderId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     let ReissueBody { tickets } = action.json()?;
-    let command = Command::ReissueTickets(ReissueTickets { organization, order, tickets });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = ReissueTickets { organization, order, tickets };
+    let answer = app.propose(&action, organization, command).await?;
     changed(&app, &action, &answer, For::Staff, |order| Reply::ok(order)).await
 }

@@ -1,11 +1,11 @@
 //! `POST /api/v1/showtimes/{showtime}/reseat`: staff move tickets to other seats, or swap them.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::Reseat;
 use booking::ids::{ShowtimeId, TicketId};
 use booking::keys::Scope;
 use booking::orders::TicketPlace;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -75,14 +75,14 @@ pub(crate) async fn create(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
         let to = place(&house, nth, one)?;
         Ok((one.ticket, to))
     });
-    let command = Command::Reseat(Box::new(Reseat {
+    let command = Reseat {
         organization,
         showtime: id,
         plan: house.plan.id,
         moves: to.collect::<Result<_, Problem>>()?,
         opens_blocks: action.caller.organization_with(&[Scope::Catalogue]) == Some(organization),
-    }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, Some(&house.plan)))?;
     app.cluster.wait_applied(answer.index, crate::app::BEHIND).await?;
     let of = |state: &State, ticket| {

@@ -1,17 +1,21 @@
 //! Seating plans as staff could send them, in each form, for `tests/fuzz`: what is taken is sound, or named as unsound by
 //! the rules, and survives its export.
 
+use booking::ids::{OrganizationId, PlanId, VenueId};
 use booking::plan::Plan;
 
+use super::import::ParsedPlan;
 use super::{csv, encoding, export, generate, json};
 use crate::problem::Problem;
 
+fn assigned(plan: ParsedPlan) -> Plan {
+    plan.assign(PlanId(1), OrganizationId(1), VenueId(1))
+}
+
 /// A plan ready for the rules, read twice; nothing if it is refused.
-fn twice(read: impl Fn() -> Result<(Plan, Vec<String>), Problem>) -> Option<Plan> {
-    let (mut plan, warnings) = read().ok()?;
-    let (mut again, said) = read().ok()?;
-    plan.index();
-    again.index();
+fn twice(read: impl Fn() -> Result<(ParsedPlan, Vec<String>), Problem>) -> Option<Plan> {
+    let ((plan, warnings), (again, said)) = (read().ok()?, read().ok()?);
+    let (plan, again) = (assigned(plan), assigned(again));
     assert_eq!((&plan, &warnings), (&again, &said), "the same input makes the same plan");
     for (number, seat) in (0_u32..).zip(&plan.seats) {
         assert_eq!(plan.seat_number(&seat.id), Some(number), "a seat is found by its id");
@@ -27,9 +31,8 @@ fn comes_back(plan: &Plan) {
     }
     let text = serde_json::to_string(&export::form(plan)).unwrap_or_default();
     match json::read(&text) {
-        Ok((mut back, warnings)) => {
-            back.index();
-            assert_eq!((&back, warnings.len()), (plan, 0), "the import of an export");
+        Ok((back, warnings)) => {
+            assert_eq!((&assigned(back), warnings.len()), (plan, 0), "the import of an export");
         }
         Err(problem) => panic!("an export is refused: {problem:?}"),
     }

@@ -13,6 +13,7 @@ use super::form::{CategoryForm, PlanForm, Position, RowForm, SeatForm, ZoneForm}
 use super::import;
 use super::names::{Names, Taken};
 use super::told::{Spot, Warnings};
+use crate::plans::import::ParsedPlan;
 use crate::problem::{Kind, Problem};
 
 /// Blocks of one plan.
@@ -408,8 +409,7 @@ fn specials(block: &BlockBody, zone: &mut ZoneForm, pointer: &str) -> Result<(),
     Ok(())
 }
 
-/// Makes the plan; id, organization, venue and index are for the caller to set.
-pub fn read(hall: &HallBody) -> Result<(Plan, Vec<String>), Problem> {
+pub fn read(hall: &HallBody) -> Result<(ParsedPlan, Vec<String>), Problem> {
     if hall.sections.len() > BLOCKS_MAX || hall.areas.len() > limits::PLAN_AREAS_MAX {
         return Err(refused("", &format!("at most {BLOCKS_MAX} sections and {} areas", limits::PLAN_AREAS_MAX)));
     }
@@ -472,9 +472,8 @@ pub(crate) fn of_hall(
     venue: VenueId,
     id: PlanId,
 ) -> Result<Plan, Problem> {
-    let (mut plan, _) = read(hall)?;
-    (plan.id, plan.organization, plan.venue) = (id, organization, venue);
-    plan.index();
+    let (plan, _) = read(hall)?;
+    let plan = plan.assign(id, organization, venue);
     match plan.defect() {
         Some(defect) => Err(Kind::InvalidPlan.detail(defect.to_string()).with("pointer", "/areas")),
         None => Ok(plan),

@@ -91,12 +91,25 @@ struct Making<'a> {
 /// A zone, row or seat by its place among the others.
 type Nth<T> = (usize, T);
 
+/// A plan that has been read but belongs to nobody yet. Its ids are placeholders, so it can only become a [`Plan`] by
+/// getting real ones.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ParsedPlan(Plan);
+
+impl ParsedPlan {
+    pub fn assign(self, id: PlanId, organization: OrganizationId, venue: VenueId) -> Plan {
+        let mut plan = Plan { id, organization, venue, ..self.0 };
+        plan.index();
+        plan
+    }
+}
+
 /// A plan of a form, with what is odd about it, after the warnings that there are already.
-pub(super) fn build(form: PlanForm, find: Finder, warnings: Warnings) -> Result<(Plan, Vec<String>), Problem> {
+pub(super) fn build(form: PlanForm, find: Finder, warnings: Warnings) -> Result<(ParsedPlan, Vec<String>), Problem> {
     let (mut plan, warnings) = made(form, find, warnings).map_err(|wrong| wrong.refused(find))?;
     plan.runs = runs::find(&plan.rows, &plan.seats);
     plan.hash = Sha256::digest(geometry::write(&plan, None)?).into();
-    Ok((plan, warnings.finish()))
+    Ok((ParsedPlan(plan), warnings.finish()))
 }
 
 fn made(form: PlanForm, find: Finder, warnings: Warnings) -> Result<(Plan, Warnings), Wrong> {

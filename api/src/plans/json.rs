@@ -1,7 +1,6 @@
 //! Reads the open plan format from JSON, also if another program's response is wrapped around it. Deliberately not
 //! here: the format itself (`form`), and what is made of it (`import`).
 
-use booking::plan::Plan;
 use serde_json::{Map, Value};
 
 use super::form::{Label, PlanForm};
@@ -10,6 +9,7 @@ use super::numbers::Habit;
 use super::told::{Spot, Warnings};
 use crate::action::{explain, pointer};
 use crate::mismatch::plainly;
+use crate::plans::import::ParsedPlan;
 use crate::problem::Problem;
 
 /// How deep in other objects a plan is looked for.
@@ -77,7 +77,7 @@ fn without_fractions<'a>(labels: impl Iterator<Item = &'a mut Label>) {
 }
 
 /// Reads a plan; id, organization, venue and index are for the caller to set.
-pub fn read(text: &str) -> Result<(Plan, Vec<String>), Problem> {
+pub fn read(text: &str) -> Result<(ParsedPlan, Vec<String>), Problem> {
     let (mut form, within) = form(text)?;
     let zones = &mut form.zones;
     without_fractions(zones.iter_mut().flat_map(|z| &mut z.rows).map(|r| &mut r.row_number));

@@ -16,7 +16,7 @@ pub(crate) mod export;
 mod form;
 pub(crate) mod generate;
 pub(crate) mod geometry;
-mod import;
+pub(crate) mod import;
 pub(crate) mod json;
 pub(crate) mod labels;
 pub(crate) mod names;
@@ -32,8 +32,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::extract::State as Shared;
-use booking::Command;
-use booking::command::DeletePlan;
+use booking::command::{DeletePlan, ImportPlan};
 use booking::ids::{OrganizationId, PlanId, VenueId};
 use booking::plan::{Plan, attribute};
 use serde::{Deserialize, Serialize};
@@ -44,6 +43,7 @@ use crate::app::App;
 use crate::hex::hex;
 use crate::lists::{ListQuery, Page, Sorted, page};
 use crate::outcome::Outcome;
+use crate::plans::import::ParsedPlan;
 use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
 use crate::reply::Reply;
@@ -233,15 +233,14 @@ async fn take(
     action: &Action,
     venue: VenueId,
     preview: bool,
-    read: impl FnOnce() -> Result<(Plan, Vec<String>), Problem> + Send + 'static,
+    read: impl FnOnce() -> Result<(ParsedPlan, Vec<String>), Problem> + Send + 'static,
 ) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     app.must_have_room()?;
     let id = app.mint(PlanId::mint);
     let read = move || {
-        let (mut plan, warnings) = read()?;
-        (plan.id, plan.organization, plan.venue) = (id, organization, venue);
-        plan.index();
+        let (plan, warnings) = read()?;
+        let plan = plan.assign(id, organization, venue);
         match plan.defect() {
             Some(defect) => Err(Kind::InvalidPlan.detail(defect.to_string()).with("pointer", "")),
             None => Ok((plan, warnings)),
@@ -255,8 +254,8 @@ async fn take(
     }
     let (plan, warnings) = app.readers.read(read).await??;
     let plan = Arc::new(plan);
-    let answer = app.propose(action, organization.0, Command::ImportPlan(plan.clone())).await?;
-    let id = answer.plan()?;
+    let answer = app.propose(action, organization, ImportPlan(plan.clone())).await?;
+    let id = answer.reply()?;
     Ok(Reply::created(&view(&plan, Some(*id), Some(warnings)))?.answered(&answer))
 }
 
@@ -296,7 +295,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<PlanId>, reading: 
 pub(crate) async fn delete(Shared(app): Shared<App>, Id(id): Id<PlanId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let answer = app.propose(&action, organization.0, Command::DeletePlan(DeletePlan { organization, id })).await?;
+    let answer = app.propose(&action, organization, DeletePlan { organization, id }).await?;
     answer.accepted()?;
     Ok(Reply::none().answered(&answer))
 }

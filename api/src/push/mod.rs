@@ -8,7 +8,6 @@ pub(crate) mod encrypt;
 pub(crate) mod signer;
 
 use axum::http::Uri;
-use booking::Command;
 use booking::command::{ChangeContact, ContactChange};
 use booking::contacts::browser;
 use booking::letters::Mail;
@@ -104,8 +103,8 @@ pub(crate) async fn gone(app: &App, mail: &Mail) {
     let Some(browser) = browser(&mail.to) else { return };
     let Some(id) = app.cluster.state().subscription(mail.id).map(|(id, _)| id) else { return };
     let change = ChangeContact { id, organization: None, change: ContactChange::WithoutBrowser(browser) };
-    let request = own_request(Command::ChangeContact(Box::new(change)));
-    if let Err(error) = app.cluster.propose(0, request).await {
+    let request = own_request(change);
+    if let Err(error) = app.cluster.propose(None, request).await {
         // The next notification to it tells the same.
         tracing::debug!(%error, "cannot remove an expired notification subscription yet");
     }

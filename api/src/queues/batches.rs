@@ -5,7 +5,6 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use booking::Command;
 use booking::command::{Actor, JoinQueue, Joiner, Request};
 use booking::ids::{OrganizationId, ShowtimeId};
 use booking::limits::JOINERS_MAX;
@@ -87,10 +86,10 @@ async fn work(app: App, key: Key) {
 }
 
 async fn number(app: &App, (organization, showtime, serial): Key, people: Vec<Joiner>) -> Result<Vec<Joined>, Problem> {
-    let command = Command::JoinQueue(JoinQueue { showtime, serial, people });
+    let command = JoinQueue { showtime, serial, people };
     let request = Request { actor: Actor::Buyer, idempotency: Some(idempotency::minted()), command, origin: None };
-    let answer = app.cluster.propose(organization.0, request).await?;
-    let outcomes = answer.joined()?.to_vec();
+    let answer = app.cluster.propose(organization, request).await?;
+    let outcomes = answer.reply()?.to_vec();
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     Ok(outcomes)
 }

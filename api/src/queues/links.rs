@@ -2,7 +2,6 @@
 //! work or whose network has reached its limit.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::AskQueueLink;
 use booking::ids::ShowtimeId;
 use serde::Deserialize;
@@ -40,7 +39,7 @@ pub(super) async fn send(app: &App, action: &Action, id: ShowtimeId, body: LinkB
     app.lookups.admit(&email, action.peer())?;
     action.sends_letter(app)?;
     let ask = AskQueueLink { showtime: id, email, language: body.language.map(Into::into) };
-    let answer = app.propose(action, showtime.organization.0, Command::AskQueueLink(Box::new(ask))).await?;
+    let answer = app.propose(action, showtime.organization, ask).await?;
     answer.accepted()?;
     Ok(Reply::accepted().answered(&answer))
 }

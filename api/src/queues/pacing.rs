@@ -4,7 +4,6 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
-use booking::Command;
 use booking::command::MoveQueue;
 use booking::ids::ShowtimeId;
 use futures_util::future::join_all;
@@ -34,8 +33,8 @@ pub(crate) async fn keep(app: &App) -> Infallible {
         };
         let began = Instant::now();
         let moved = join_all(due.into_iter().map(|showtime| {
-            let command = Command::MoveQueue(MoveQueue { showtime, health, seed: rand::random() });
-            app.cluster.propose(0, own_request(command))
+            let command = MoveQueue { showtime, health, seed: rand::random() };
+            app.cluster.propose(None, own_request(command))
         }));
         // What failed is still due in a second.
         let all_moved = moved.await.iter().all(Result::is_ok);

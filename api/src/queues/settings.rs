@@ -1,10 +1,10 @@
 //! `/api/v1/showtimes/{showtime}/queue/settings`: staff set up a queue, watch it and steer it.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::SetQueue;
 use booking::ids::ShowtimeId;
 use booking::queues::{Line, Proof, Settings};
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -150,7 +150,7 @@ pub(crate) async fn write(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, acti
     let organization = action.caller.authorized()?.organization;
     let settings = action.json::<SettingsJson>()?.read();
     let set = SetQueue { organization, showtime: id, settings, seed: rand::random() };
-    let answer = app.propose(&action, organization.0, Command::SetQueue(Box::new(set))).await?;
+    let answer = app.propose(&action, organization, set).await?;
     answer.accepted()?;
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     Ok(Reply::ok(&control(&app, &app.cluster.state(), id))?.answered(&answer))

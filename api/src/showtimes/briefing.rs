@@ -1,7 +1,6 @@
 //! `/api/v1/showtimes/{showtime}/briefing`: what the people at the doors need to know that day.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::SetBriefing;
 use booking::ids::ShowtimeId;
 use serde::{Deserialize, Serialize};
@@ -31,7 +30,7 @@ pub(crate) async fn read(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, readi
     reading.fresh(&app, Consistency::Local).await?;
     let state = app.cluster.state();
     staff.must_work_for(state.showtime(id).ok_or_else(|| Kind::NotFound.problem())?.organization)?;
-    let text = state.briefing(id).map(|briefing| briefing.text.clone()).unwrap_or_default();
+    let text = state.briefing(id).unwrap_or_default().into();
     Ok(Reply::ok(&BriefingJson { text })?.at(state.index()).hashed())
 }
 
@@ -42,7 +41,7 @@ pub(crate) async fn write(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, acti
     let organization = action.caller.authorized()?.organization;
     let text: Box<str> = action.json::<BriefingJson>()?.text.trim().into();
     let set = SetBriefing { organization, showtime: id, text: text.clone() };
-    let answer = app.propose(&action, organization.0, Command::SetBriefing(set)).await?;
+    let answer = app.propose(&action, organization, set).await?;
     answer.accepted()?;
     Ok(Reply::ok(&BriefingJson { text })?.answered(&answer))
 }

@@ -5,13 +5,13 @@
 use std::sync::Arc;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::catalogue::moving::Moving;
 use booking::catalogue::{Showtime, ShowtimeDetails};
 use booking::command::UpdateShowtime;
 use booking::ids::{PlanId, ShowtimeId};
 use booking::inventory::{Inventory, PlaceState};
 use booking::plan::Plan;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -182,10 +182,10 @@ pub(crate) async fn change(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
     }
     let named = conditional::expected(action.headers())?;
     let expected = named.unwrap_or(showtime.version);
-    let command = Command::UpdateShowtime(Box::new(UpdateShowtime { organization, id, expected, details }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = UpdateShowtime { organization, id, expected, details };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted_or(|rejection| Problem::rejected(rejection, plan.as_deref()).unless_named(named))?;
-    let showtime = answer.showtime()?;
+    let showtime = answer.reply()?;
     let now_ms = app.now_ms();
     let told = app.after(answer.index, |state| Some(view(state, showtime, true, now_ms))).await?;
     let told = ShowtimeJson { warnings, ..told };

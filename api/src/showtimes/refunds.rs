@@ -1,10 +1,10 @@
 //! `/api/v1/showtimes/{showtime}/refunds`: refunds all tickets of a cancelled showtime, and shows the progress.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::RefundShowtime;
 use booking::ids::ShowtimeId;
 use booking::refunds::RefundState;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -93,9 +93,9 @@ pub(crate) async fn create(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
     let organization = action.caller.authorized()?.organization;
     let body: RefundsBody = action.json()?;
     let (showtime, keeps_fees, reason) = (id, body.keep_fees, body.reason);
-    let command = Command::RefundShowtime(RefundShowtime { organization, showtime, keeps_fees, reason });
-    let answer = app.propose(&action, organization.0, command).await?;
-    answer.showtime()?;
+    let command = RefundShowtime { organization, showtime, keeps_fees, reason };
+    let answer = app.propose(&action, organization, command).await?;
+    answer.reply()?;
     let view = app.after(answer.index, |s| view(s, id)).await?;
     Ok(Reply::created(&view)?.answered(&answer))
 }

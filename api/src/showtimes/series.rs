@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use axum::extract::State as Shared;
 use booking::command::{CreateShowtimes, ShowtimeTimes};
 use booking::ids::{EventId, ShowtimeId};
-use booking::{Command, limits};
+use booking::limits;
 use jiff::civil::{Date, DateTime, Time as WallTime, Weekday};
 use jiff::tz::{AmbiguousOffset, TimeZone};
 use serde::{Deserialize, Serialize};
@@ -319,7 +319,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, Id(event): Id<EventId>, act
     }
     let command =
         CreateShowtimes { organization, event, details: details.clone(), times: times.clone(), plan: stage.made };
-    let answer = app.propose(&action, organization.0, Command::CreateShowtimes(Box::new(command))).await?;
-    let ids = answer.showtimes()?;
+    let answer = app.propose(&action, organization, command).await?;
+    let ids = answer.reply()?;
     Ok(Reply::created(&told(Some(ids)))?.answered(&answer))
 }

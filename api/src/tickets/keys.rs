@@ -4,7 +4,6 @@
 use axum::extract::State as Shared;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use booking::Command;
 use booking::command::RotateTicketKey;
 use booking::ids::OrganizationId;
 use serde::Serialize;
@@ -77,8 +76,8 @@ pub(crate) async fn create(
     action: Action,
 ) -> Result<Reply, Problem> {
     action.caller.authorized()?.must_work_for(id)?;
-    let command = Command::RotateTicketKey(RotateTicketKey { organization: id });
-    let answer = app.propose(&action, id.0, command).await?;
+    let command = RotateTicketKey { organization: id };
+    let answer = app.propose(&action, id, command).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer));
     }

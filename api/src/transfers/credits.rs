@@ -1,13 +1,14 @@
 //! `/api/v1/bank-credits`: money that arrived in the bank account, and what staff decide about it.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::bank::credits::{Credit, Status};
 use booking::command::{DecideCredit, Decision, RecordCredit};
 use booking::ids::{CreditId, OrderId};
 use booking::orders::OrderState;
-use booking::{Command, State};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 use utoipa::ToSchema;
 
 use crate::action::Action;
@@ -116,8 +117,8 @@ pub(crate) async fn list(Shared(app): Shared<App>, reading: Reading) -> Result<R
 }
 
 /// The credit that a command answers with, once this node has its orders as they then are.
-async fn changed(app: &App, answer: &Answer) -> Result<CreditJson, Problem> {
-    let credit = answer.credit()?;
+async fn changed(app: &App, answer: &Answer<Arc<Credit>>) -> Result<CreditJson, Problem> {
+    let credit = answer.reply()?;
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     Ok(view(&app.cluster.state(), credit))
 }
@@ -138,7 +139,7 @@ pub(crate) async fn create(Shared(app): Shared<App>, action: Action) -> Result<R
     let organization = action.caller.authorized()?.organization;
     let BankCreditBody { order, amount } = action.json()?;
     let record = RecordCredit { id: app.mint(CreditId::mint), organization, order, amount };
-    let answer = app.propose(&action, organization.0, Command::RecordCredit(Box::new(record))).await?;
+    let answer = app.propose(&action, organization, record).await?;
     Ok(Reply::created(&changed(&app, &answer).await?)?.answered(&answer))
 }
 
@@ -171,7 +172,7 @@ pub(crate) async fn decide(
         (None, None, Some(true)) => Decision::Returned,
         _ => return Err(Problem::malformed("body", "", "expected exactly one of order, ignore and returned")),
     };
-    let command = Command::DecideCredit(Box::new(DecideCredit { organization, credit, decision }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = DecideCredit { organization, credit, decision };
+    let answer = app.propose(&action, organization, command).await?;
     Ok(Reply::ok(&changed(&app, &answer).await?)?.answered(&answer))
 }

@@ -5,11 +5,11 @@ pub(crate) mod credits;
 pub(crate) mod statements;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::bank::BankAccount;
 use booking::command::SetBankAccount;
 use booking::money::{Currency, Money};
 use booking::orders::Order;
-use booking::{Command, State};
 use search::names::tidy;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -85,8 +85,8 @@ pub(crate) async fn set(Shared(app): Shared<App>, action: Action) -> Result<Repl
     let organization = action.caller.authorized()?.organization;
     let account = action.json::<AccountJson>()?.account()?;
     let shown = AccountJson::of(Some(&account));
-    let command = Command::SetBankAccount(Box::new(SetBankAccount { organization, account }));
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = SetBankAccount { organization, account };
+    let answer = app.propose(&action, organization, command).await?;
     answer.accepted()?;
     Ok(Reply::ok(&shown)?.answered(&answer))
 }

@@ -2,7 +2,6 @@
 //! import that breaks off is finished by sending the file again.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::bank::credits::Payer;
 use booking::command::{Booked, ImportCredits};
 use booking::ids::{CreditId, OrganizationId};
@@ -118,9 +117,9 @@ pub(crate) async fn import(
         if new.is_empty() {
             continue;
         }
-        let command = Command::ImportCredits(ImportCredits { organization, credits: new });
-        let answer = app.cluster.propose(organization.0, action.request(idempotency::minted(), command)).await?;
-        let tally = answer.credits()?;
+        let command = ImportCredits { organization, credits: new };
+        let answer = app.cluster.propose(organization, action.request(idempotency::minted(), command)).await?;
+        let tally = answer.reply()?;
         told.known += tally.known;
         told.paid += tally.paid;
         told.short += tally.short;

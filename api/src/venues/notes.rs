@@ -2,10 +2,10 @@
 //! e-mails.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::catalogue::notes::VenueNotes;
 use booking::command::SetVenueNotes;
 use booking::ids::VenueId;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -65,7 +65,7 @@ pub(crate) async fn write(Shared(app): Shared<App>, Id(venue): Id<VenueId>, acti
     let notes = action.json::<NotesJson>()?.read();
     let VenueNotes { entrance, travel, access } = notes.clone();
     let set = SetVenueNotes { organization, venue, notes };
-    let answer = app.propose(&action, organization.0, Command::SetVenueNotes(Box::new(set))).await?;
+    let answer = app.propose(&action, organization, set).await?;
     answer.accepted()?;
     Ok(Reply::ok(&NotesJson { entrance, travel, access })?.answered(&answer))
 }

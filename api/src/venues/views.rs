@@ -1,10 +1,10 @@
 //! `/api/v1/venues/{venue}/views`: the view from each section of a venue, for buyers who choose seats.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::catalogue::views::View;
 use booking::command::SetVenueViews;
 use booking::ids::VenueId;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -63,7 +63,7 @@ pub(crate) async fn write(Shared(app): Shared<App>, Id(venue): Id<VenueId>, acti
     let view = |view: ViewJson| View { section: view.section.trim().into(), image: view.picture.shown() };
     let views: Vec<View> = action.json::<ViewsJson>()?.views.into_iter().map(view).collect();
     let set = SetVenueViews { organization, venue, views: views.clone() };
-    let answer = app.propose(&action, organization.0, Command::SetVenueViews(Box::new(set))).await?;
+    let answer = app.propose(&action, organization, set).await?;
     answer.accepted()?;
     Ok(Reply::ok(&ViewsJson::of(&app.cluster.state(), &views))?.answered(&answer))
 }

@@ -2,11 +2,11 @@
 //! of them sees about it on their entry.
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::catalogue::Showtime;
 use booking::command::InviteWaiting;
 use booking::ids::{EntryId, ShowtimeId};
 use booking::inventory::PlaceState;
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -143,7 +143,7 @@ pub(crate) async fn invite(
     let organization = action.caller.authorized()?.organization;
     let InviteBody { showtime: to, until } = action.json()?;
     let invite = InviteWaiting { organization, from, to, until_ms: until.0 };
-    let answer = app.propose(&action, organization.0, Command::InviteWaiting(invite)).await?;
+    let answer = app.propose(&action, organization, invite).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer));
     }

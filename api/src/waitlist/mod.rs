@@ -3,15 +3,16 @@
 //! which is a hold like any other (`holds`).
 
 use axum::extract::State as Shared;
-use booking::command::{ChangeEntry, JoinWaitlist, LeaveWaitlist};
+use booking::State;
+use booking::command::{ChangeEntry, ConfirmEntry, JoinWaitlist, LeaveWaitlist};
 use booking::contacts::ContactId;
 use booking::ids::{EntryId, EventId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use booking::inventory::PlaceState;
 use booking::keys::Scope;
 use booking::waitlist::{Entry, EntryState, Wishes};
-use booking::{Command, Reply as Done, State};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 use utoipa::ToSchema;
 
 use crate::action::Action;
@@ -248,8 +249,8 @@ pub(crate) fn view(app: &App, state: &State, entry: &Entry, for_staff: bool) -> 
 }
 
 /// Answers what a command made of an entry.
-async fn answered(app: &App, answer: &Answer, id: EntryId, for_staff: bool) -> Result<EntryJson, Problem> {
-    answer.entry()?;
+async fn answered(app: &App, answer: &Answer<Arc<Entry>>, id: EntryId, for_staff: bool) -> Result<EntryJson, Problem> {
+    answer.reply()?;
     app.after(answer.index, |state| state.entry(id).map(|entry| view(app, state, entry, for_staff))).await
 }
 
@@ -278,15 +279,15 @@ pub(crate) async fn join(
     }
     let id = app.mint(EntryId::mint);
     let join = JoinWaitlist { id, showtime, buyer, wishes, confirmed: is_staff || is_theirs };
-    let answer = app.propose(&action, organization.0, Command::JoinWaitlist(Box::new(join))).await?;
+    let answer = app.propose(&action, organization, join).await?;
     let made = match &answer.outcome {
         // A repeat is told of the entry that the first request made.
-        Ok(Done::Entry(entry)) if entry.id == id || answer.replayed => entry.id,
-        Ok(Done::Entry(_)) => {
+        Ok(entry) if entry.id == id || answer.replayed => entry.id,
+        Ok(_) => {
             let detail = "this address is already on the waitlist: we have sent the link to its entry again";
             return Err(Kind::AlreadyWaiting.detail(detail).answered(&answer));
         }
-        _ => id,
+        Err(_) => id,
     };
     let entry = answered(&app, &answer, made, is_staff).await?;
     let entry = EntryJson { token: Some(app.tokens.entry(made, false)), ..entry };
@@ -310,10 +311,10 @@ pub(crate) async fn find(
     app: &App,
     id: EntryId,
     of: Option<OrganizationId>,
-) -> Result<(std::sync::Arc<Entry>, u128), Problem> {
+) -> Result<(Arc<Entry>, OrganizationId), Problem> {
     let mine = |state: &State| state.entry(id).filter(|entry| of.is_none_or(|of| of == entry.organization)).cloned();
     let entry = app.must_find(mine).await?;
-    let lane = entry.organization.0;
+    let lane = entry.organization;
     Ok((entry, lane))
 }
 
@@ -339,7 +340,7 @@ pub(crate) async fn confirm(Shared(app): Shared<App>, Id(id): Id<EntryId>, actio
     }
     action.no_body()?;
     let (_, lane) = find(&app, id, staff_of).await?;
-    let answer = app.propose(&action, lane, Command::ConfirmEntry(id)).await?;
+    let answer = app.propose(&action, lane, ConfirmEntry(id)).await?;
     Ok(Reply::ok(&answered(&app, &answer, id, staff_of.is_some()).await?)?.answered(&answer))
 }
 
@@ -353,7 +354,7 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<EntryId>, action
     let body: WishesJson = patch::merge(&action, &WishesJson::of(&entry.wishes))?;
     let house = app.must_find(|state| House::of(state, entry.showtime)).await?;
     let change = ChangeEntry { id, wishes: body.read(&house)? };
-    let answer = app.propose(&action, lane, Command::ChangeEntry(Box::new(change))).await?;
+    let answer = app.propose(&action, lane, change).await?;
     Ok(Reply::ok(&answered(&app, &answer, id, staff_of.is_some()).await?)?.answered(&answer))
 }
 
@@ -364,7 +365,7 @@ pub(crate) async fn leave(Shared(app): Shared<App>, Id(id): Id<EntryId>, action:
     let organization = actor(&action.caller, id, Scope::Sell)?;
     action.no_body()?;
     let (_, lane) = find(&app, id, organization).await?;
-    let answer = app.propose(&action, lane, Command::LeaveWaitlist(LeaveWaitlist { id, organization })).await?;
+    let answer = app.propose(&action, lane, LeaveWaitlist { id, organization }).await?;
     Ok(Reply::ok(&answered(&app, &answer, id, organization.is_some()).await?)?.answered(&answer))
 }
 

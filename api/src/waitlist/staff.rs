@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::{OfferSeats, SetWaitlist};
 use booking::ids::{EntryId, ShowtimeId};
 use booking::waitlist::{Entry, EntryState, WaitlistSettings};
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -147,8 +147,8 @@ pub(crate) async fn update(Shared(app): Shared<App>, Id(id): Id<ShowtimeId>, act
     });
     let body: SettingsJson = patch::merge(&action, &SettingsJson::of(&now.await?))?;
     let set = SetWaitlist { organization, showtime: id, settings: body.read() };
-    let answer = app.propose(&action, organization.0, Command::SetWaitlist(set)).await?;
-    answer.waitlist()?;
+    let answer = app.propose(&action, organization, set).await?;
+    answer.reply()?;
     Ok(Reply::ok(&app.after(answer.index, |state| waitlist(state, id)).await?)?.answered(&answer))
 }
 
@@ -222,7 +222,7 @@ pub(crate) async fn export(
 pub(crate) async fn offer(Shared(app): Shared<App>, Id(entry): Id<EntryId>, action: Action) -> Result<Reply, Problem> {
     let organization = action.caller.authorized()?.organization;
     action.no_body()?;
-    let command = Command::OfferSeats(OfferSeats { organization, entry });
-    let answer = app.propose(&action, organization.0, command).await?;
+    let command = OfferSeats { organization, entry };
+    let answer = app.propose(&action, organization, command).await?;
     Ok(Reply::ok(&answered(&app, &answer, entry, true).await?)?.answered(&answer))
 }

@@ -15,10 +15,10 @@ pub(crate) mod google;
 pub(crate) mod settings;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::{ChangePass, PassChange};
 use booking::ids::{OrganizationId, TicketId};
 use booking::wallets::{PassId, Platform, Serial, WalletId};
-use booking::{Command, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -81,8 +81,8 @@ fn read_serial(text: &str) -> Option<Serial> {
 }
 
 async fn change_pass(app: &App, organization: OrganizationId, id: PassId, change: PassChange) -> Result<(), Problem> {
-    let command = Command::ChangePass(Box::new(ChangePass { id, change }));
-    let answer = app.cluster.propose(organization.0, own_request(command)).await?;
+    let command = ChangePass { id, change };
+    let answer = app.cluster.propose(organization, own_request(command)).await?;
     answer.accepted()?;
     Ok(())
 }

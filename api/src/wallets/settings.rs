@@ -1,7 +1,6 @@
 //! `/api/v1/wallets`: Apple Wallet and Google Wallet as an owner sets them up. Keys go in and never come out.
 
 use axum::extract::State as Shared;
-use booking::Command;
 use booking::command::{ChangeWallet, WalletChange};
 use booking::ids::OrganizationId;
 use booking::wallets::{Platform, WalletId};
@@ -98,8 +97,8 @@ fn wallet_of(action: &Action, platform: Platform) -> Result<WalletId, Problem> {
 }
 
 async fn change(app: &App, action: &Action, id: WalletId, change: WalletChange) -> Result<Reply, Problem> {
-    let command = Command::ChangeWallet(Box::new(ChangeWallet { id, change }));
-    let answer = secret_request(app, action, command)?.propose(app, id.organization.0).await?;
+    let command = ChangeWallet { id, change };
+    let answer = secret_request(app, action, command)?.propose(app, Some(id.organization)).await?;
     answer.accepted()?;
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     Ok(view(app, id.organization)?.answered(&answer))

@@ -8,12 +8,12 @@ pub(crate) mod target;
 use std::sync::Arc;
 
 use axum::extract::State as Shared;
+use booking::State;
 use booking::command::{ChangeWebhook, WebhookChange};
 use booking::ids::{OrganizationId, WebhookId};
 use booking::keys::Scope;
 use booking::webhooks::deliveries::DeliveryState;
 use booking::webhooks::{Off, Settings, Webhook};
-use booking::{Command, State};
 use raft::Answer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -25,7 +25,7 @@ use crate::changes::check_pattern;
 use crate::lists::{ListQuery, Page, page};
 use crate::outcome::Outcome;
 use crate::patch;
-use crate::problem::Problem;
+use crate::problem::{Kind, Problem};
 use crate::reading::{Consistency, Id, Reading, fresh};
 use crate::reply::Reply;
 use crate::time::Time;
@@ -136,17 +136,23 @@ async fn find(app: &App, organization: OrganizationId, id: WebhookId) -> Result<
     app.must_find(|state| state.webhook(id).filter(|webhook| webhook.organization == organization).cloned()).await
 }
 
-async fn change(app: &App, action: &Action, id: WebhookId, change: WebhookChange) -> Result<Answer, Problem> {
+async fn change(
+    app: &App,
+    action: &Action,
+    id: WebhookId,
+    change: WebhookChange,
+) -> Result<Answer<Option<Arc<Webhook>>>, Problem> {
     let organization = organization(&action.caller)?;
-    let command = Command::ChangeWebhook(Box::new(ChangeWebhook { organization, id, change }));
-    let answer = app.propose(action, organization.0, command).await?;
+    let command = ChangeWebhook { organization, id, change };
+    let answer = app.propose(action, organization, command).await?;
     answer.accepted()?;
     Ok(answer)
 }
 
 /// The webhook as a command left it.
-async fn changed(app: &App, answer: &Answer, with_secret: bool) -> Result<WebhookJson, Problem> {
-    let webhook = answer.webhook()?;
+async fn changed(app: &App, answer: &Answer<Option<Arc<Webhook>>>, with_secret: bool) -> Result<WebhookJson, Problem> {
+    // Only deleting a webhook returns none.
+    let webhook = answer.reply()?.as_ref().ok_or_else(|| Kind::Internal.problem())?;
     app.cluster.wait_applied(answer.index, BEHIND).await?;
     let secret = with_secret.then(|| secrets::open(app, webhook).into_iter().next()).flatten();
     Ok(WebhookJson { secret, ..view(&app.cluster.state(), webhook) })

@@ -5,7 +5,7 @@ use std::net::{Ipv4Addr, Ipv6Addr};
 use axum::extract::State as Shared;
 use booking::command::SetSites;
 use booking::ids::OrganizationId;
-use booking::{Command, limits};
+use booking::limits;
 use idna::uts46::{AsciiDenyList, DnsLength, Hyphens, Uts46};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -97,7 +97,7 @@ pub(crate) async fn replace(
     action.caller.authorized()?.must_work_for(id)?;
     let origins = action.json::<SitesJson>()?.normalised()?;
     let command = SetSites { organization: id, origins: origins.clone().into() };
-    let answer = app.propose(&action, id.0, Command::SetSites(command)).await?;
+    let answer = app.propose(&action, id, command).await?;
     if let Err(rejection) = &answer.outcome {
         return Err(Problem::rejected(rejection, None).answered(&answer));
     }

@@ -68,7 +68,7 @@ async fn a_time_zone_is_a_places_unless_it_is_there_already() {
     let details = booking::catalogue::VenueDetails { zone: "Factory".into(), ..stored.details.clone() };
     let update = UpdateVenue { organization: stored.organization, id, expected: stored.version, details };
     let request = Request::of_node(Command::UpdateVenue(update));
-    node.cluster.propose(stored.organization.0, request).await.unwrap().outcome.unwrap();
+    node.cluster.propose(stored.organization, request).await.unwrap().outcome.unwrap();
     node.staff("PATCH", &venue, &json!({"city": "Ulm"})).await.expect(200);
     let mut another = crate::support::showtime(&house.plan);
     another["zone"] = Value::Null;

@@ -44,7 +44,7 @@ async fn as_released(node: &Node) -> raft::Answer {
     let organization = CreateOrganization { id: OrganizationId::mint(node.cluster.now_ms(), 1), name: "Annexe".into() };
     let command = Command::CreateOrganization(organization);
     let request = booking::Request { actor: Actor::Key(caller), idempotency: Some(mark), command, origin: None };
-    node.cluster.propose(0, request).await.unwrap()
+    node.cluster.propose(None, request).await.unwrap()
 }
 
 #[tokio::test]

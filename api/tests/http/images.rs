@@ -199,7 +199,7 @@ async fn the_colours_of_older_pictures_are_found_in_the_background() {
     let older =
         AddImage { id: ImageId(7), organization: same.organization, files: same.files.clone(), color: same.color };
     let request = Asked::of_node(Command::AddImage(older));
-    node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
+    node.cluster.propose(None, request).await.unwrap().outcome.unwrap();
     let path = format!("/api/v1/images/{}", ImageId(7));
     assert_eq!(node.staff("GET", &path, &Value::Null).await.expect(200).get("colors"), None);
     let _serving = node.serve().await;

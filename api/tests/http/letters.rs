@@ -27,7 +27,7 @@ fn newest(node: &Node) -> Arc<Mail> {
 /// What the leader says once the mail server took it.
 async fn sent(node: &Node, id: MailId) {
     let command = Command::ReportLetter(ReportLetter { id, failed: None });
-    node.cluster.propose(0, Request::of_node(command)).await.unwrap();
+    node.cluster.propose(None, Request::of_node(command)).await.unwrap();
 }
 
 /// The token behind the link of a letter.

@@ -29,7 +29,7 @@ pub(crate) async fn sell(node: &Node, house: &House, places: &[&str], name: &str
 pub(crate) async fn tick(node: &Node) {
     loop {
         let request = Request::of_node(Command::Tick);
-        node.cluster.propose(0, request).await.unwrap();
+        node.cluster.propose(None, request).await.unwrap();
         let state = node.cluster.state();
         if state.next_due_ms().is_none_or(|due_ms| due_ms > state.now_ms()) {
             return;

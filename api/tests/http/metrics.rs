@@ -33,7 +33,7 @@ async fn shows(node: &Node, lines: &[&str]) {
 
 async fn report(node: &Node, command: Command) {
     let request = Request::of_node(command);
-    node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
+    node.cluster.propose(None, request).await.unwrap().outcome.unwrap();
 }
 
 #[tokio::test]

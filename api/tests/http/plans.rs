@@ -135,7 +135,7 @@ async fn two_places_with_one_label_are_refused_and_plans_that_have_them_say_so()
     let read = format!("/api/v1/plans/{}", old.id);
     let command = Command::ImportPlan(Arc::new(old));
     let request = Request::of_node(command);
-    node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
+    node.cluster.propose(None, request).await.unwrap().outcome.unwrap();
     let told = node.staff("GET", &read, &Value::Null).await.expect(200);
     assert_eq!(told["warnings"], json!(["two seats are called Hall 2-2: 2-2 and 2-3"]));
     let showtime =

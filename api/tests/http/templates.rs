@@ -119,7 +119,7 @@ async fn words_that_do_not_work_are_replaced_and_marked() {
     ];
     for command in commands {
         let request = Request::of_node(command);
-        node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
+        node.cluster.propose(None, request).await.unwrap().outcome.unwrap();
     }
     sell(&node, &house, "1-1", "Ada").await;
     let written = node.api.letter(&newest(&node)).unwrap();

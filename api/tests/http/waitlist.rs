@@ -175,7 +175,7 @@ async fn an_offer_made_at_night_lasts_from_the_morning_on() {
     let Letter::Waitlist(entry, _) = mail.letter else { panic!("{mail:?}") };
     let command = Command::DelayOffer(DelayOffer { entry, told_at_ms: held_until });
     let request = Request::of_node(command);
-    node.cluster.propose(0, request).await.unwrap().outcome.unwrap();
+    node.cluster.propose(None, request).await.unwrap().outcome.unwrap();
     assert_eq!(offer().await["offer"]["expires_at"], "2026-12-22T09:00:00.000Z");
     clock.pass(9 * 3_600_000);
     assert_eq!(api::held_until(&node.cluster.state(), &mail, node.cluster.now_ms()), None);

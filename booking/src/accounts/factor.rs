@@ -4,7 +4,6 @@
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::{Signed, sessions, users};
-use crate::change::Reply;
 use crate::command::{RemoveSecondFactor, SetSecondFactor};
 use crate::ids::UserId;
 use crate::letters::{self, Letter};
@@ -60,7 +59,7 @@ impl SecondFactor {
 }
 
 /// Counts a try before the code is compared, so that there are no more tries than this, through however many nodes.
-pub(crate) fn count_try(state: &mut State, cx: &mut Context, id: UserId) -> Result<Reply, Rejection> {
+pub(crate) fn count_try(state: &mut State, cx: &mut Context, id: UserId) -> Result<(), Rejection> {
     let user = state.accounts.users.get(&id).ok_or(Rejection::NotFound(Thing::User))?;
     let factor = user.second_factor.as_deref().ok_or(Rejection::NotFound(Thing::User))?;
     let free_at_ms = factor.tries_free_at_ms.max(cx.now_ms) + limits::CODE_PAUSE_MS;
@@ -69,7 +68,7 @@ pub(crate) fn count_try(state: &mut State, cx: &mut Context, id: UserId) -> Resu
         return Err(Rejection::TooManyTries { until_ms: cx.now_ms + too_many_ms });
     }
     change(state, cx, id, |factor| factor.tries_free_at_ms = free_at_ms);
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Checks what a user with a second factor proves, who has one; the rule that asks takes it with [`take`].
@@ -98,7 +97,7 @@ fn change(state: &mut State, cx: &mut Context, id: UserId, change: impl FnOnce(&
 }
 
 /// Sets one up; whoever is signed in elsewhere must sign in with it.
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSecondFactor) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSecondFactor) -> Result<UserId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.second_factor.is_some() {
         return Err(Conflict::SecondFactorExists.into());
@@ -107,11 +106,11 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSecondFactor) -> R
     let factor = SecondFactor { seed, set_at_ms: cx.now_ms, step, recovered: 0, tries_free_at_ms: 0 };
     users::change(state, cx, c.user, |user| user.second_factor = Some(Box::new(factor)));
     sessions::end_all(state, cx, c.user, Some(c.session));
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }
 
 /// Turns it off: by a proof of it, or without one by whoever runs the cluster.
-pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemoveSecondFactor) -> Result<Reply, Rejection> {
+pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemoveSecondFactor) -> Result<UserId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.second_factor.is_none() {
         return Err(Conflict::NoSecondFactor.into());
@@ -122,5 +121,5 @@ pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemoveSecondFactor
     let email = user.email.clone();
     users::change(state, cx, c.user, |user| user.second_factor = None);
     letters::write(state, cx, &email, Letter::SecondFactorRemoved);
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }

@@ -4,19 +4,18 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use crate::accounts::{Link, Purpose, Role, User, check_email, members, sessions, users};
-use crate::change::Reply;
 use crate::command::{AskLink, FollowLink, Invite, RevokeInvitation};
 use crate::ids::{LinkId, OrganizationId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
+use crate::reply::LinkOutcome;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::text;
+use crate::{limits, text};
 
 /// Sends a link. The answer is the same whether there is an account, and whether too many links are on their way already.
-pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskLink) -> Result<Reply, Rejection> {
+pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskLink) -> Result<LinkId, Rejection> {
     check_email("email", &c.email)?;
     if let Some(user) = c.of {
         state.accounts.users.get(&user).ok_or(Rejection::NotFound(Thing::User))?;
@@ -27,10 +26,10 @@ pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskLink) -> Result<Re
     if on_their_way.count() < limits::LINKS_PER_ADDRESS_MAX {
         send(state, cx, (c.id, &c.email), purpose, limits::LINK_MS)?;
     }
-    Ok(Reply::Link(c.id))
+    Ok(c.id)
 }
 
-pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<Reply, Rejection> {
+pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<LinkId, Rejection> {
     state.organization(c.organization).ok_or(Rejection::NotFound(Thing::Organization))?;
     check_email("email", &c.email)?;
     if state.user_by_address(&c.email).is_some_and(|user| user.role(c.organization).is_some()) {
@@ -43,7 +42,7 @@ pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<
         return Err(text::too_many("members and invitations", limits::MEMBERS_MAX));
     }
     send(state, cx, (c.id, &c.email), Purpose::Invitation(c.organization, c.role), limits::INVITATION_MS)?;
-    Ok(Reply::Link(c.id))
+    Ok(c.id)
 }
 
 fn send(
@@ -63,21 +62,20 @@ fn send(
     Ok(())
 }
 
-pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeInvitation) -> Result<Reply, Rejection> {
+pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeInvitation) -> Result<(), Rejection> {
     if !state.accounts.links.index().invitations.contains(&(c.organization, c.id)) {
         return Err(Rejection::NotFound(Thing::Link));
     }
     take_out(state, cx, c.id);
-    Ok(Reply::Done)
+    Ok(())
 }
 
 pub(crate) fn take_out(state: &mut State, cx: &mut Context, id: LinkId) {
     state.accounts.links.remove(&mut cx.journal, id);
 }
 
-/// Does what the link is for, and ends all links of its kind to the address. The reply is the user; the link, if it must be
-/// followed again for the rest.
-pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Result<Reply, Rejection> {
+/// Does what the link is for, and ends all links of its kind to the address.
+pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Result<LinkOutcome, Rejection> {
     let link = state.accounts.links.get(&c.link).filter(|link| link.ends_at_ms > cx.now_ms).cloned();
     let link = link.ok_or(Rejection::NotFound(Thing::Link))?;
     let known = state.user_by_address(&link.email).cloned();
@@ -105,10 +103,10 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Res
             return Err(Conflict::AddressTaken.into());
         }
         (Purpose::Address(user), _) if users::change_address(state, cx, user, &link.email)? => user,
-        (Purpose::Address(_), _) => return Ok(Reply::Link(link.id)),
+        (Purpose::Address(_), _) => return Ok(LinkOutcome::Unfinished(link.id)),
     };
     end_like(state, cx, &link);
-    Ok(Reply::User(user))
+    Ok(LinkOutcome::Followed(user))
 }
 
 /// Whoever followed a link needs none of those that were sent for the same end.

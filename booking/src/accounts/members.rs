@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use crate::accounts::{OPERATOR, Role, User, users};
-use crate::change::Reply;
 use crate::command::{Actor, SetOperator, SetRole, TransferOwnership};
 use crate::ids::{OrganizationId, UserId};
 use crate::keys::Scope;
@@ -11,7 +10,7 @@ use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 
-pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Result<Reply, Rejection> {
+pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Result<UserId, Rejection> {
     let user = state.accounts.users.get(&c.user).filter(|user| user.role(c.organization).is_some());
     let user = user.ok_or(Rejection::NotFound(Thing::User))?;
     if c.role != Some(Role::Owner) && user.is_last_owner(state, c.organization) {
@@ -22,11 +21,11 @@ pub(crate) fn set_role(state: &mut State, cx: &mut Context, c: &SetRole) -> Resu
         user.roles.extend(c.role.map(|role| (c.organization, role)));
         user.roles.sort_unstable();
     });
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }
 
 /// Makes a member owner, and the owner staff: an organization is without an owner, or with one too many, at no time.
-pub(crate) fn transfer(state: &mut State, cx: &mut Context, c: &TransferOwnership) -> Result<Reply, Rejection> {
+pub(crate) fn transfer(state: &mut State, cx: &mut Context, c: &TransferOwnership) -> Result<UserId, Rejection> {
     let role = |id| state.accounts.users.get(&id).and_then(|user| user.role(c.organization));
     if role(c.from) != Some(Role::Owner) {
         return Err(Conflict::NotAnOwner.into());
@@ -38,13 +37,13 @@ pub(crate) fn transfer(state: &mut State, cx: &mut Context, c: &TransferOwnershi
     for (user, role) in [(c.to, Role::Owner), (c.from, Role::Staff)] {
         set_role(state, cx, &SetRole { organization: c.organization, user, role: Some(role) })?;
     }
-    Ok(Reply::User(c.to))
+    Ok(c.to)
 }
 
-pub(crate) fn set_operator(state: &mut State, cx: &mut Context, c: &SetOperator) -> Result<Reply, Rejection> {
+pub(crate) fn set_operator(state: &mut State, cx: &mut Context, c: &SetOperator) -> Result<UserId, Rejection> {
     state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     users::change(state, cx, c.user, |user| user.is_operator = c.is_operator);
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }
 
 /// Makes a user a member; one who is more already stays that.

@@ -8,10 +8,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{LinkId, OrganizationId, SessionId, UserId};
-use crate::limits;
 use crate::rejection::{Rejection, Violation};
 use crate::store::table::owner;
-use crate::text;
+use crate::{limits, text};
 
 pub(crate) mod factor;
 pub(crate) mod links;

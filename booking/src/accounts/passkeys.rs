@@ -5,14 +5,12 @@
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::{factor, users};
-use crate::change::Reply;
 use crate::command::{AddPasskey, RemovePasskey};
 use crate::ids::{PasskeyId, UserId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 /// What is kept of a passkey.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -54,7 +52,7 @@ impl Passkey {
     }
 }
 
-pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddPasskey) -> Result<Reply, Rejection> {
+pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddPasskey) -> Result<UserId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     text::name("name", &c.name)?;
     let sizes = [&c.credential, &c.key].map(|bytes| (1..=limits::PASSKEY_BYTES_MAX).contains(&bytes.len()));
@@ -82,16 +80,16 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddPasskey) -> Result
     factor::take(state, cx, c.user, taken);
     users::change(state, cx, c.user, |user| user.passkeys.push(passkey));
     letters::write(state, cx, &email, Letter::PasskeyAdded);
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }
 
-pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemovePasskey) -> Result<Reply, Rejection> {
+pub(crate) fn remove(state: &mut State, cx: &mut Context, c: &RemovePasskey) -> Result<UserId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if !user.passkeys.iter().any(|passkey| passkey.id == c.id) {
         return Err(Rejection::NotFound(Thing::Passkey));
     }
     users::change(state, cx, c.user, |user| user.passkeys.retain(|passkey| passkey.id != c.id));
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }
 
 /// Keeps what a passkey of the user signed, or refuses what was taken before.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::accounts::{Proof, Session, factor, passkeys};
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{BeginSession, EndSessions};
 use crate::ids::{SessionId, UserId};
 use crate::issuer::grants;
@@ -13,7 +13,7 @@ use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
 
-pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Result<Reply, Rejection> {
+pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Result<SessionId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.password_at != c.password_at {
         return Err(Conflict::PasswordChanged.into());
@@ -40,11 +40,11 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Re
     };
     state.accounts.sessions.insert(&mut cx.journal, c.id, Arc::new(session));
     cx.changes.push(Change::SessionChanged(c.id));
-    Ok(Reply::Session(c.id))
+    Ok(c.id)
 }
 
 /// Ends one or all; one that is not there is ended already, unless it is somebody else's.
-pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndSessions) -> Result<Reply, Rejection> {
+pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndSessions) -> Result<(), Rejection> {
     match c.id {
         Some(id) => {
             state.accounts.sessions.get(&id).filter(|s| s.user == c.user).ok_or(Rejection::NotFound(Thing::Session))?;
@@ -52,7 +52,7 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndSessions) -> Resul
         }
         None => end_all(state, cx, c.user, c.but),
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Ends all sessions of a user but one.

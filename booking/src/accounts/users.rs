@@ -3,19 +3,16 @@
 use std::sync::Arc;
 
 use crate::accounts::{Purpose, User, links, sessions};
-use crate::alerts;
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, DeleteUser, FollowLink, SetPassword, UpdateUser};
-use crate::ids::MailId;
-use crate::ids::{LinkId, OrganizationId, UserId};
+use crate::ids::{LinkId, MailId, OrganizationId, UserId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::orders::desk;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::text;
+use crate::{alerts, limits, text};
 
 /// Makes a user at an address that was proved.
 pub(crate) fn make(state: &mut State, cx: &mut Context, email: &str, c: &FollowLink) -> Result<UserId, Rejection> {
@@ -87,7 +84,7 @@ pub(crate) fn replace_password(
     Ok(())
 }
 
-pub(crate) fn set_password(state: &mut State, cx: &mut Context, c: &SetPassword) -> Result<Reply, Rejection> {
+pub(crate) fn set_password(state: &mut State, cx: &mut Context, c: &SetPassword) -> Result<UserId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.password_at != c.password_at {
         return Err(Conflict::PasswordChanged.into());
@@ -100,17 +97,17 @@ pub(crate) fn set_password(state: &mut State, cx: &mut Context, c: &SetPassword)
         replace_password(state, cx, c.user, &c.password)?;
         sessions::end_all(state, cx, c.user, c.session);
     }
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }
 
-pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateUser) -> Result<Reply, Rejection> {
+pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateUser) -> Result<UserId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?;
     if user.version != c.expected {
         return Err(Rejection::VersionConflict { version: user.version });
     }
     text::name("name", &c.name)?;
     change(state, cx, c.user, |user| user.name = c.name.trim().into());
-    Ok(Reply::User(c.user))
+    Ok(c.user)
 }
 
 /// Gives a user an address that was proved; the old one is told. What was bought with the old one stays the user's: whoever
@@ -131,14 +128,19 @@ pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, em
 
 /// Removes a user with all sessions, links, and letters to the address, and what is personal in the user's orders. Whoever has
 /// very many is there until it was asked for often enough: then the reply is the user.
-pub(crate) fn delete(state: &mut State, cx: &mut Context, actor: Actor, c: &DeleteUser) -> Result<Reply, Rejection> {
+pub(crate) fn delete(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &DeleteUser,
+) -> Result<Option<UserId>, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Thing::User))?.clone();
     if let Some((organization, _)) = user.roles.iter().find(|(of, _)| user.is_last_owner(state, *of)) {
         return Err(Conflict::LastOwnerOf { organization: *organization }.into());
     }
     desk::erase(state, cx, actor, &user);
     if state.orders_of_user(&user).next().is_some() {
-        return Ok(Reply::User(c.user));
+        return Ok(Some(c.user));
     }
     sessions::end_all(state, cx, c.user, None);
     let links = state.accounts.links.iter().map(|(_, link)| link);
@@ -154,7 +156,7 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, actor: Actor, c: &Dele
     alerts::forget(state, cx, &user.email, None);
     state.accounts.users.remove(&mut cx.journal, c.user);
     cx.changes.push(Change::UserChanged(c.user));
-    Ok(Reply::Done)
+    Ok(None)
 }
 
 /// All users.

@@ -11,15 +11,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::check_email;
 use crate::catalogue::{EventState, Showtime, ShowtimeState};
-use crate::change::Reply;
 use crate::command::AskAlert;
 use crate::holds::on_sale;
 use crate::ids::{OrganizationId, ShowtimeId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 mod asked;
 
@@ -55,7 +53,7 @@ pub enum Sale {
 }
 
 /// Takes note that somebody wants to be told. The answer does not say whether they had asked before.
-pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskAlert) -> Result<Reply, Rejection> {
+pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskAlert) -> Result<(), Rejection> {
     check_email("email", &c.email)?;
     text::at_most("language", c.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     let showtime = state.showtime(c.showtime).ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -75,7 +73,7 @@ pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &AskAlert) -> Result<R
         state.alerts.put(&mut cx.journal, id, Arc::new(alert));
         follow(state, c.showtime);
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// When those who asked are told, or forgotten because there will be no sale, in ms. None while nobody knows.

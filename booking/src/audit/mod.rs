@@ -1,9 +1,10 @@
 //! The audit log: who did what to what, when, from where. One row of deeds for each organization and one for the cluster
 //! itself, each deed with the hash of the one before it, so that one that is missing or was changed shows.
 //!
-//! [`State::apply`](crate::State::apply) writes it, for every command alike: `drafts` says what a command is in the words of
-//! the log, and no rule knows of it. Deliberately not here: what buyers do, what a desk holds for itself, scans (a ticket has its own history),
-//! secrets, names and addresses of people (whoever reads the log is told who an id is as long as there is an account).
+//! [`State::apply`](crate::State::apply) writes it, for every command alike: the command table says what to log,
+//! and no rule knows of it. Not logged: what buyers do, what a desk holds for itself, scans (a ticket has its own
+//! history), secrets, and people's names and addresses (ids are resolved when the log is read, while the account
+//! exists).
 
 use std::fmt::Write as _;
 use std::net::IpAddr;
@@ -12,16 +13,14 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::change::Reply;
 use crate::command::{Actor, ReportAction, Request};
 use crate::ids::{OrganizationId, VenueId};
-use crate::limits;
 use crate::rejection::{Rejection, Violation};
+use crate::reply::Reply;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{limits, text};
 
 mod action;
 pub(crate) mod drafts;
@@ -38,17 +37,46 @@ pub struct Origin {
     pub request: Box<str>,
 }
 
+/// Which audit log an entry is in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(from = "OrganizationId", into = "OrganizationId")]
+pub enum AuditLog {
+    /// What operators do to the cluster itself.
+    Cluster,
+    Organization(OrganizationId),
+}
+
+/// Released keys, hash chains and API answers name the cluster's log by this id, which no organization has.
+const CLUSTER_LOG_ID: OrganizationId = OrganizationId(0);
+
+impl From<OrganizationId> for AuditLog {
+    fn from(id: OrganizationId) -> Self {
+        if id == CLUSTER_LOG_ID { Self::Cluster } else { Self::Organization(id) }
+    }
+}
+
+impl From<AuditLog> for OrganizationId {
+    fn from(log: AuditLog) -> Self {
+        match log {
+            AuditLog::Cluster => CLUSTER_LOG_ID,
+            AuditLog::Organization(id) => id,
+        }
+    }
+}
+
+impl std::hash::Hash for AuditLog {
+    fn hash<H: std::hash::Hasher>(&self, hasher: &mut H) {
+        OrganizationId::from(*self).hash(hasher);
+    }
+}
+
 /// Where a deed stands: in whose row, and as which.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct DeedId {
-    /// The organization; 0 for the cluster's own row.
-    pub organization: OrganizationId,
+    pub log: AuditLog,
     /// Counted up by one, from 1.
     pub number: u64,
 }
-
-/// Whose row it is if it is no organization's.
-pub const CLUSTER: OrganizationId = OrganizationId(0);
 
 /// Something that somebody did.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -77,8 +105,8 @@ impl Deed {
     /// SHA-256 of its lines, which the next deed has: previous hash, organization, number, time in ms, actor, action,
     /// object, count, address, request, name. None but the last can have an end of a line in it.
     pub fn hash(&self) -> [u8; 32] {
-        let Self { id: DeedId { organization, number }, at_ms, actor, action, object, name, count, origin, previous } =
-            self;
+        let Self { id: DeedId { log, number }, at_ms, actor, action, object, name, count, origin, previous } = self;
+        let organization = OrganizationId::from(*log);
         let mut lines = String::with_capacity(384);
         let digits = previous.iter().flat_map(|byte| [byte >> 4, byte & 15]);
         lines.extend(digits.filter_map(|digit| char::from_digit(digit.into(), 16)));
@@ -106,11 +134,11 @@ pub(crate) fn write(
     if !happened {
         return;
     }
-    let Draft { whose, actor, action, object, name, count } = draft;
-    for organization in whose {
-        let last = state.deeds(organization).next_back();
+    let Draft { logs, actor, action, object, name, count } = draft;
+    for log in logs {
+        let last = state.deeds(log).next_back();
         let (number, previous) = last.map_or((1, [0; 32]), |last| (last.id.number + 1, last.hash()));
-        let id = DeedId { organization, number };
+        let id = DeedId { log, number };
         let deed = Deed {
             id,
             at_ms: cx.now_ms,
@@ -123,9 +151,9 @@ pub(crate) fn write(
             previous,
         };
         state.audit.entries.insert(&mut cx.journal, id, Arc::new(deed));
-        let first = state.deeds(organization).next().map_or(number, |first| first.id.number);
+        let first = state.deeds(log).next().map_or(number, |first| first.id.number);
         if number - first >= limits::DEEDS_MAX {
-            state.audit.entries.remove(&mut cx.journal, DeedId { organization, number: first });
+            state.audit.entries.remove(&mut cx.journal, DeedId { log, number: first });
         }
     }
 }
@@ -165,33 +193,32 @@ impl Index<Deed> for DeedIndex {
 }
 
 /// Writing it down is all that is done.
-pub(crate) fn report(c: &ReportAction) -> Result<Reply, Rejection> {
+pub(crate) fn report(c: &ReportAction) -> Result<(), Rejection> {
     text::at_most("object", &c.object, limits::LABEL_CHARS_MAX)?;
     if c.object.chars().any(char::is_control) {
         return Err(Violation::ObjectNotAnId.into());
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Forgets deeds of before a time, the oldest first, a bounded number at a time.
-pub(crate) fn forget(state: &mut State, cx: &mut Context, until_ms: u64) -> Reply {
+pub(crate) fn forget(state: &mut State, cx: &mut Context, until_ms: u64) {
     for _ in 0..limits::DEEDS_FORGOTTEN_MAX {
         let Some(id) = state.deed_before(until_ms) else { break };
         state.audit.entries.remove(&mut cx.journal, id);
     }
-    Reply::Done
 }
 
 /// Reading.
 impl State {
-    /// The deeds in the row of an organization, or of [`CLUSTER`], the oldest first. They are numbered without a gap.
-    pub fn deeds(&self, organization: OrganizationId) -> impl DoubleEndedIterator<Item = &Arc<Deed>> {
-        self.deeds_until(organization, u64::MAX)
+    /// The entries of an audit log, oldest first. They are numbered without a gap.
+    pub fn deeds(&self, log: impl Into<AuditLog>) -> impl DoubleEndedIterator<Item = &Arc<Deed>> {
+        self.deeds_until(log.into(), u64::MAX)
     }
 
     /// The same, up to a number.
-    pub fn deeds_until(&self, organization: OrganizationId, last: u64) -> impl DoubleEndedIterator<Item = &Arc<Deed>> {
-        let range = DeedId { organization, number: 0 }..=DeedId { organization, number: last };
+    pub fn deeds_until(&self, log: AuditLog, last: u64) -> impl DoubleEndedIterator<Item = &Arc<Deed>> {
+        let range = DeedId { log, number: 0 }..=DeedId { log, number: last };
         self.audit.entries.range(range).map(|(_, deed)| deed)
     }
 
@@ -202,13 +229,13 @@ impl State {
 
     /// A deed that is older than a time, in ms, and the first of its row.
     pub fn deed_before(&self, until_ms: u64) -> Option<DeedId> {
-        let mut from = DeedId { organization: CLUSTER, number: 0 };
+        let mut from = DeedId { log: AuditLog::Cluster, number: 0 };
         loop {
             let (id, first) = self.audit.entries.range(from..).next()?;
             if first.at_ms < until_ms {
                 return Some(*id);
             }
-            from = DeedId { organization: id.organization, number: u64::MAX };
+            from = DeedId { log: id.log, number: u64::MAX };
         }
     }
 }
@@ -223,7 +250,7 @@ mod tests {
     fn a_deed_keeps_its_hash() {
         let first_half = |origin: Option<Origin>| {
             let deed = Deed {
-                id: DeedId { organization: OrganizationId(7), number: 2 },
+                id: DeedId { log: OrganizationId(7).into(), number: 2 },
                 at_ms: 1_000,
                 actor: Actor::Key(KeyId(5)),
                 action: Action::OrderSold,

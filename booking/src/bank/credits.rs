@@ -11,20 +11,16 @@ use crate::bank::transfers::{self, Told};
 use crate::books::ledger::{Matter, Posting, post};
 use crate::books::must_exist;
 use crate::books::tenders::{Method, Tender};
-use crate::change::Reply;
 use crate::command::{Actor, Booked, DecideCredit, Decision, ImportCredits, RecordCredit};
-use crate::holds;
 use crate::ids::{self, CreditId, OrderId, OrganizationId};
-use crate::limits;
 use crate::money::Money;
-use crate::orders::{Order, OrderState, OrderStep};
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderState, OrderStep, add_step, change};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::text;
+use crate::{holds, limits, text};
 
 /// Who sent a credit, as the bank says.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -135,7 +131,7 @@ impl Index<Credit> for CreditIndex {
 }
 
 /// Takes in the credits of a bank statement. Those that are known change nothing.
-pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &ImportCredits) -> Result<Reply, Rejection> {
+pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &ImportCredits) -> Result<Tally, Rejection> {
     text::count("credits", c.credits.len(), 1, limits::CREDITS_PER_IMPORT_MAX)?;
     must_have_room(state, c.organization, c.credits.len())?;
     for Booked { amount, payer, codes, id: _ } in &c.credits {
@@ -160,7 +156,7 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &Impo
             Status::ToReturn(_) | Status::Returned => &mut tally.to_return,
         } += 1;
     }
-    Ok(Reply::Credits(tally))
+    Ok(tally)
 }
 
 fn must_have_room(state: &State, organization: OrganizationId, more: usize) -> Result<(), Rejection> {
@@ -237,7 +233,12 @@ fn confirm(state: &mut State, cx: &mut Context, id: CreditId, orders: &[OrderId]
 }
 
 /// Staff have seen a transfer in the account.
-pub(crate) fn record(state: &mut State, cx: &mut Context, actor: Actor, c: &RecordCredit) -> Result<Reply, Rejection> {
+pub(crate) fn record(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &RecordCredit,
+) -> Result<Arc<Credit>, Rejection> {
     let order = payable(state, c.organization, c.order)?;
     text::between("amount", c.amount, 1, limits::TENDER_MAX)?;
     must_have_room(state, c.organization, 1)?;
@@ -258,7 +259,12 @@ fn payable(state: &State, organization: OrganizationId, id: OrderId) -> Result<A
 }
 
 /// Staff say what a credit is for, or that its rest has gone back.
-pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &DecideCredit) -> Result<Reply, Rejection> {
+pub(crate) fn decide(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &DecideCredit,
+) -> Result<Arc<Credit>, Rejection> {
     let credit = state.credit(c.credit).filter(|credit| credit.organization == c.organization).cloned();
     let credit = credit.ok_or(Rejection::NotFound(Thing::Credit))?;
     let is_unassigned = matches!(credit.standing, Standing::Unmatched | Standing::Ignored);
@@ -287,8 +293,8 @@ pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &Deci
     reply(state, c.credit)
 }
 
-fn reply(state: &State, id: CreditId) -> Result<Reply, Rejection> {
-    state.credit(id).cloned().map(Reply::Credit).ok_or(Rejection::NotFound(Thing::Credit))
+fn reply(state: &State, id: CreditId) -> Result<Arc<Credit>, Rejection> {
+    state.credit(id).cloned().ok_or(Rejection::NotFound(Thing::Credit))
 }
 
 /// Posts money that came from a payer or went back.

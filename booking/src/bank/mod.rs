@@ -30,16 +30,13 @@ use serde::{Deserialize, Serialize};
 pub use reminders::Reminder;
 
 use crate::books::must_exist;
-use crate::change::Reply;
 use crate::command::SetBankAccount;
 use crate::ids::OrganizationId;
-use crate::limits;
 use crate::money::Currency;
 use crate::rejection::Rejection;
 use crate::state::{Context, State};
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
+use crate::store::table::{Table, owner};
+use crate::{limits, text};
 
 /// The owners of all records about transfers.
 #[derive(Debug, Clone, Default)]
@@ -70,7 +67,7 @@ pub struct BankAccount {
     pub share: u8,
 }
 
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetBankAccount) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetBankAccount) -> Result<(), Rejection> {
     must_exist(state, c.organization)?;
     let BankAccount { holder, iban, bic, days, grace_days, share, is_offered: _, currency: _ } = &c.account;
     text::name("holder", holder)?;
@@ -80,7 +77,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetBankAccount) -> Re
     text::between("grace_days", *grace_days, 0, limits::GRACE_DAYS_MAX)?;
     text::between("share", *share, 1, 100)?;
     state.bank.accounts.insert(&mut cx.journal, c.organization, Arc::new(c.account.clone()));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 impl State {

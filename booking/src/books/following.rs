@@ -13,12 +13,11 @@ use crate::books::{invoices, shop};
 use crate::change::Change;
 use crate::command::{Actor, Command};
 use crate::ids::{OrderId, TillId};
-use crate::limits;
 use crate::orders::{Order, OrderStep, Payment};
 use crate::payments::Online;
 use crate::refunds::{Refund, RefundState};
-use crate::rules_version;
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 /// How far the orders from before the ledger have been posted. A cluster that had none has no such record.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

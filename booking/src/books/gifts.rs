@@ -8,17 +8,15 @@ use serde::{Deserialize, Serialize};
 use crate::books::ledger::{Matter, Posting, post};
 use crate::books::tenders::{Desk, Purpose, Tender};
 use crate::books::{must_exist, shop};
-use crate::change::Reply;
 use crate::command::{Actor, NewGift, SellGift};
 use crate::ids::{GiftId, OrganizationId};
-use crate::limits;
 use crate::money::{Currency, Money};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::text;
 use crate::vouchers::Code;
+use crate::{limits, text};
 
 /// A gift voucher. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -60,7 +58,7 @@ impl Index<Gift> for GiftIndex {
     }
 }
 
-pub(crate) fn sell(state: &mut State, cx: &mut Context, actor: Actor, c: &SellGift) -> Result<Reply, Rejection> {
+pub(crate) fn sell(state: &mut State, cx: &mut Context, actor: Actor, c: &SellGift) -> Result<Arc<Gift>, Rejection> {
     must_exist(state, c.organization)?;
     text::between("amount", c.value.amount, 1, limits::AMOUNT_MAX)?;
     text::at_most("note", &c.note, limits::NAME_CHARS_MAX)?;
@@ -70,7 +68,7 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, actor: Actor, c: &SellGi
     let posting = Posting::of(Matter::GiftSold(c.gift.id), actor, c.value.currency);
     let posting = Posting { till: desk.till(state, c.value.currency), ..posting };
     post(state, cx, c.organization, cx.now_ms, paid.onto(Some(loaded), posting));
-    state.gift(c.gift.id).cloned().map(Reply::Gift).ok_or(Rejection::NotFound(Thing::Gift))
+    state.gift(c.gift.id).cloned().ok_or(Rejection::NotFound(Thing::Gift))
 }
 
 /// Creates an empty voucher, and returns the tender that loads it once it is posted.

@@ -9,7 +9,6 @@ use crate::bank::reminders;
 use crate::books::items::{Item, TaxSum};
 use crate::books::ledger::Matter;
 use crate::books::{following, must_exist};
-use crate::change::Reply;
 use crate::command::{IssueInvoice, SetInvoicing};
 use crate::ids::{OrderId, OrganizationId};
 use crate::letters::{self, Letter};
@@ -19,11 +18,10 @@ use crate::orders::Order;
 use crate::prices::reckoning::contained;
 use crate::refunds::{Refund, RefundState, find};
 use crate::rejection::{Conflict, Rejection};
-use crate::rules_version;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::text;
+use crate::{rules_version, text};
 
 /// A seller or a buyer, as an invoice names them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -207,7 +205,7 @@ impl Index<Invoice> for InvoiceIndex {
     }
 }
 
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetInvoicing) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetInvoicing) -> Result<(), Rejection> {
     must_exist(state, c.organization)?;
     let Invoicing { seller, prefix, footer, due_days, tax_rounding: _ } = &c.settings;
     seller.check("seller")?;
@@ -215,11 +213,11 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetInvoicing) -> Resu
     text::at_most("footer", footer, limits::INVOICE_FOOTER_CHARS_MAX)?;
     text::between("due_days", *due_days, 0, limits::DUE_DAYS_MAX)?;
     state.books.invoicing.insert(&mut cx.journal, c.organization, Arc::new(c.settings.clone()));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Invoices what is left of an order. An earlier invoice is cancelled first.
-pub(crate) fn issue(state: &mut State, cx: &mut Context, c: &IssueInvoice) -> Result<Reply, Rejection> {
+pub(crate) fn issue(state: &mut State, cx: &mut Context, c: &IssueInvoice) -> Result<Arc<Invoice>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     c.buyer.check("buyer")?;
     text::at_most("language", c.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
@@ -257,7 +255,7 @@ pub(crate) fn issue(state: &mut State, cx: &mut Context, c: &IssueInvoice) -> Re
         standing.taxes.iter().for_each(|sum| TaxSum::add(&mut cancellation.taxes, sum.rate, -sum.gross, -sum.tax));
         file(state, cx, cancellation);
     }
-    Ok(Reply::Invoice(file(state, cx, invoice)))
+    Ok(file(state, cx, invoice))
 }
 
 /// Adds a credit note for a refund, if the order has an invoice.

@@ -32,8 +32,7 @@ pub use following::Opening;
 use crate::ids::OrganizationId;
 use crate::rejection::{Rejection, Thing};
 use crate::state::State;
-use crate::store::table::Table;
-use crate::store::table::owner;
+use crate::store::table::{Table, owner};
 
 /// The owners of all records about money.
 #[derive(Debug, Clone, Default)]

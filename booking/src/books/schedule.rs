@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::check_email;
 use crate::books::must_exist;
-use crate::change::Reply;
 use crate::command::SetReportSchedule;
 use crate::ids::OrganizationId;
 use crate::letters::{self, Letter};
@@ -41,7 +40,7 @@ pub struct ScheduledReport {
 }
 
 /// Replaces the schedule; one without addresses ends it.
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetReportSchedule) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetReportSchedule) -> Result<(), Rejection> {
     must_exist(state, c.organization)?;
     let ReportSchedule { to, days, zone, language, next_ms } = &c.schedule;
     text::count("addresses", to.len(), 0, limits::REPORT_READERS_MAX)?;
@@ -55,7 +54,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetReportSchedule) ->
     } else {
         state.books.schedules.insert(&mut cx.journal, c.organization, Arc::new(c.schedule.clone()));
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// When the next report is due, in ms.

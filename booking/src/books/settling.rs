@@ -3,17 +3,16 @@
 use crate::books::ledger::{Matter, Posting, post};
 use crate::books::tenders::{Desk, Method, Purpose, Tender};
 use crate::books::{following, gifts};
-use crate::change::Reply;
 use crate::command::{Actor, PayInvoice, PayOut};
 use crate::limits;
 use crate::money::Money;
-use crate::orders::OrderStep;
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderStep, add_step, change};
 use crate::refunds::{RefundState, find};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
+use std::sync::Arc;
 
-pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &PayOut) -> Result<Reply, Rejection> {
+pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &PayOut) -> Result<Arc<Order>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     let refund = order.refunds.iter().find(|refund| refund.id == c.refund).ok_or(Rejection::NotFound(Thing::Refund))?;
     if refund.state != RefundState::Due {
@@ -44,7 +43,7 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
         }
         add_step(order, now_ms, actor, OrderStep::Refunded(c.refund));
     });
-    find(state, c.order, None).map(Reply::Order)
+    find(state, c.order, None)
 }
 
 pub(crate) fn pay_invoice(
@@ -52,7 +51,7 @@ pub(crate) fn pay_invoice(
     cx: &mut Context,
     actor: Actor,
     c: &PayInvoice,
-) -> Result<Reply, Rejection> {
+) -> Result<Arc<Order>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     let due = Money { amount: state.unpaid(c.organization, c.order), ..order.total };
     if due.amount == 0 {
@@ -70,5 +69,5 @@ pub(crate) fn pay_invoice(
     let posting = Posting { till: desk.till(state, due.currency), ..posting };
     post(state, cx, c.organization, cx.now_ms, paid.onto(settled, posting));
     change(state, cx, c.order, |order, now_ms| add_step(order, now_ms, actor, OrderStep::InvoicePaid));
-    find(state, c.order, None).map(Reply::Order)
+    find(state, c.order, None)
 }

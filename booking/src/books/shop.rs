@@ -8,10 +8,8 @@ use serde::{Deserialize, Serialize};
 use crate::books::ledger::Matter;
 use crate::books::tenders::{Method, Tender};
 use crate::books::{gifts, must_exist};
-use crate::change::Reply;
 use crate::command::{Actor, NewGift, OrderGift, SetGiftShop};
 use crate::ids::{GiftId, OrderId, OrganizationId, RefundId};
-use crate::limits;
 use crate::money::{Currency, Money};
 use crate::orders::draft::Draft;
 use crate::orders::{Order, OrderPart, Payment, placing};
@@ -19,7 +17,7 @@ use crate::payments::remote::{Ordered, Remote};
 use crate::refunds::Refund;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 /// Which gift vouchers an organization sells online. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -32,7 +30,7 @@ pub struct GiftShop {
     pub max: i64,
 }
 
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetGiftShop) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetGiftShop) -> Result<(), Rejection> {
     must_exist(state, c.organization)?;
     let GiftShop { amounts, min, max, is_offered: _, currency: _ } = &c.shop;
     text::between("min", *min, 1, limits::AMOUNT_MAX)?;
@@ -42,11 +40,11 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetGiftShop) -> Resul
         text::between("amounts", *amount, *min, *max)?;
     }
     state.books.shops.insert(&mut cx.journal, c.organization, Arc::new(c.shop.clone()));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Places an order for a gift voucher.
-pub(crate) fn order(state: &mut State, cx: &mut Context, actor: Actor, c: &OrderGift) -> Result<Reply, Rejection> {
+pub(crate) fn order(state: &mut State, cx: &mut Context, actor: Actor, c: &OrderGift) -> Result<Arc<Order>, Rejection> {
     let shop = state.gift_shop(c.organization).filter(|shop| shop.is_offered).ok_or(Conflict::GiftsNotOffered)?;
     text::between("amount", c.amount, shop.min, shop.max)?;
     text::at_most("message", &c.ordered.message, limits::REASON_CHARS_MAX)?;

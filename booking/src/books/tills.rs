@@ -9,16 +9,14 @@ use crate::books::items::{self, TaxSum};
 use crate::books::ledger::{Matter, Posting, post};
 use crate::books::must_exist;
 use crate::books::tenders::{Method, Tender};
-use crate::change::Reply;
 use crate::command::{Actor, CloseTill, MoveCash, OpenTill};
 use crate::ids::{OrganizationId, TillId};
-use crate::limits;
 use crate::money::Currency;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::text;
+use crate::{limits, text};
 
 /// A till. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -151,7 +149,7 @@ impl Index<Till> for TillIndex {
     }
 }
 
-pub(crate) fn open(state: &mut State, cx: &mut Context, actor: Actor, c: &OpenTill) -> Result<Reply, Rejection> {
+pub(crate) fn open(state: &mut State, cx: &mut Context, actor: Actor, c: &OpenTill) -> Result<Arc<Till>, Rejection> {
     must_exist(state, c.organization)?;
     text::name("desk", &c.desk)?;
     text::between("float", c.float.amount, 0, limits::TENDER_MAX)?;
@@ -183,8 +181,8 @@ pub(crate) fn open(state: &mut State, cx: &mut Context, actor: Actor, c: &OpenTi
     reply(state, c.id)
 }
 
-fn reply(state: &State, id: TillId) -> Result<Reply, Rejection> {
-    state.till(id).cloned().map(Reply::Till).ok_or(Rejection::NotFound(Thing::Till))
+fn reply(state: &State, id: TillId) -> Result<Arc<Till>, Rejection> {
+    state.till(id).cloned().ok_or(Rejection::NotFound(Thing::Till))
 }
 
 /// A till of the organization that is still open. Anybody who sells may act on it, since clerks forget to close theirs.
@@ -207,7 +205,12 @@ fn post_cash(
     post(state, cx, till.organization, cx.now_ms, posting);
 }
 
-pub(crate) fn move_cash(state: &mut State, cx: &mut Context, actor: Actor, c: &MoveCash) -> Result<Reply, Rejection> {
+pub(crate) fn move_cash(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &MoveCash,
+) -> Result<Arc<Till>, Rejection> {
     let till = find_open(state, c.organization, c.till)?;
     text::between("amount", c.amount, -limits::TENDER_MAX, limits::TENDER_MAX)?;
     text::name("reason", &c.reason)?;
@@ -224,7 +227,7 @@ pub(crate) fn move_cash(state: &mut State, cx: &mut Context, actor: Actor, c: &M
     reply(state, c.till)
 }
 
-pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &CloseTill) -> Result<Reply, Rejection> {
+pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &CloseTill) -> Result<Arc<Till>, Rejection> {
     let till = find_open(state, c.organization, c.till)?;
     text::count("denominations", c.counted.len(), 0, limits::DENOMINATIONS_MAX)?;
     for Counted { value, count } in &c.counted {

@@ -1,20 +1,11 @@
 //! The briefing of a showtime: what the people at the doors need to know that day. Buyers never see it.
 
-use std::sync::Arc;
-
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::ids::{OrganizationId, ShowtimeId};
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
 use crate::{limits, text};
-
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Briefing {
-    /// Never empty.
-    pub text: Box<str>,
-}
 
 /// See [`crate::Command::SetBriefing`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,20 +16,18 @@ pub struct SetBriefing {
     pub text: Box<str>,
 }
 
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetBriefing) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetBriefing) -> Result<(), Rejection> {
     let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
     text::at_most("text", &c.text, limits::NOTE_CHARS_MAX)?;
-    if c.text.is_empty() {
-        state.catalogue.briefings.remove(&mut cx.journal, c.showtime);
-    } else {
-        state.catalogue.briefings.insert(&mut cx.journal, c.showtime, Arc::new(Briefing { text: c.text.clone() }));
-    }
-    Ok(Reply::Done)
+    let briefing = (!c.text.is_empty()).then(|| c.text.clone());
+    // The version stays, so that a briefing does not conflict with an edit of the showtime's details.
+    state.catalogue.showtimes.update(&mut cx.journal, c.showtime, |showtime| *showtime.briefing = briefing);
+    Ok(())
 }
 
 impl State {
-    pub fn briefing(&self, showtime: ShowtimeId) -> Option<&Arc<Briefing>> {
-        self.catalogue.briefings.get(&showtime)
+    pub fn briefing(&self, showtime: ShowtimeId) -> Option<&str> {
+        self.showtime(showtime)?.briefing.as_deref()
     }
 }

@@ -3,12 +3,9 @@
 
 use std::sync::Arc;
 
-use crate::alerts;
-use crate::blocks;
 use crate::catalogue::Showtime;
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{DeletePlan, DeleteShowtime};
-use crate::example;
 use crate::holds::expire_due;
 use crate::ids::{PlanId, ShowtimeId};
 use crate::plan::Plan;
@@ -17,8 +14,9 @@ use crate::queues::forgetting;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::rounds::timetable;
 use crate::state::{Context, State};
+use crate::{alerts, blocks, example};
 
-pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteShowtime) -> Result<Reply, Rejection> {
+pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteShowtime) -> Result<(), Rejection> {
     expire_due(state, cx, c.id);
     let showtime = state.catalogue.showtimes.get(&c.id).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -27,7 +25,7 @@ pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteSho
         return Err(why.into());
     }
     take_out(state, cx, &showtime);
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Why a showtime cannot be removed: somebody has to do with it, or had.
@@ -52,7 +50,7 @@ pub(crate) fn take_out(state: &mut State, cx: &mut Context, showtime: &Showtime)
         state.catalogue.old_prices.remove(&mut cx.journal, prices);
     }
     timetable::showtime_deleted(state, cx, id);
-    state.catalogue.briefings.remove(&mut cx.journal, id);
+
     forgetting::showtime_deleted(state, cx, id);
     state.extra_dates.forget_showtime(&mut cx.journal, id);
     state.waitlists.forget_showtime(&mut cx.journal, id);
@@ -66,7 +64,7 @@ pub(crate) fn take_out(state: &mut State, cx: &mut Context, showtime: &Showtime)
     cx.changes.push(Change::EventChanged(showtime.event));
 }
 
-pub(crate) fn delete_plan(state: &mut State, cx: &mut Context, c: &DeletePlan) -> Result<Reply, Rejection> {
+pub(crate) fn delete_plan(state: &mut State, cx: &mut Context, c: &DeletePlan) -> Result<(), Rejection> {
     let plan = state.catalogue.plans.get(&c.id).filter(|plan| plan.organization == c.organization);
     let plan = plan.cloned().ok_or(Rejection::NotFound(Thing::Plan))?;
     if has_showtimes(state, &plan) {
@@ -76,7 +74,7 @@ pub(crate) fn delete_plan(state: &mut State, cx: &mut Context, c: &DeletePlan) -
         return Err(Conflict::PlanHasOrders.into());
     }
     take_plan_out(state, cx, &plan);
-    Ok(Reply::Done)
+    Ok(())
 }
 
 fn has_showtimes(state: &State, plan: &Plan) -> bool {

@@ -2,18 +2,15 @@
 
 use std::sync::Arc;
 
-use crate::alerts;
 use crate::catalogue::completeness::{self, Gap};
 use crate::catalogue::{Event, EventDetails, EventState, questions};
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{CreateEvent, DeleteEvent, UpdateEvent};
 use crate::ids::{EventId, OrganizationId, ShowtimeId};
-use crate::images;
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
 use crate::waitlist::joining;
+use crate::{alerts, images, limits, text};
 
 fn check(details: &EventDetails) -> Result<(), Rejection> {
     text::name("title", &details.title)?;
@@ -32,11 +29,16 @@ fn check(details: &EventDetails) -> Result<(), Rejection> {
     questions::check(&details.questions)
 }
 
+fn check_intervals(count: Option<u8>) -> Result<(), Rejection> {
+    text::between("intervals", count.unwrap_or(0), 0, limits::INTERVALS_MAX)
+}
+
 fn find(state: &State, id: EventId, organization: OrganizationId) -> Result<&Arc<Event>, Rejection> {
     state.catalogue.events.get(&id).filter(|e| e.organization == organization).ok_or(Rejection::NotFound(Thing::Event))
 }
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Result<Arc<Event>, Rejection> {
+    check_intervals(*c.intervals)?;
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -53,14 +55,16 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateEvent) -> Re
         version: cx.at.index,
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
+        intervals: c.intervals,
     });
     images::shown(state, cx, &[], &c.details.images);
     state.catalogue.events.insert(&mut cx.journal, c.id, event.clone());
     cx.changes.push(Change::EventChanged(c.id));
-    Ok(Reply::Event(event))
+    Ok(event)
 }
 
-pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateEvent) -> Result<Reply, Rejection> {
+pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateEvent) -> Result<Arc<Event>, Rejection> {
+    check_intervals(c.intervals.flatten())?;
     let event = find(state, c.id, c.organization)?;
     let (version, was, shown) = (event.version, event.details.state, event.details.images.clone());
     if version != c.expected {
@@ -81,6 +85,9 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateEvent) -> Re
     images::shown(state, cx, &shown, &c.details.images);
     state.catalogue.events.update(&mut cx.journal, c.id, |event| {
         event.details = c.details.clone();
+        if let Some(intervals) = *c.intervals {
+            *event.intervals = intervals;
+        }
         event.version = cx.at.index;
         event.changed_at_ms = cx.now_ms;
     });
@@ -92,19 +99,19 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateEvent) -> Re
             alerts::follow(state, showtime);
         }
     }
-    find(state, c.id, c.organization).map(|e| Reply::Event(e.clone()))
+    find(state, c.id, c.organization).cloned()
 }
 
-pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteEvent) -> Result<Reply, Rejection> {
+pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteEvent) -> Result<(), Rejection> {
     let shown = find(state, c.id, c.organization)?.details.images.clone();
     if state.showtimes_of(c.id).next().is_some() {
         return Err(Conflict::EventHasShowtimes.into());
     }
     images::shown(state, cx, &shown, &[]);
-    state.catalogue.intervals.remove(&mut cx.journal, c.id);
+
     state.catalogue.events.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::EventChanged(c.id));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 impl State {

@@ -10,8 +10,7 @@ use std::sync::Arc;
 
 use crate::catalogue::{ShowtimeDetails, showtimes};
 use crate::command::AreaQuantity;
-use crate::ids::PlanId;
-use crate::ids::{OrderId, ShowtimeId};
+use crate::ids::{OrderId, PlanId, ShowtimeId};
 use crate::inventory::{Inventory, PlaceState};
 use crate::orders::TicketPlace;
 use crate::plan::{Plan, Seat};

@@ -5,14 +5,13 @@ use std::collections::BTreeSet;
 
 use crate::catalogue::Showtime;
 use crate::catalogue::showtimes::{Making, check_times, insert};
-use crate::change::Reply;
 use crate::command::CreateShowtimes;
-use crate::limits;
+use crate::ids::ShowtimeId;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtimes) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtimes) -> Result<Box<[ShowtimeId]>, Rejection> {
     let event = state.catalogue.events.get(&c.event).filter(|e| e.organization == c.organization);
     event.ok_or(Rejection::NotFound(Thing::Event))?;
     text::count("showtimes", c.times.len(), 1, limits::SERIES_MAX)?;
@@ -29,5 +28,5 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtimes) -
     for times in &c.times {
         insert(state, cx, (times.id, c.organization, c.event), making.at(times));
     }
-    Ok(Reply::Showtimes(ids.into_iter().collect()))
+    Ok(ids.into_iter().collect())
 }

@@ -2,28 +2,24 @@
 
 use std::sync::Arc;
 
-use crate::alerts;
 use crate::bank::transfers;
 use crate::catalogue::moving::{self, Moving};
 use crate::catalogue::venues::{check_plan, take_in, zone};
 use crate::catalogue::{Moved, Showtime, ShowtimeDetails, ShowtimeState};
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{CreateShowtime, ShowtimeTimes, UpdateShowtime};
 use crate::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::inventory::PlaceState;
-use crate::letters;
 use crate::letters::showtime::Telling;
-use crate::limits;
 use crate::plan::Plan;
 use crate::prices::check::{check as check_prices, keeps_tiers};
 use crate::prices::{Prices, PricesId};
 use crate::refunds::showtime::Refunding;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::reservations;
 use crate::rounds::timetable;
 use crate::state::{Context, State};
-use crate::text;
 use crate::waitlist::joining;
+use crate::{Added, alerts, letters, limits, reservations, text};
 
 fn find(state: &State, id: ShowtimeId, organization: OrganizationId) -> Result<&Arc<Showtime>, Rejection> {
     state
@@ -198,6 +194,7 @@ pub(crate) fn insert(
         moved: None,
         refunding: None,
         telling: None,
+        briefing: Added(None),
         version: cx.at.index,
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
@@ -208,7 +205,7 @@ pub(crate) fn insert(
     showtime
 }
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtime) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtime) -> Result<Arc<Showtime>, Rejection> {
     let event = state.catalogue.events.get(&c.event).filter(|e| e.organization == c.organization);
     event.ok_or(Rejection::NotFound(Thing::Event))?;
     let making = Making::of(state, &c.details, c.organization, c.plan.as_ref())?;
@@ -217,10 +214,10 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtime) ->
     }
     state.catalogue.showtimes.index().census.room_for::<Showtime>(c.organization, 1)?;
     making.take_plan_in(state, cx);
-    Ok(Reply::Showtime(insert(state, cx, (c.id, c.organization, c.event), making)))
+    Ok(insert(state, cx, (c.id, c.organization, c.event), making))
 }
 
-pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) -> Result<Reply, Rejection> {
+pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) -> Result<Arc<Showtime>, Rejection> {
     crate::holds::expire_due(state, cx, c.id);
     let showtime = find(state, c.id, c.organization)?.clone();
     let was = showtime.details.state;
@@ -282,7 +279,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     if let Some(turn) = letters::showtime::turn(&showtime, &c.details, cx.now_ms) {
         letters::showtime::begin(state, cx, c.id, turn);
     }
-    find(state, c.id, c.organization).map(|s| Reply::Showtime(s.clone()))
+    find(state, c.id, c.organization).cloned()
 }
 
 /// Says what is news for buyers.

@@ -1,11 +1,12 @@
-//! Rules of venues and of taking seating plans in.
+//! Venues, and the import of their seating plans.
 
 use std::sync::Arc;
 
-use crate::catalogue::notes::VenueNotesId;
-use crate::catalogue::views;
-use crate::catalogue::{Venue, VenueDetails};
-use crate::change::{Change, Reply};
+use serde::{Deserialize, Serialize};
+
+use crate::catalogue::notes::VenueNotes;
+use crate::catalogue::views::{self, View};
+use crate::change::Change;
 use crate::command::{CreateVenue, DeleteVenue, UpdateVenue};
 use crate::ids::PlanId;
 use crate::ids::{OrganizationId, VenueId};
@@ -14,6 +15,43 @@ use crate::plan::Plan;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::text;
+use crate::{Added, images};
+
+/// What staff say of a venue.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct VenueDetails {
+    /// Its name.
+    pub name: Box<str>,
+    /// Street and number.
+    pub address: Box<str>,
+    /// City.
+    pub city: Box<str>,
+    /// ISO 3166 country code of two capital letters.
+    pub country: Box<str>,
+    /// IANA time zone.
+    pub zone: Box<str>,
+    /// Latitude and longitude in millionths of a degree.
+    pub geo: Option<(i32, i32)>,
+}
+
+/// A house.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Venue {
+    /// Its id.
+    pub id: VenueId,
+    /// Whose it is.
+    pub organization: OrganizationId,
+    /// What staff say of it.
+    pub details: VenueDetails,
+    /// Log index of the last change: the version that `expected` names.
+    pub version: u64,
+    /// Made at, in ms.
+    pub created_at_ms: u64,
+    /// Information for visitors; at least one of its texts is not empty.
+    pub notes: Added<VenueNotes, 9>,
+    /// Pictures of the view from its sections; never an empty list.
+    pub views: Added<Vec<View>, 9>,
+}
 
 fn check(details: &VenueDetails) -> Result<(), Rejection> {
     text::name("name", &details.name)?;
@@ -45,7 +83,7 @@ pub(crate) fn find(state: &State, id: VenueId, organization: OrganizationId) -> 
     state.catalogue.venues.get(&id).filter(|v| v.organization == organization).ok_or(Rejection::NotFound(Thing::Venue))
 }
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVenue) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVenue) -> Result<Arc<Venue>, Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -60,13 +98,15 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVenue) -> Re
         details: c.details.clone(),
         version: cx.at.index,
         created_at_ms: cx.now_ms,
+        notes: Added(None),
+        views: Added(None),
     });
     state.catalogue.venues.insert(&mut cx.journal, c.id, venue.clone());
     cx.changes.push(Change::VenueChanged(c.id));
-    Ok(Reply::Venue(venue))
+    Ok(venue)
 }
 
-pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVenue) -> Result<Reply, Rejection> {
+pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVenue) -> Result<Arc<Venue>, Rejection> {
     let version = find(state, c.id, c.organization)?.version;
     if version != c.expected {
         return Err(Rejection::VersionConflict { version });
@@ -77,25 +117,24 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVenue) -> Re
         venue.version = cx.at.index;
     });
     cx.changes.push(Change::VenueChanged(c.id));
-    find(state, c.id, c.organization).map(|v| Reply::Venue(v.clone()))
+    find(state, c.id, c.organization).cloned()
 }
 
-pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVenue) -> Result<Reply, Rejection> {
-    find(state, c.id, c.organization)?;
+pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVenue) -> Result<(), Rejection> {
+    let shown = views::images_of(find(state, c.id, c.organization)?.views.iter().flatten());
     if state.catalogue.plans.iter().any(|(_, p)| p.venue == c.id) {
         return Err(Conflict::VenueHasPlans.into());
     }
     state.catalogue.venues.remove(&mut cx.journal, c.id);
-    state.catalogue.venue_notes.remove(&mut cx.journal, VenueNotesId(c.id));
-    views::put(state, cx, c.id, Vec::new());
+    images::shown(state, cx, &shown, &[]);
     cx.changes.push(Change::VenueChanged(c.id));
-    Ok(Reply::Done)
+    Ok(())
 }
 
-pub(crate) fn import_plan(state: &mut State, cx: &mut Context, plan: &Arc<Plan>) -> Result<Reply, Rejection> {
+pub(crate) fn import_plan(state: &mut State, cx: &mut Context, plan: &Arc<Plan>) -> Result<PlanId, Rejection> {
     check_plan(state, plan)?;
     take_in(state, cx, plan);
-    Ok(Reply::Plan(plan.id))
+    Ok(plan.id)
 }
 
 /// Whether a plan may be taken in.

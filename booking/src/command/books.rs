@@ -7,7 +7,7 @@ use crate::books::schedule::ReportSchedule;
 use crate::books::shop::GiftShop;
 use crate::books::tenders::Method;
 use crate::books::tills::Counted;
-use crate::command::{PayRest, PlaceHold, RefundOrder};
+use crate::command::PayRest;
 use crate::ids::{GiftId, HoldId, OrderId, OrganizationId, RefundId, TicketId, TillId};
 use crate::money::Money;
 use crate::orders::Buyer;
@@ -48,14 +48,6 @@ pub struct Overrides {
     pub after_sale: bool,
     /// The limits of an order and its ticket types.
     pub group: bool,
-}
-
-/// See [`super::Command::PlaceStaffHold`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PlaceStaffHold {
-    pub organization: OrganizationId,
-    pub hold: PlaceHold,
-    pub overrides: Overrides,
 }
 
 /// See [`super::Command::Reserve`].
@@ -181,12 +173,4 @@ pub struct OrderGift {
     pub ordered: Ordered,
     pub buyer: Buyer,
     pub pay: PayRest,
-}
-
-/// See [`super::Command::RefundToGift`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RefundToGift {
-    pub refund: RefundOrder,
-    /// Used unless a gift voucher paid for the order.
-    pub gift: NewGift,
 }

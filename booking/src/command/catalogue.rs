@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::catalogue::notes::VenueNotes;
 use crate::catalogue::views::View;
 use crate::catalogue::{EventDetails, ShowtimeDetails, VenueDetails};
@@ -74,6 +75,8 @@ pub struct CreateEvent {
     pub organization: OrganizationId,
     /// What staff say of it.
     pub details: EventDetails,
+    /// See [`crate::catalogue::Event::intervals`].
+    pub intervals: Added<u8, 9>,
 }
 
 /// See [`super::Command::UpdateEvent`].
@@ -87,6 +90,8 @@ pub struct UpdateEvent {
     pub expected: u64,
     /// All of what staff say of it.
     pub details: EventDetails,
+    /// The new value of [`crate::catalogue::Event::intervals`], if that changes.
+    pub intervals: Added<Option<u8>, 9>,
 }
 
 /// See [`super::Command::DeleteEvent`].

@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use crate::admission::{Holder, Way};
-use crate::command::Tendering;
+use crate::command::{NewGift, Tendering};
 use crate::ids::{EventId, HoldId, OrderId, OrganizationId, PaymentId, PlanId, RefundId, ShowtimeId, TaskId, TicketId};
 use crate::money::Money;
 use crate::orders::{Buyer, TicketPlace};
+use crate::{Added, rules_version};
 
 /// How an order is to be paid.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,7 +25,7 @@ pub enum Pay {
         /// What the provider gave the buyer to pay with.
         token: Option<Box<str>>,
     },
-    /// There is nothing to pay, says the buyer: refused if there is. Logged from [`crate::rules_version::FREE_ORDERS`] on.
+    /// There is nothing to pay, says the buyer: refused if there is.
     Free,
     /// At the box office, in one way or several.
     Desk(Box<Tendering>),
@@ -48,6 +49,16 @@ pub enum PayRest {
 }
 
 impl Pay {
+    /// The rules version that brought this way to pay.
+    pub(super) fn since(&self) -> u32 {
+        match self {
+            Self::Cash | Self::Comp | Self::Online { .. } => rules_version::FIRST_RULES_VERSION,
+            Self::Free => rules_version::FREE_ORDERS,
+            Self::Desk(_) => rules_version::BOOKS,
+            Self::Remote { .. } => rules_version::REMOTE_PAYMENTS,
+        }
+    }
+
     /// Whether staff take the money, or give the tickets away.
     pub fn is_at_desk(&self) -> bool {
         matches!(self, Self::Cash | Self::Comp | Self::Desk(_))
@@ -139,6 +150,8 @@ pub struct RefundOrder {
     pub keeps_fees: bool,
     /// Why.
     pub reason: Box<str>,
+    /// Refunds to a gift voucher instead of money: to the one that paid for the order, or else to this new one.
+    pub gift: Added<NewGift, 9>,
 }
 
 /// See [`super::Command::RefundShowtime`].

@@ -2,9 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::command::PlaceHold;
 use crate::ids::{OrganizationId, ShowtimeId};
-use crate::queues::{Entrance, Line, Number, Settings};
+use crate::queues::{Line, Number, Settings};
 
 /// See [`super::Command::SetQueue`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,13 +46,6 @@ pub struct MoveQueue {
     pub health: u8,
     /// Used if the queue starts again.
     pub seed: [u8; 32],
-}
-
-/// See [`super::Command::PlaceQueuedHold`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PlaceQueuedHold {
-    pub hold: PlaceHold,
-    pub entrance: Entrance,
 }
 
 /// See [`super::Command::AskQueueLink`].

@@ -2,19 +2,17 @@
 
 use std::sync::Arc;
 
-use crate::change::Reply;
 use crate::command::{ChangeContact, ContactChange};
 use crate::contacts::{Contact, ContactId, Subscription, TO_PHONE};
 use crate::ids::OrderId;
 use crate::inventory::PlaceState;
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::rejection::{Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 /// Changes how somebody is reached.
-pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> Result<Reply, Rejection> {
+pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> Result<(), Rejection> {
     let organization = match c.id {
         ContactId::Order(id) => {
             state.order(id).map(|order| order.organization).ok_or(Rejection::NotFound(Thing::Order))?
@@ -44,7 +42,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> 
         ContactChange::WithoutBrowser(id) => after.browsers.retain(|one| one.id() != *id),
     }
     if after == before {
-        return Ok(Reply::Done);
+        return Ok(());
     }
     if after.phone.is_none() && after.browsers.is_empty() {
         state.contacts.all.remove(&mut cx.journal, c.id);
@@ -55,7 +53,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> 
             send_tickets(state, cx, order, phone);
         }
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Tickets that were issued before there was a number are sent to it, a few times at most: it may be anybody's.

@@ -14,13 +14,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::ids::{EntryId, MailId, OrderId, PushId};
 use crate::letters::Letter;
-use crate::limits;
-use crate::rules_version;
 use crate::state::State;
 use crate::store::digest;
-use crate::store::table::Table;
-use crate::store::table::owner;
+use crate::store::table::{Table, owner};
 use crate::waitlist::Told;
+use crate::{limits, rules_version};
 
 pub(crate) mod changing;
 

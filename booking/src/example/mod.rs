@@ -14,17 +14,13 @@ pub(crate) mod removing;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::{events, series, venues};
-use crate::change::Reply;
 use crate::command::{Actor, MakeExample};
-use crate::holds;
 use crate::ids::{EventId, OrganizationId, ShowtimeId, VenueId};
-use crate::limits;
 use crate::orders::{Order, placing};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
+use crate::store::table::{Table, owner};
+use crate::{holds, limits, text};
 
 /// What an organization was filled with.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -81,23 +77,23 @@ pub(crate) struct Examples {
 owner!(Examples { all: Example });
 
 /// Fills an organization, all or nothing.
-pub(crate) fn make(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeExample) -> Result<Reply, Rejection> {
+pub(crate) fn make(state: &mut State, cx: &mut Context, actor: Actor, c: &MakeExample) -> Result<(), Rejection> {
     if state.example(c.organization).is_some() {
         return Err(Conflict::ExampleExists.into());
     }
     check(c)?;
     // One of its commands may be refused after others were carried out.
-    let (before, digest, changes) = (state.clone(), cx.journal.digest, cx.changes.len());
+    let (before, checkpoint, changes) = (state.clone(), cx.journal.checkpoint(), cx.changes.len());
     if let Err(rejection) = fill(state, cx, actor, c) {
         *state = before;
-        cx.journal.digest = digest;
+        cx.journal.roll_back(checkpoint);
         cx.changes.truncate(changes);
         return Err(rejection);
     }
     let events = c.events.iter().map(|of| of.event.id).collect();
     let example = Example { organization: c.organization, venue: c.venue.id, events, removing: None };
     state.examples.all.insert(&mut cx.journal, ExampleId(c.organization), example.into());
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Everything in it is the caller's, and of this example.

@@ -8,13 +8,12 @@ use std::sync::Arc;
 
 use crate::books::ledger;
 use crate::catalogue::{EventDetails, EventState, Showtime, deleting, events, venues};
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, DeleteEvent, DeleteVenue, RemoveExample, UpdateEvent};
 use crate::example::{Example, ExampleId, Removing};
 use crate::holds::{self, HoldState};
 use crate::ids::{EntryId, HoldId, MailId, RefundId};
 use crate::inventory::PlaceState;
-use crate::limits;
 use crate::orders::tickets::nth;
 use crate::orders::{Order, Ticket, owning};
 use crate::payments::{Input, OnlineState, reports};
@@ -23,28 +22,34 @@ use crate::refunds::{self, RefundState};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::waitlist::{EntryState, joining};
-use crate::{letters, orders};
+use crate::{Added, letters, limits, orders};
 
 /// What staff read at the provider and in the outbox.
 const WHY: &str = "the example is removed";
 
 /// Has the example removed; nobody can buy anything of it from now on.
-pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &RemoveExample) -> Result<Reply, Rejection> {
+pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &RemoveExample) -> Result<(), Rejection> {
     let example = state.example(c.organization).cloned();
     let example = example.ok_or(Conflict::NoExample)?;
     if example.removing.is_some() {
-        return Ok(Reply::Done);
+        return Ok(());
     }
     for id in &example.events {
         let Some(event) = state.event(*id).cloned() else { continue };
         let details = EventDetails { state: EventState::Archived, ..event.details.clone() };
-        let update = UpdateEvent { organization: c.organization, id: *id, expected: event.version, details };
+        let update = UpdateEvent {
+            organization: c.organization,
+            id: *id,
+            expected: event.version,
+            details,
+            intervals: Added(None),
+        };
         // It is taken out whether that is refused or not.
         drop(events::update(state, cx, &update));
     }
     let removing = Removing { by: actor, next_ms: cx.now_ms };
     state.examples.all.update(&mut cx.journal, ExampleId(c.organization), |example| example.removing = Some(removing));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// When the removal of an example goes on, in ms.

@@ -1,12 +1,8 @@
 //! How pages show a picture: the paper that they are printed on beside it, and the point that stays in view when it is cropped.
-//! A record of its own beside the picture's, which pictures of older versions do not have.
 //! Deliberately not here: finding the colours, and the ink that can be read on them (`api`).
-
-use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::{Actor, SetImageLook};
 use crate::ids::ImageId;
 use crate::rejection::{Rejection, Thing, Violation};
@@ -38,26 +34,22 @@ impl Default for Focus {
     }
 }
 
-/// The look of a picture, among all records.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct LookId(pub ImageId);
-
-pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetImageLook) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetImageLook) -> Result<(), Rejection> {
     let image = state.images.all.get(&c.id).filter(|image| image.organization == c.organization);
-    image.ok_or(Rejection::NotFound(Thing::Image))?;
+    let has_look = image.ok_or(Rejection::NotFound(Thing::Image))?.look.is_some();
     if c.look.focus.x > 100 || c.look.focus.y > 100 {
         return Err(Violation::FocusOutside.into());
     }
     // What a node finds by itself never takes the place of what somebody chose meanwhile.
-    if actor != Actor::Node || !state.images.looks.contains(&LookId(c.id)) {
-        state.images.looks.insert(&mut cx.journal, LookId(c.id), Arc::new(c.look));
+    if actor != Actor::Node || !has_look {
+        state.images.all.update(&mut cx.journal, c.id, |image| *image.look = Some(c.look));
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 impl State {
     /// How pages show a picture; none if nobody has looked at its colours.
     pub fn image_look(&self, id: ImageId) -> Option<&ImageLook> {
-        self.images.looks.get(&LookId(id)).map(|look| &**look)
+        self.image(id)?.look.as_ref()
     }
 }

@@ -1,7 +1,6 @@
 //! Users, sessions: nobody is more than there may be, and nothing is nobody's.
 
-use crate::accounts::Session;
-use crate::accounts::User;
+use crate::accounts::{Session, User};
 use crate::limits;
 use crate::state::State;
 use crate::store::table::Stored;

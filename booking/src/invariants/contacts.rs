@@ -1,7 +1,6 @@
 //! Contacts: each is for something that is there, and reaches somebody.
 
-use crate::contacts::Contact;
-use crate::contacts::ContactId;
+use crate::contacts::{Contact, ContactId};
 use crate::state::State;
 use crate::store::table::Stored;
 

@@ -1,14 +1,11 @@
-//! Extra dates: nobody who was in line is passed over while there are seats for them, and nobody has their turn twice; and no notes
-//! and no pictures outlive their venue. An example is its organization's.
+//! Extra dates: nobody who was in line is passed over while there are seats for them, and nobody has their turn twice.
+//! An example is its organization's.
 
-use crate::catalogue::notes::VenueNotes;
-use crate::catalogue::views::VenueViews;
 use crate::example::Example;
 use crate::ids::OrganizationId;
 use crate::state::State;
 use crate::store::table::Stored;
-use crate::waitlist::extra::ExtraDate;
-use crate::waitlist::extra::Invited;
+use crate::waitlist::extra::{ExtraDate, Invited};
 use crate::waitlist::inviting;
 
 pub(super) fn check(state: &State) -> Vec<String> {
@@ -25,16 +22,6 @@ pub(super) fn check(state: &State) -> Vec<String> {
         let there = state.waitlists.entry(invited.there);
         if there.is_some_and(|there| there.showtime != id.to) {
             broken.push(format!("{} was invited to {} and has an offer elsewhere", id.entry, id.to));
-        }
-    }
-    for (id, _) in VenueNotes::scan(state) {
-        if state.venue(id.0).is_none() {
-            broken.push(format!("there are notes about {}, which is missing", id.0));
-        }
-    }
-    for (id, _) in VenueViews::scan(state) {
-        if state.venue(id.0).is_none() {
-            broken.push(format!("there are views in {}, which is missing", id.0));
         }
     }
     for (id, example) in Example::scan(state) {

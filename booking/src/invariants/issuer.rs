@@ -1,8 +1,6 @@
 //! Signing keys, clients, grants: nothing outlives what it rests on.
 
-use crate::issuer::Client;
-use crate::issuer::Grant;
-use crate::issuer::SigningKey;
+use crate::issuer::{Client, Grant, SigningKey};
 use crate::limits;
 use crate::state::State;
 use crate::store::table::Stored;

@@ -1,10 +1,9 @@
 //! Merchants: ties and disputes belong to online orders of the same organization, and a mode has one current account.
 
 use crate::ids::{OrderId, OrganizationId};
-use crate::merchants::Merchant;
-use crate::merchants::Mode;
-use crate::merchants::Payee;
 use crate::merchants::disputes::Disputes;
+use crate::merchants::{Merchant, Mode};
+use crate::orders::Order;
 use crate::state::State;
 use crate::store::table::Stored;
 
@@ -13,8 +12,8 @@ pub(super) fn check(state: &State) -> Vec<String> {
     let is_online = |organization: OrganizationId, order: OrderId| {
         state.order(order).is_some_and(|order| order.organization == organization && order.online().is_some())
     };
-    for (order, payee) in Payee::scan(state) {
-        if !is_online(payee.0.organization, order) || state.merchant_account(payee.0).is_none() {
+    for (order, payee) in Order::scan(state).filter_map(|(id, _)| Some((id, state.payee(id)?))) {
+        if !is_online(payee.organization, order) || state.merchant_account(payee).is_none() {
             broken.push(format!("{order} is tied to an account that it cannot be paid to"));
         }
     }

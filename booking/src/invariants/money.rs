@@ -6,8 +6,7 @@ use crate::payments::OnlineState;
 use crate::refunds::RefundState;
 use crate::state::State;
 use crate::store::table::Stored;
-use crate::tasks::Duty;
-use crate::tasks::Task;
+use crate::tasks::{Duty, Task};
 
 /// Names each rule that is broken.
 pub(crate) fn check(state: &State) -> Vec<String> {

@@ -1,8 +1,7 @@
 //! Imported orders: each has its old codes, one for each ticket, and nothing else has any.
 
 use crate::moving::Imported;
-use crate::orders::Order;
-use crate::orders::Payment;
+use crate::orders::{Order, Payment};
 use crate::state::State;
 use crate::store::table::Stored;
 

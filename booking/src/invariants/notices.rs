@@ -1,8 +1,6 @@
 //! The change feed is in order and free of personal data, and every delivery has its notice.
 
-use crate::notices::Notice;
-use crate::notices::updated::Updated;
-use crate::notices::{Object, personal};
+use crate::notices::{Notice, Object, personal};
 use crate::state::State;
 use crate::store::table::Stored;
 use crate::webhooks::deliveries::Delivery;
@@ -17,10 +15,10 @@ pub(super) fn check(state: &State) -> Vec<String> {
             Object::Order(order) => **order != personal::order_without(order),
             Object::Ticket(of) => of.ticket != personal::ticket_without(&of.ticket),
             Object::Scan(scan) => scan.0.ticket != personal::ticket_without(&scan.0.ticket),
+            Object::Showtime(showtime) => showtime.briefing.is_some(),
             Object::Entry(entry) => **entry != personal::entry_without(entry),
             Object::Refund(_)
             | Object::Event(_)
-            | Object::Showtime(_)
             | Object::DeletedOrder(_)
             | Object::DeletedEvent(_)
             | Object::DeletedShowtime(_)
@@ -37,9 +35,6 @@ pub(super) fn check(state: &State) -> Vec<String> {
         if notice.is_none_or(|notice| notice.object.subject() != delivery.subject) {
             broken.push(format!("the delivery of {} to {} has no notice of that organization", id.notice, id.webhook));
         }
-    }
-    for (id, _) in Updated::scan(state).filter(|(id, _)| state.order(*id).is_none()) {
-        broken.push(format!("{id} is gone, but its last change is still known"));
     }
     broken
 }

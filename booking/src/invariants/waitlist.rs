@@ -3,9 +3,7 @@
 use crate::holds::HoldState;
 use crate::state::State;
 use crate::store::table::Stored;
-use crate::waitlist::Entry;
-use crate::waitlist::Waitlist;
-use crate::waitlist::{EntryState, sharing};
+use crate::waitlist::{Entry, EntryState, Waitlist, sharing};
 
 pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();

@@ -6,8 +6,7 @@ use crate::catalogue::moving::Moving;
 use crate::change::Change;
 use crate::command::AreaQuantity;
 use crate::ids::{PlanId, ShowtimeId};
-use crate::inventory::{AreaCounts, Inventory};
-use crate::inventory::{Cell, PlaceState};
+use crate::inventory::{AreaCounts, Cell, Inventory, PlaceState};
 use crate::plan::Plan;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -146,8 +145,8 @@ impl State {
         self.inventories.get(&id)
     }
 
-    /// Moves places of one owner from one state to another and says so. The caller has checked that they are in it. What is free
-    /// then is shared out among those who wait for it before the command ends.
+    /// Moves places of one owner from one state to another and reports the change. The caller has checked that they
+    /// are in the first state. Places that become free are offered to the waitlist before the command ends.
     pub(crate) fn move_places(
         &mut self,
         cx: &mut Context,

@@ -2,18 +2,17 @@
 
 use std::sync::Arc;
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{CreateClient, DeleteClient, UpdateClient};
 use crate::ids::{ClientId, GrantId, OrganizationId};
 use crate::issuer::{Client, ClientDetails, grants};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::text;
+use crate::{limits, text};
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> Result<Arc<Client>, Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -34,7 +33,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateClient) -> R
     Ok(put(state, cx, client))
 }
 
-pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateClient) -> Result<Reply, Rejection> {
+pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateClient) -> Result<Arc<Client>, Rejection> {
     let before = state.issuer.clients.get(&c.id).filter(|client| client.organization == c.organization);
     let before = before.ok_or(Rejection::NotFound(Thing::Client))?;
     if before.version != c.expected {
@@ -44,15 +43,15 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateClient) -> R
     Ok(put(state, cx, after))
 }
 
-fn put(state: &mut State, cx: &mut Context, client: Client) -> Reply {
+fn put(state: &mut State, cx: &mut Context, client: Client) -> Arc<Client> {
     let client = Arc::new(client);
     state.issuer.clients.insert(&mut cx.journal, client.id, Arc::clone(&client));
     cx.changes.push(Change::ClientChanged(client.id));
-    Reply::Client(client)
+    client
 }
 
 /// Removes a client with all that users let it do.
-pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteClient) -> Result<Reply, Rejection> {
+pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteClient) -> Result<(), Rejection> {
     state
         .issuer
         .clients
@@ -65,7 +64,7 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteClient) -> R
     }
     state.issuer.clients.remove(&mut cx.journal, c.id);
     cx.changes.push(Change::ClientChanged(c.id));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 fn checked(details: &ClientDetails) -> Result<ClientDetails, Rejection> {

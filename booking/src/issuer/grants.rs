@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Authorize, EndGrant, RedeemCode, RefreshGrant};
 use crate::ids::{ClientId, GrantId, SessionId};
 use crate::issuer::{Grant, Granted, Stage};
 use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
+use crate::reply::GrantStatus;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
 
-pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> Result<Reply, Rejection> {
+pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> Result<GrantStatus, Rejection> {
     let client = state.issuer.clients.get(&c.client).ok_or(Rejection::NotFound(Thing::Client))?;
     let foreign = |granted: &&Granted| matches!(granted, Granted::Scope(s) if !client.details.scopes.contains(s));
     if let Some(granted) = c.granted.iter().find(foreign) {
@@ -43,11 +44,11 @@ pub(crate) fn authorize(state: &mut State, cx: &mut Context, c: &Authorize) -> R
         Grant { id: c.id, client: c.client, user, session: c.session, granted, stage: begun, given_at_ms: cx.now_ms };
     state.issuer.grants.insert(&mut cx.journal, c.id, Arc::new(grant));
     cx.changes.push(Change::GrantChanged(c.id));
-    Ok(Reply::Grant { id: c.id, generation: 0 })
+    Ok(GrantStatus::Live { id: c.id, generation: 0 })
 }
 
 /// A code is good once. Shown a second time, whoever has the tokens may be a thief: the grant ends.
-pub(crate) fn redeem(state: &mut State, cx: &mut Context, c: &RedeemCode) -> Result<Reply, Rejection> {
+pub(crate) fn redeem(state: &mut State, cx: &mut Context, c: &RedeemCode) -> Result<GrantStatus, Rejection> {
     let grant = find(state, c.id, c.client)?;
     match &grant.stage {
         Stage::Code { terms, until_ms } if *until_ms > cx.now_ms => {
@@ -61,7 +62,7 @@ pub(crate) fn redeem(state: &mut State, cx: &mut Context, c: &RedeemCode) -> Res
 }
 
 /// Each refresh token is good once; the last one before, for a while, gives the same again: its answer may have been lost.
-pub(crate) fn refresh(state: &mut State, cx: &mut Context, c: &RefreshGrant) -> Result<Reply, Rejection> {
+pub(crate) fn refresh(state: &mut State, cx: &mut Context, c: &RefreshGrant) -> Result<GrantStatus, Rejection> {
     let Stage::Live { generation, at_ms } = find(state, c.id, c.client)?.stage else {
         return Err(Rejection::NotFound(Thing::Grant));
     };
@@ -70,31 +71,31 @@ pub(crate) fn refresh(state: &mut State, cx: &mut Context, c: &RefreshGrant) -> 
         return Ok(go_on(state, cx, c.id, next));
     }
     if c.generation.checked_add(1) == Some(generation) && cx.now_ms <= at_ms + limits::REFRESH_REPEAT_MS {
-        return Ok(Reply::Grant { id: c.id, generation });
+        return Ok(GrantStatus::Live { id: c.id, generation });
     }
     Ok(end_now(state, cx, c.id))
 }
 
-fn go_on(state: &mut State, cx: &mut Context, id: GrantId, generation: u32) -> Reply {
+fn go_on(state: &mut State, cx: &mut Context, id: GrantId, generation: u32) -> GrantStatus {
     let live = Stage::Live { generation, at_ms: cx.now_ms };
     state.issuer.grants.update(&mut cx.journal, id, |grant| grant.stage = live);
     cx.changes.push(Change::GrantChanged(id));
-    Reply::Grant { id, generation }
+    GrantStatus::Live { id, generation }
 }
 
-fn end_now(state: &mut State, cx: &mut Context, id: GrantId) -> Reply {
+fn end_now(state: &mut State, cx: &mut Context, id: GrantId) -> GrantStatus {
     take_out(state, cx, id);
-    Reply::GrantEnded
+    GrantStatus::Ended
 }
 
 /// Ends a grant, for its program or for its user. One that is not there has ended already.
-pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndGrant) -> Result<Reply, Rejection> {
+pub(crate) fn end(state: &mut State, cx: &mut Context, c: &EndGrant) -> Result<(), Rejection> {
     let grant = state.issuer.grants.get(&c.id).filter(|grant| {
         c.client.is_none_or(|client| client == grant.client) && c.user.is_none_or(|user| user == grant.user)
     });
     grant.ok_or(Rejection::NotFound(Thing::Grant))?;
     take_out(state, cx, c.id);
-    Ok(Reply::Done)
+    Ok(())
 }
 
 fn find(state: &State, id: GrantId, client: ClientId) -> Result<&Arc<Grant>, Rejection> {

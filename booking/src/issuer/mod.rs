@@ -15,8 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ids::{ClientId, GrantId, OrganizationId, SessionId, SigningKeyId, UserId};
 use crate::keys::Scope;
-use crate::store::table::Table;
-use crate::store::table::owner;
+use crate::store::table::{Table, owner};
 
 pub(crate) mod clients;
 pub(crate) mod grants;

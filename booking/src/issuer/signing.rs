@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::AddSigningKey;
 use crate::ids::SigningKeyId;
 use crate::issuer::SigningKey;
@@ -11,7 +11,7 @@ use crate::limits;
 use crate::rejection::{Conflict, Rejection, Violation};
 use crate::state::{Context, State};
 
-pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddSigningKey) -> Result<Reply, Rejection> {
+pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddSigningKey) -> Result<SigningKeyId, Rejection> {
     forget_ended(state, cx);
     let bits = c.modulus.len() * 8;
     if !limits::SIGNING_KEY_BITS.contains(&bits) || c.sealed.is_empty() || c.sealed.len() > limits::SEALED_KEY_BYTES_MAX
@@ -39,7 +39,7 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddSigningKey) -> Res
     let key = SigningKey { id: c.id, modulus, sealed, made_at_ms: cx.now_ms, signs_from_ms, ends_at_ms: None };
     state.issuer.signing_keys.insert(&mut cx.journal, c.id, Arc::new(key));
     cx.changes.push(Change::SigningKeysChanged);
-    Ok(Reply::SigningKey(c.id))
+    Ok(c.id)
 }
 
 /// Forgets keys of which no token can be good any more.

@@ -6,13 +6,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::Subscribe;
 use crate::ids::OrganizationId;
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 /// An organization and an address that it may write to, or not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -38,7 +36,7 @@ pub struct Unsubscribed {
 }
 
 /// Unsubscribes somebody, or subscribes them again. Saying so twice changes nothing.
-pub(crate) fn subscribe(state: &mut State, cx: &mut Context, c: &Subscribe) -> Result<Reply, Rejection> {
+pub(crate) fn subscribe(state: &mut State, cx: &mut Context, c: &Subscribe) -> Result<(), Rejection> {
     if state.organization(c.id.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -50,7 +48,7 @@ pub(crate) fn subscribe(state: &mut State, cx: &mut Context, c: &Subscribe) -> R
         }
         state.letters.unsubscribed.insert(&mut cx.journal, c.id, Arc::new(Unsubscribed { at_ms: cx.now_ms }));
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Reading.

@@ -27,21 +27,18 @@ use serde::{Deserialize, Serialize};
 use crate::accounts::Purpose;
 use crate::bank::transfers;
 use crate::books::schedule::ScheduledReport;
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{ReportLetter, RetryLetter};
 use crate::contacts::{self, ContactId, Way};
 use crate::ids::{EntryId, LinkId, MailId, OrderId, OrganizationId, RefundId, ShowtimeId, TicketId};
-use crate::limits;
 use crate::orders::Order;
 use crate::orders::tickets::nth;
 use crate::rejection::{Conflict, Rejection, Thing};
-use crate::reservations;
 use crate::rounds::Notice;
 use crate::state::{Context, State};
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
+use crate::store::table::{Table, owner};
 use crate::waitlist::Told;
+use crate::{limits, reservations, text};
 use showtime::{News, Turn};
 use templates::{Occasion, TemplateId};
 
@@ -359,8 +356,8 @@ pub(crate) fn write_to(state: &mut State, cx: &mut Context, to: &str, letter: Le
 }
 
 /// Takes note of what came of sending a letter. One that was sent stays so, whatever a leader of before says late.
-pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> Result<Reply, Rejection> {
-    let Some(mail) = state.letters.mails.get(&c.id) else { return Ok(Reply::Done) };
+pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> Result<(), Rejection> {
+    let Some(mail) = state.letters.mails.get(&c.id) else { return Ok(()) };
     let is_news = match (&mail.delivery, &c.failed) {
         (Delivery::Waiting, _) | (Delivery::Failed { .. }, None) => true,
         (Delivery::Sent { .. }, _) | (Delivery::Failed { .. }, Some(_)) => false,
@@ -374,17 +371,17 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportLetter) -> R
         };
         deliver(state, cx, c.id, delivery);
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Has a letter sent that was not.
-pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryLetter) -> Result<Reply, Rejection> {
+pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryLetter) -> Result<(), Rejection> {
     let mail = state.letters.mails.get(&c.id).ok_or(Rejection::NotFound(Thing::Letter))?;
     if let Delivery::Sent { .. } = mail.delivery {
         return Err(Conflict::MailSent.into());
     }
     deliver(state, cx, c.id, Delivery::Waiting);
-    Ok(Reply::Done)
+    Ok(())
 }
 
 fn deliver(state: &mut State, cx: &mut Context, id: MailId, delivery: Delivery) {

@@ -4,19 +4,16 @@ use std::sync::Arc;
 
 use crate::accounts::check_email;
 use crate::catalogue::{Showtime, ShowtimeState};
-use crate::change::Reply;
 use crate::command::{FindOrders, SendTickets};
 use crate::ids::{OrderId, RefundId, TicketId};
 use crate::inventory::PlaceState;
 use crate::letters::showtime::Turn;
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::orders::{Order, Ticket};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection};
-use crate::rules_version;
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, rules_version, text};
 
 /// Writes to whoever bought.
 pub(crate) fn tell(state: &mut State, cx: &mut Context, order: OrderId, letter: Letter) {
@@ -79,7 +76,7 @@ fn knows_of_cancelling(state: &State, order: &Order, ticket: &Ticket, holder: &s
 }
 
 /// Staff have the tickets of an order sent anew, to the address that it has now.
-pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendTickets) -> Result<Reply, Rejection> {
+pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendTickets) -> Result<Arc<Order>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     if order.owns() != Some(PlaceState::Sold) {
         return Err(Conflict::NoValidTickets.into());
@@ -93,11 +90,11 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendTickets) -> Resu
         return Err(Conflict::TicketsBeingSent.into());
     }
     tell(state, cx, c.order, same);
-    Ok(Reply::Order(order))
+    Ok(order)
 }
 
 /// Sends whoever reads an address the way to what was bought with it. The answer is the same whether there is anything.
-pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &FindOrders) -> Result<Reply, Rejection> {
+pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &FindOrders) -> Result<(), Rejection> {
     check_email("email", &c.email)?;
     let newest = state.coming_orders(&c.email).next().map(|order| (order.id, order.buyer.email.clone()));
     if let Some((order, to)) = newest {
@@ -107,7 +104,7 @@ pub(crate) fn ask(state: &mut State, cx: &mut Context, c: &FindOrders) -> Result
             letters::write(state, cx, &to, Letter::Orders(order));
         }
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 impl State {

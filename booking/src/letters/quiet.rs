@@ -5,13 +5,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::SetQuietHours;
 use crate::ids::OrganizationId;
-use crate::limits;
 use crate::rejection::{Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 /// Minutes of a day.
 const DAY: u16 = 1_440;
@@ -50,7 +48,7 @@ impl QuietHours {
 }
 
 /// Staff say when it is quiet.
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Result<(), Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -61,7 +59,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQuietHours) -> Res
         return Err(Violation::QuietHoursTooLong { hours }.into());
     }
     state.letters.quiet_hours.insert(&mut cx.journal, QuietHoursId(c.organization), Arc::new(c.hours));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Reading.

@@ -7,14 +7,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::{ReportTemplate, SaveTemplate, TryTemplate, UseTemplate};
 use crate::ids::{OrderId, OrganizationId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 macro_rules! named {
     ($($(#[$doc:meta])* $kind:ident { $($(#[$of:meta])* $name:ident = $text:literal,)* })*) => {$(
@@ -151,7 +149,7 @@ fn must_be(state: &State, id: TemplateId, expected: Option<u64>) -> Result<(), R
 }
 
 /// Keeps a draft.
-pub(crate) fn save(state: &mut State, cx: &mut Context, c: &SaveTemplate) -> Result<Reply, Rejection> {
+pub(crate) fn save(state: &mut State, cx: &mut Context, c: &SaveTemplate) -> Result<(), Rejection> {
     if state.organization(c.id.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -172,11 +170,11 @@ pub(crate) fn save(state: &mut State, cx: &mut Context, c: &SaveTemplate) -> Res
     let draft = Some(c.wording.clone());
     let template = Template { draft, version: cx.at.index, changed_at_ms: cx.now_ms, ..template };
     state.letters.templates.insert(&mut cx.journal, c.id, Arc::new(template));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Has a draft sent from now on.
-pub(crate) fn put_into_use(state: &mut State, cx: &mut Context, c: &UseTemplate) -> Result<Reply, Rejection> {
+pub(crate) fn put_into_use(state: &mut State, cx: &mut Context, c: &UseTemplate) -> Result<(), Rejection> {
     must_be(state, c.id, c.expected)?;
     if state.template(c.id).is_none_or(|template| template.draft.is_none()) {
         return Err(Conflict::NoDraft.into());
@@ -187,35 +185,34 @@ pub(crate) fn put_into_use(state: &mut State, cx: &mut Context, c: &UseTemplate)
         template.broken = None;
         template.changed_at_ms = cx.now_ms;
     });
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Goes back to the product's own words.
-pub(crate) fn reset(state: &mut State, cx: &mut Context, id: TemplateId) -> Result<Reply, Rejection> {
+pub(crate) fn reset(state: &mut State, cx: &mut Context, id: TemplateId) -> Result<(), Rejection> {
     match state.letters.templates.remove(&mut cx.journal, id) {
-        Some(_) => Ok(Reply::Done),
+        Some(_) => Ok(()),
         None => Err(Conflict::OriginalInUse.into()),
     }
 }
 
 /// Takes note that what is in use could not be sent. Others may have found out, too, or staff have changed it since.
-pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportTemplate) -> Reply {
+pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportTemplate) {
     let is_news = |template: &Template| template.used_since == c.used_since && template.broken.is_none();
     if state.template(c.id).is_some_and(|template| is_news(template)) {
         let why = c.why.chars().take(limits::REASON_CHARS_MAX).collect();
         state.letters.templates.update(&mut cx.journal, c.id, |template| template.broken = Some(why));
     }
-    Reply::Done
 }
 
 /// Sends a draft, or what is in use, to whoever writes it.
-pub(crate) fn send_trial(state: &mut State, cx: &mut Context, c: &TryTemplate) -> Result<Reply, Rejection> {
+pub(crate) fn send_trial(state: &mut State, cx: &mut Context, c: &TryTemplate) -> Result<(), Rejection> {
     let is_theirs = |id: OrderId| state.order(id).is_some_and(|order| order.organization == c.id.organization);
     if !c.order.is_none_or(is_theirs) {
         return Err(Rejection::NotFound(Thing::Order));
     }
     letters::write(state, cx, &c.to, Letter::Trial(c.id, c.order));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Reading.

@@ -5,15 +5,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::ReportDispute;
 use crate::ids::{OrderId, OrganizationId};
-use crate::limits;
 use crate::money::Money;
-use crate::orders;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, orders, text};
 
 /// How far a dispute has got, in the order in which that happens. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -76,14 +73,14 @@ impl State {
     }
 }
 
-pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> Result<Reply, Rejection> {
+pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> Result<(), Rejection> {
     let order = state.order(c.order).filter(|order| order.organization == c.organization);
     order.ok_or(Rejection::NotFound(Thing::Order))?.online().ok_or(Rejection::NotFound(Thing::Payment))?;
     text::name("dispute", &c.dispute.reference)?;
     text::at_most("reason", &c.dispute.reason, limits::NAME_CHARS_MAX)?;
     let mut all = state.disputes_of(c.organization, c.order).to_vec();
     match all.iter_mut().find(|known| known.reference == c.dispute.reference) {
-        Some(known) if known.recency() >= c.dispute.recency() => return Ok(Reply::Done),
+        Some(known) if known.recency() >= c.dispute.recency() => return Ok(()),
         Some(known) => *known = c.dispute.clone(),
         None => all.push(c.dispute.clone()),
     }
@@ -92,5 +89,5 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> 
     state.merchants.disputes.insert(&mut cx.journal, (c.organization, c.order), Arc::new(Disputes(all)));
     // Staff see disputes as part of the order, so it gets a new version.
     orders::change(state, cx, c.order, |_, _| {});
-    Ok(Reply::Done)
+    Ok(())
 }

@@ -12,16 +12,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::{ChangeMerchant, MerchantChange};
 use crate::ids::{OrderId, OrganizationId};
-use crate::limits;
-use crate::orders::Order;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
+use crate::store::table::{Table, owner};
+use crate::{limits, text};
 
 /// Whether payments move real money. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -89,19 +85,15 @@ impl Merchant {
     }
 }
 
-/// The account that an order is paid to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Payee(pub AccountId);
-
 /// The owners of all records about merchants.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Merchants {
     all: Table<Merchant>,
-    payees: Table<Payee>,
+
     disputes: Table<disputes::Disputes>,
 }
 
-owner!(Merchants { all: Merchant, payees: Payee, disputes: disputes::Disputes });
+owner!(Merchants { all: Merchant, disputes: disputes::Disputes });
 
 /// Reading.
 impl State {
@@ -129,25 +121,19 @@ impl State {
 
     /// The account that an order is paid to; none for the cluster's provider.
     pub fn payee(&self, order: OrderId) -> Option<AccountId> {
-        self.merchants.payees.get(&order).map(|payee| payee.0)
-    }
-}
-
-/// Ties a new order that is paid online to the account that is selling.
-pub(crate) fn tie(state: &mut State, cx: &mut Context, order: &Order) {
-    if let Some((id, _)) = order.online().and_then(|_| state.selling_account(order.organization)) {
-        state.merchants.payees.insert(&mut cx.journal, order.id, Arc::new(Payee(id)));
+        let order = self.order(order)?;
+        order.payee.map(|number| AccountId { organization: order.organization, number })
     }
 }
 
 /// Forgets what belongs to an order that is about to be removed.
 pub(crate) fn forget(state: &mut State, cx: &mut Context, order: OrderId) {
     let Some(organization) = state.order(order).map(|order| order.organization) else { return };
-    state.merchants.payees.remove(&mut cx.journal, order);
+
     state.merchants.disputes.remove(&mut cx.journal, (organization, order));
 }
 
-pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMerchant) -> Result<Reply, Rejection> {
+pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMerchant) -> Result<(), Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -177,7 +163,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMerchant) ->
     if merchant != *before {
         state.merchants.all.insert(&mut cx.journal, c.organization, Arc::new(merchant));
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 fn check_size(sealed: &Sealed) -> Result<(), Rejection> {

@@ -7,13 +7,12 @@ use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::{ImportOrders, OldShowtime, OldTicket};
 use crate::ids::{OrganizationId, ShowtimeId};
 use crate::inventory::Inventory;
-use crate::limits;
 use crate::money::Currency;
 use crate::orders::{TicketPlace, placing};
 use crate::plan::Plan;
 use crate::rejection::{Rejection, Thing};
 use crate::state::State;
-use crate::text;
+use crate::{limits, text};
 
 /// What is found of a ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

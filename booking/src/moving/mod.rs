@@ -17,24 +17,22 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::showtimes;
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, ImportOrders, OldOrder, OldTicket, SendImported};
 use crate::holds::{expire_due, move_places};
 use crate::ids::{HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
 use crate::inventory::PlaceState;
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::money::Money;
-use crate::orders;
 use crate::orders::{Order, OrderPart, OrderState, OrderStep, Payment, Ticket, tickets};
 use crate::prices::places::{PricedPlaces, Till, Unit};
 use crate::prices::{Prices, Tax};
 use crate::rejection::{Conflict, Rejection, Thing};
+use crate::reply::{ImportTotals, SendProgress};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{Added, limits, orders, text};
 
 pub use checking::Finding;
 
@@ -97,7 +95,12 @@ impl Found {
 }
 
 /// Takes all tickets in that are new, or none if one of them does not fit.
-pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &ImportOrders) -> Result<Reply, Rejection> {
+pub(crate) fn import(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &ImportOrders,
+) -> Result<ImportTotals, Rejection> {
     text::at_most("source", &c.source, limits::NAME_CHARS_MAX)?;
     text::count("showtimes", c.showtimes.len(), 1, limits::IMPORTED_SHOWTIMES_MAX)?;
     for at in &c.showtimes {
@@ -123,7 +126,7 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &Impo
         take(state, cx, (actor, c), (id, order, &new));
         (orders, made) = (orders + 1, made + new.len());
     }
-    Ok(Reply::Imported { orders, tickets: made as u32 })
+    Ok(ImportTotals { orders, tickets: made as u32 })
 }
 
 /// Makes an order of the tickets of an old one.
@@ -172,6 +175,8 @@ fn take(
         note: Box::default(),
         asked: Box::default(),
         account: None,
+        payee: Added(None),
+        updated_at_ms: Added(None),
     };
     let codes = codes(&order, by_showtime);
     let imported = Imported { organization: c.organization, codes, told: false };
@@ -217,7 +222,7 @@ fn prices(state: &mut State, cx: &mut Context, showtime: ShowtimeId) -> Option<(
 }
 
 /// Sends the next buyers of imported orders their new tickets, a bounded number at once; tells how many are left.
-pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendImported) -> Result<Reply, Rejection> {
+pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendImported) -> Result<SendProgress, Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -232,7 +237,7 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendImported) -> Res
             sent += 1;
         }
     }
-    Ok(Reply::ImportedSent { sent, left: state.imports.all.index().untold(c.organization).count() as u32 })
+    Ok(SendProgress { sent, left: state.imports.all.index().untold(c.organization).count() as u32 })
 }
 
 /// Forgets the old codes of an order that is being removed.

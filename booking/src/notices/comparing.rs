@@ -45,7 +45,7 @@ fn event(any: &Event, both: Both<Event>) -> Found {
 }
 
 fn showtime(any: &Showtime, (before, after): Both<Showtime>) -> Found {
-    let Some(after) = after else {
+    let Some(mut after) = after else {
         return vec![(Kind::ShowtimeDeleted, Object::DeletedShowtime(Box::new((any.event, any.id))))];
     };
     let is_cancelled = |showtime: &Showtime| showtime.details.state == ShowtimeState::Cancelled;
@@ -55,6 +55,10 @@ fn showtime(any: &Showtime, (before, after): Both<Showtime>) -> Found {
         Some(before) if before.details != after.details => Kind::ShowtimeChanged,
         Some(_) => return Vec::new(),
     };
+    // A briefing may name people, and personal data stays out of the feed.
+    if after.briefing.is_some() {
+        Arc::make_mut(&mut after).briefing.take();
+    }
     vec![(kind, Object::Showtime(after))]
 }
 

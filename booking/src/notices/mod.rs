@@ -11,7 +11,6 @@
 //! | `kind` | their types |
 //! | `comparing` | which notices a changed record leads to |
 //! | `personal` | taking personal data out of an object, and putting today's back in |
-//! | `updated` | when an order last changed |
 
 use std::collections::BTreeSet;
 use std::ops::Bound;
@@ -22,22 +21,18 @@ use serde::{Deserialize, Serialize};
 use crate::admission::Scan;
 use crate::catalogue::{Event, Showtime};
 use crate::ids::{self, EntryId, EventId, NoticeId, OrderId, OrganizationId, PlanId, ShowtimeId, WebhookId};
-use crate::limits;
 use crate::orders::{Order, Ticket};
 use crate::refunds::Refund;
-use crate::rules_version;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::record::Record;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
+use crate::store::table::{Index, Table, owner};
 use crate::waitlist::Entry;
 use crate::webhooks::deliveries;
+use crate::{limits, rules_version};
 
 mod comparing;
 mod kind;
 pub(crate) mod personal;
-pub mod updated;
 
 pub use kind::Kind;
 
@@ -143,10 +138,9 @@ pub struct Horizon(pub Point);
 pub(crate) struct Notices {
     all: Table<Notice, NoticeIndex>,
     horizons: Table<Horizon>,
-    updated: Table<updated::Updated>,
 }
 
-owner!(Notices { all: Notice, horizons: Horizon, updated: updated::Updated });
+owner!(Notices { all: Notice, horizons: Horizon });
 
 /// The feed of each organization.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -187,9 +181,7 @@ pub(crate) fn write(state: &mut State, cx: &mut Context) {
     let mut seen = BTreeSet::new();
     for (key, before) in replaced.into_iter().filter(|(key, _)| seen.insert(*key)) {
         let after = state.record(&key);
-        if let Some(Record::Order(order)) = after.as_ref().or(before.as_ref()) {
-            updated::note(state, cx, order.id);
-        }
+
         for notice in comparing::notices(before.as_ref(), after.as_ref()) {
             add(state, cx, notice);
         }

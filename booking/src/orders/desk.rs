@@ -6,19 +6,20 @@ use std::sync::Arc;
 use crate::accounts::User;
 use crate::admission::Holder;
 use crate::bank::credits;
-use crate::change::Reply;
 use crate::command::{Actor, UpdateOrder};
-use crate::letters;
-use crate::limits;
-use crate::orders::{Buyer, Order, OrderStep, answers, placing};
-use crate::orders::{add_step, change};
+use crate::orders::{Buyer, Order, OrderStep, add_step, answers, change, placing};
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{letters, limits, text};
 
 /// Changes what it names, and tells each in the order's history.
-pub(crate) fn update(state: &mut State, cx: &mut Context, actor: Actor, c: &UpdateOrder) -> Result<Reply, Rejection> {
+pub(crate) fn update(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &UpdateOrder,
+) -> Result<Arc<Order>, Rejection> {
     let before = find(state, c.order, c.organization).map_err(|_| Rejection::NotFound(Thing::Order))?;
     let by_buyer = c.organization.is_none();
     if by_buyer && (c.email.is_some() || c.note.is_some()) {
@@ -45,7 +46,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, actor: Actor, c: &Upda
     ];
     let steps: Vec<OrderStep> = steps.into_iter().filter(|(is, _)| *is).map(|(_, step)| step).collect();
     if steps.is_empty() {
-        return Ok(Reply::Order(before));
+        return Ok(before);
     }
     // So that whatever happens to its money still has room to be told.
     if before.history.len() + steps.len() > limits::ORDER_STEPS_MAX / 2 {
@@ -56,7 +57,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, actor: Actor, c: &Upda
             add_step(order, now_ms, actor, step);
         }
     });
-    find(state, c.order, c.organization).map(Reply::Order)
+    find(state, c.order, c.organization)
 }
 
 /// Puts who buys, with answers and note, in place of what it was.

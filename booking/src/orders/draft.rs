@@ -4,7 +4,6 @@ use crate::bank::transfers;
 use crate::books::tenders::{Desk, Purpose};
 use crate::command::{Actor, Pay, PayRest};
 use crate::ids::{OrderId, OrganizationId, PaymentId};
-use crate::limits;
 use crate::money::Money;
 use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment};
 use crate::payments::remote::{Remote, Rest};
@@ -13,6 +12,7 @@ use crate::rejection::{Rejection, Violation};
 use crate::state::{Context, State};
 use crate::store::shared::Shared;
 use crate::tasks::{self, Duty};
+use crate::{Added, limits};
 
 pub(crate) struct Draft<'a> {
     pub(crate) id: OrderId,
@@ -113,6 +113,8 @@ impl Draft<'_> {
             note: Box::default(),
             asked: Box::default(),
             account: None,
+            payee: Added(None),
+            updated_at_ms: Added(None),
         }
     }
 }

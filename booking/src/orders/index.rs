@@ -13,8 +13,7 @@ use crate::orders::{Order, Ticket};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
 use crate::store::deadlines::{Deadlines, Due};
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
+use crate::store::table::{Index, Table, owner};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Orders {

@@ -20,6 +20,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::books::tenders::Tendered;
 use crate::command::Actor;
 use crate::holds::FromBlock;
@@ -212,6 +213,12 @@ pub struct Order {
     pub asked: Box<[Asked]>,
     /// The account that it was bought with; none if nobody was signed in, and for what staff sell.
     pub account: Option<UserId>,
+    /// The number of the organization's Stripe account that it is paid to; none for the cluster's provider.
+    pub payee: Added<u8, 9>,
+    /// When it last changed, in ms, if neither its history nor its scans say so. Read [`State::updated_at_ms`].
+    ///
+    /// [`State::updated_at_ms`]: crate::State::updated_at_ms
+    pub updated_at_ms: Added<u64, 9>,
 }
 
 impl Order {

@@ -5,24 +5,26 @@ use std::sync::Arc;
 
 use crate::bank::transfers;
 use crate::catalogue::ShowtimeState;
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, Pay, PayRest, PlaceOrder};
 use crate::holds::{self, Hold, HoldState};
 use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::letters::{self, Letter};
-use crate::limits;
-use crate::merchants;
 use crate::money::Money;
 use crate::orders::draft::Draft;
 use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, answers, owning, tickets};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::rules_version;
 use crate::state::{Context, State};
-use crate::text;
 use crate::vouchers::redemption;
 use crate::waitlist::inviting;
+use crate::{limits, rules_version, text};
 
-pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceOrder) -> Result<Reply, Rejection> {
+pub(crate) fn place(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &PlaceOrder,
+) -> Result<Arc<Order>, Rejection> {
     // First of all, for it bounds the work of everything below.
     if c.holds.is_empty() || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
@@ -82,8 +84,8 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
 }
 
 /// Keeps a new order, and tells its buyer what there is to tell.
-pub(crate) fn keep(state: &mut State, cx: &mut Context, order: Order) -> Reply {
-    merchants::tie(state, cx, &order);
+pub(crate) fn keep(state: &mut State, cx: &mut Context, mut order: Order) -> Arc<Order> {
+    *order.payee = order.online().and_then(|_| state.selling_account(order.organization)).map(|(id, _)| id.number);
     let (id, order) = (order.id, super::insert(state, cx, order));
     if order.state == OrderState::Paid {
         cx.changes.push(Change::OrderPaid(id));
@@ -92,7 +94,7 @@ pub(crate) fn keep(state: &mut State, cx: &mut Context, order: Order) -> Reply {
     } else if let Some(transfer) = order.transfer() {
         transfers::begin(state, cx, id, *transfer);
     }
-    Reply::Order(order)
+    order
 }
 
 /// What holds would cost as one order.

@@ -1,22 +1,21 @@
 //! New codes for tickets that were lost or stolen. The old codes stop working, as they do when a ticket is transferred.
 //! Printing a ticket again with its old code changes nothing, so it needs no rule.
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, ReissueTickets};
-use crate::letters;
-use crate::limits;
-use crate::orders::OrderStep;
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderStep, add_step, change};
 use crate::refunds::{self, find};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
+use crate::{letters, limits};
+use std::sync::Arc;
 
 pub(crate) fn reissue(
     state: &mut State,
     cx: &mut Context,
     actor: Actor,
     c: &ReissueTickets,
-) -> Result<Reply, Rejection> {
+) -> Result<Arc<Order>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     let tickets = refunds::tickets(&order, &c.tickets)?;
     if tickets.is_empty() {
@@ -38,5 +37,5 @@ pub(crate) fn reissue(
     for ticket in &tickets {
         letters::orders::passed_on(state, cx, c.order, ticket.id);
     }
-    find(state, c.order, None).map(Reply::Order)
+    find(state, c.order, None)
 }

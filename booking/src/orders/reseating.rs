@@ -4,19 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::blocks::{self, Block};
-use crate::change::Reply;
 use crate::command::{Actor, Reseat};
 use crate::holds::{self, FromBlock};
 use crate::ids::{OrderId, TicketId};
 use crate::inventory::{Inventory, PlaceState};
-use crate::letters;
-use crate::limits;
-use crate::orders::{Order, OrderStep, TicketPlace};
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderStep, TicketPlace, add_step, change};
 use crate::plan::Plan;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{letters, limits, text};
 
 /// A ticket on its way.
 struct Move {
@@ -28,7 +24,7 @@ struct Move {
     to: TicketPlace,
 }
 
-pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Reseat) -> Result<Reply, Rejection> {
+pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Reseat) -> Result<(), Rejection> {
     holds::expire_due(state, cx, c.showtime);
     let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -70,7 +66,7 @@ pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Rese
         });
         letters::orders::reseated(state, cx, id, &tickets);
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// The tickets, each valid, of this showtime and named once.

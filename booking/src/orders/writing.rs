@@ -8,7 +8,7 @@ use crate::contacts::{self, ContactId};
 use crate::ids::OrderId;
 use crate::orders::{Order, OrderStep};
 use crate::state::{Context, State};
-use crate::{limits, merchants, moving};
+use crate::{limits, merchants, moving, rules_version};
 
 pub(crate) fn insert(state: &mut State, cx: &mut Context, order: Order) -> Arc<Order> {
     let order = Arc::new(order);
@@ -29,9 +29,11 @@ pub(crate) fn add_step(order: &mut Order, now_ms: u64, actor: Actor, step: Order
 /// Changes an order's record and says so.
 pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, with: impl FnOnce(&mut Order, u64)) {
     let (now_ms, index) = (cx.now_ms, cx.at.index);
+    let keeps_time = state.follows(rules_version::CHANGE_FEED);
     state.orders.all.update(&mut cx.journal, id, |order| {
         with(order, now_ms);
         order.version = index;
+        *order.updated_at_ms = (keeps_time && last_step_or_scan_ms(order) < now_ms).then_some(now_ms);
     });
     cx.changes.push(Change::OrderChanged(id));
 }
@@ -42,4 +44,18 @@ pub(crate) fn remove(state: &mut State, cx: &mut Context, id: OrderId) {
     merchants::forget(state, cx, id);
     moving::forget(state, cx, id);
     state.orders.all.remove(&mut cx.journal, id);
+}
+
+fn last_step_or_scan_ms(order: &Order) -> u64 {
+    let scans = order.tickets.iter().flat_map(|ticket| &ticket.scans).map(|scan| scan.recorded_at_ms);
+    order.history.last().map(|(at_ms, ..)| *at_ms).into_iter().chain(scans).fold(order.placed_at_ms, u64::max)
+}
+
+impl State {
+    /// When this version of an order came about, in ms.
+    pub fn updated_at_ms(&self, order: &Order) -> u64 {
+        // Replies and notices from before rules 9 lack the field.
+        let current = || *self.order(order.id).filter(|current| current.version == order.version)?.updated_at_ms;
+        order.updated_at_ms.or_else(current).unwrap_or_else(|| last_step_or_scan_ms(order))
+    }
 }

@@ -3,26 +3,29 @@
 
 use crate::bank::transfers;
 use crate::books::{following, shop};
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{Actor, CancelOrder, Command, Fact, RefundFact, ReportPayment};
-use crate::holds;
 use crate::ids::OrderId;
 use crate::letters::{self, Letter};
-use crate::limits;
-use crate::orders::{Order, OrderState, OrderStep, owning, tickets};
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderState, OrderStep, add_step, change, owning, tickets};
 use crate::payments::online::{News, Phase};
 use crate::payments::{Input, Online, OnlineState, Places, Step, next};
 use crate::queues::turns;
 use crate::refunds::{self, RefundState};
 use crate::rejection::{Conflict, Rejection, Thing};
-use crate::rules_version;
 use crate::state::{Context, State};
 use crate::tasks::{self, Duty};
 use crate::waitlist::inviting;
+use crate::{holds, limits, rules_version};
+use std::sync::Arc;
 
 /// The provider says something. What is no news, or comes too late to matter, changes nothing.
-pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportPayment) -> Result<Reply, Rejection> {
+pub(crate) fn report(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &ReportPayment,
+) -> Result<Arc<Order>, Rejection> {
     let order = state.order(c.order).filter(|o| o.organization == c.organization).cloned();
     let order = order.ok_or(Rejection::NotFound(Thing::Order))?;
     let online = order.online().ok_or(Rejection::NotFound(Thing::Payment))?;
@@ -69,8 +72,8 @@ fn input_of<'a>(order: &Order, c: &'a ReportPayment) -> (Input, Option<&'a str>)
     }
 }
 
-fn reply(state: &State, id: OrderId) -> Result<Reply, Rejection> {
-    state.order(id).map(|order| Reply::Order(order.clone())).ok_or(Rejection::NotFound(Thing::Order))
+fn reply(state: &State, id: OrderId) -> Result<Arc<Order>, Rejection> {
+    state.order(id).cloned().ok_or(Rejection::NotFound(Thing::Order))
 }
 
 /// What a fact tells besides, if it is news.
@@ -291,7 +294,12 @@ pub(crate) fn lapse(state: &mut State, cx: &mut Context, id: OrderId) {
 }
 
 /// Gives an order up: one that is not paid yet ends, one that is paid is refunded.
-pub(crate) fn cancel(state: &mut State, cx: &mut Context, actor: Actor, c: &CancelOrder) -> Result<Reply, Rejection> {
+pub(crate) fn cancel(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &CancelOrder,
+) -> Result<Arc<Order>, Rejection> {
     let order = refunds::find(state, c.order, c.organization)?;
     for part in &order.parts {
         holds::expire_due(state, cx, part.showtime);

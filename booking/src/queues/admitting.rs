@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::Reply;
 use crate::command::MoveQueue;
 use crate::holds::{self, on_sale};
 use crate::ids::ShowtimeId;
@@ -73,7 +72,7 @@ fn chore(state: &State, id: ShowtimeId, now_ms: u64) -> Option<Chore> {
     }
 }
 
-pub(crate) fn move_on(state: &mut State, cx: &mut Context, c: &MoveQueue) -> Result<Reply, Rejection> {
+pub(crate) fn move_on(state: &mut State, cx: &mut Context, c: &MoveQueue) -> Result<(), Rejection> {
     let id = c.showtime;
     let queue = state.queue(id).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     holds::expire_due(state, cx, id);
@@ -94,7 +93,7 @@ pub(crate) fn move_on(state: &mut State, cx: &mut Context, c: &MoveQueue) -> Res
     }
     state.queues.all.update(&mut cx.journal, id, |queue| queue.health = c.health.clamp(1, 100));
     admit(state, cx, id);
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Fixes who takes part in the draw, once the sale is open. From then on the seed is public.

@@ -7,17 +7,15 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::check_email;
-use crate::change::Reply;
 use crate::command::{AskQueueLink, JoinQueue, Joiner};
 use crate::ids::ShowtimeId;
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::queues::{Number, Queue, admitting};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::Index;
-use crate::text;
+use crate::{limits, text};
 
 /// Somebody who was given a number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -77,7 +75,7 @@ fn must_take_people(state: &State, showtime: ShowtimeId, now_ms: u64) -> Result<
     queue.ok_or_else(|| Conflict::QueueNotOpen.into())
 }
 
-pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinQueue) -> Result<Reply, Rejection> {
+pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinQueue) -> Result<Box<[Joined]>, Rejection> {
     text::count("people", c.people.len(), 1, limits::JOINERS_MAX)?;
     if must_take_people(state, c.showtime, cx.now_ms)?.serial != c.serial {
         return Err(Conflict::QueueNotOpen.into());
@@ -94,7 +92,7 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinQueue) -> Result
         // If nobody else is waiting, they go straight in.
         admitting::admit(state, cx, c.showtime);
     }
-    Ok(Reply::Joined(outcomes))
+    Ok(outcomes)
 }
 
 /// Those whom the command has numbered so far.
@@ -132,12 +130,12 @@ impl Newcomers {
 }
 
 /// Sends a link with which somebody can join without a proof of work.
-pub(crate) fn ask_link(state: &mut State, cx: &mut Context, c: &AskQueueLink) -> Result<Reply, Rejection> {
+pub(crate) fn ask_link(state: &mut State, cx: &mut Context, c: &AskQueueLink) -> Result<(), Rejection> {
     check_email("email", &c.email)?;
     text::at_most("language", c.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     must_take_people(state, c.showtime, cx.now_ms)?;
     letters::write(state, cx, &c.email, Letter::QueueLink(c.showtime, c.language.clone()));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Reading.

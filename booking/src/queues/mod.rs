@@ -31,17 +31,14 @@ pub use joining::{Arrivals, Joined, Person, effort_after};
 pub(crate) use joining::{ask_link, join};
 pub use turns::{Claim, Entrance};
 
-use crate::change::Reply;
 use crate::command::SetQueue;
 use crate::holds::on_sale;
 use crate::ids::ShowtimeId;
 use crate::inventory::PlaceState;
-use crate::limits;
 use crate::rejection::{Rejection, Thing};
 use crate::state::{Context, State};
-use crate::store::table::Table;
-use crate::store::table::owner;
-use crate::text;
+use crate::store::table::{Table, owner};
+use crate::{limits, text};
 
 /// The owners of all records about queues.
 #[derive(Debug, Clone, Default)]
@@ -217,7 +214,7 @@ impl Phase {
     }
 }
 
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQueue) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQueue) -> Result<(), Rejection> {
     let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
     let settings = c.settings.clone();
@@ -234,7 +231,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQueue) -> Result<R
         let queue = Queue::new(state.next_serial(), settings, c.seed);
         state.queues.all.insert(&mut cx.journal, c.showtime, Arc::new(queue));
     }
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Reading.

@@ -18,23 +18,17 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::blocks;
 use crate::books::{following, shop};
-use crate::change::Reply;
 use crate::command::{Actor, CancelOrder, NewGift, RefundOrder};
-use crate::holds;
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId, TicketId};
 use crate::inventory::PlaceState;
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::orders::tickets::nth;
-use crate::orders::{Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, owning};
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, add_step, change, owning};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::rules_version;
 use crate::state::{Context, State};
 use crate::tasks::{self, Duty};
-use crate::text;
+use crate::{Added, blocks, holds, limits, rules_version, text};
 
 /// The life of a refund. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -100,8 +94,8 @@ pub(crate) fn refund(
     cx: &mut Context,
     actor: Actor,
     c: &RefundOrder,
-    wish: Option<&NewGift>,
-) -> Result<Reply, Rejection> {
+) -> Result<Arc<Order>, Rejection> {
+    let wish = c.gift.as_ref();
     let order = find(state, c.order, c.organization)?;
     for part in &order.parts {
         holds::expire_due(state, cx, part.showtime);
@@ -111,7 +105,7 @@ pub(crate) fn refund(
         shop::check_wish(state, &order, new)?;
     }
     carry_out(state, cx, actor, (&order, &tickets), (c.id, keeps_fees, &c.reason), wish);
-    find(state, c.order, c.organization).map(Reply::Order)
+    find(state, c.order, c.organization)
 }
 
 /// What a refund would give back, if it may be: the order, its tickets, and whether fees stay.
@@ -151,11 +145,23 @@ impl State {
 }
 
 /// A paid order is given up: all of it goes back, fees too unless its buyer asks and the rule keeps them.
-pub(crate) fn cancel(state: &mut State, cx: &mut Context, actor: Actor, c: &CancelOrder) -> Result<Reply, Rejection> {
+pub(crate) fn cancel(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &CancelOrder,
+) -> Result<Arc<Order>, Rejection> {
     let (id, tickets, keeps_fees) = (c.refund, Vec::new(), false);
-    let refund_order =
-        RefundOrder { id, order: c.order, organization: c.organization, tickets, keeps_fees, reason: c.reason.clone() };
-    refund(state, cx, actor, &refund_order, None)
+    let refund_order = RefundOrder {
+        id,
+        order: c.order,
+        organization: c.organization,
+        tickets,
+        keeps_fees,
+        reason: c.reason.clone(),
+        gift: Added(None),
+    };
+    refund(state, cx, actor, &refund_order)
 }
 
 /// The tickets that are named, each valid and named once; all that are valid if none is named.

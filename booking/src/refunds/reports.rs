@@ -5,16 +5,15 @@
 //! a failure is the last word on the refund that it names, money that went is true whichever attempt it went by, and all
 //! else counts for the newest attempt only.
 
-use crate::change::Reply;
 use crate::command::{Actor, RefundFact, ReportRefund};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId};
 use crate::limits;
-use crate::orders::OrderStep;
-use crate::orders::{add_step, change};
+use crate::orders::{Order, OrderStep, add_step, change};
 use crate::refunds::{Refund, RefundState, find};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::tasks::{self, Duty, Trouble};
+use std::sync::Arc;
 
 /// What a report changes.
 enum News {
@@ -54,13 +53,18 @@ pub(crate) fn is_old_news(state: &State, c: &ReportRefund) -> bool {
 }
 
 /// The provider says something of a refund.
-pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &ReportRefund) -> Result<Reply, Rejection> {
+pub(crate) fn report(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &ReportRefund,
+) -> Result<Arc<Order>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     // Cash goes back by hand: no provider has anything to say of it.
     let mut by_provider = order.refunds.iter().filter(|_| order.online().is_some());
     let refund = by_provider.find(|r| r.id == c.refund).ok_or(Rejection::NotFound(Thing::Refund))?;
     match news(refund, c) {
-        None => return Ok(Reply::Order(order)),
+        None => return Ok(order),
         Some(News::Turned(to)) => {
             if c.reference.is_some() {
                 change_refund(state, cx, (c.order, c.refund), |refund| refund.reference.clone_from(&c.reference));
@@ -73,7 +77,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, actor: Actor, c: &Repo
             change_refund(state, cx, (c.order, c.refund), |refund| put_aside(refund, c.reference.as_deref()));
         }
     }
-    find(state, c.order, Some(c.organization)).map(Reply::Order)
+    find(state, c.order, Some(c.organization))
 }
 
 fn change_refund(

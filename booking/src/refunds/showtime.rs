@@ -3,20 +3,19 @@
 //! do it waits.
 
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
-use crate::catalogue::ShowtimeState;
 use crate::catalogue::showtimes::change_refunding;
-use crate::change::Reply;
+use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::{Actor, RefundShowtime};
 use crate::ids::{OrderId, RefundId, ShowtimeId};
 use crate::inventory::PlaceState;
-use crate::limits;
 use crate::orders::tickets::nth;
 use crate::orders::{Order, Ticket};
 use crate::refunds::carry_out;
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, text};
 
 /// How far the refunds of a showtime have come.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -39,7 +38,12 @@ pub struct Refunding {
     pub done_at_ms: Option<u64>,
 }
 
-pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &RefundShowtime) -> Result<Reply, Rejection> {
+pub(crate) fn begin(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &RefundShowtime,
+) -> Result<Arc<Showtime>, Rejection> {
     text::at_most("reason", &c.reason, limits::REASON_CHARS_MAX)?;
     let showtime = state.showtime(c.showtime).filter(|s| s.organization == c.organization);
     let showtime = showtime.ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -62,7 +66,7 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, actor: Actor, c: &Refun
         done_at_ms: None,
     };
     change_refunding(state, cx, c.showtime, |kept| *kept = Some(Box::new(refunding)));
-    state.showtime(c.showtime).map(|s| Reply::Showtime(s.clone())).ok_or(Rejection::NotFound(Thing::Showtime))
+    state.showtime(c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))
 }
 
 /// Whether there is something to refund and the provider has room for it.

@@ -19,9 +19,8 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::Showtime;
 use crate::ids::{MailId, OrderId, OrganizationId, RoundId, ShowtimeId, TicketId};
 use crate::letters::Letter;
-use crate::limits;
-use crate::rules_version;
 use crate::state::State;
+use crate::{limits, rules_version};
 
 pub mod audience;
 pub(crate) mod staff;

@@ -2,17 +2,14 @@
 
 use std::sync::Arc;
 
-use crate::change::Reply;
 use crate::command::{SendMessage, SetMessages, StopMessage};
-use crate::ids::MailId;
-use crate::limits;
+use crate::ids::{MailId, RoundId};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::rounds::timetable::set_schedule;
 use crate::rounds::writing::begin;
 use crate::rounds::{Audience, Course, Message, Occasion, Round, Schedule, Settings};
-use crate::rules_version;
 use crate::state::{Context, State};
-use crate::text;
+use crate::{limits, rules_version, text};
 
 /// Refuses what older rules do not know.
 fn in_force(state: &State) -> Result<(), Rejection> {
@@ -34,7 +31,7 @@ impl Message {
     }
 }
 
-pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendMessage) -> Result<Reply, Rejection> {
+pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendMessage) -> Result<RoundId, Rejection> {
     in_force(state)?;
     let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -59,10 +56,10 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendMessage) -> Resu
     }
     let turn = (showtime.details.starts_at_ms, c.showtime);
     begin(state, cx, c.id, (c.organization, turn), Occasion::Message(Box::new(c.message.clone())));
-    Ok(Reply::Message(c.id))
+    Ok(c.id)
 }
 
-pub(crate) fn stop(state: &mut State, cx: &mut Context, c: &StopMessage) -> Result<Reply, Rejection> {
+pub(crate) fn stop(state: &mut State, cx: &mut Context, c: &StopMessage) -> Result<RoundId, Rejection> {
     let ours = |round: &&Arc<Round>| round.organization == c.organization && round.message().is_some();
     let course = state.rounds.get(c.id).filter(ours).map(|round| round.course);
     match course.ok_or(Rejection::NotFound(Thing::Letter))? {
@@ -72,10 +69,10 @@ pub(crate) fn stop(state: &mut State, cx: &mut Context, c: &StopMessage) -> Resu
         }
         Course::Stopping(..) | Course::Stopped { .. } => {}
     }
-    Ok(Reply::Message(c.id))
+    Ok(c.id)
 }
 
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetMessages) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetMessages) -> Result<(), Rejection> {
     in_force(state)?;
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
@@ -94,5 +91,5 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetMessages) -> Resul
         }
     }
     set_schedule(state, cx, schedule);
-    Ok(Reply::Done)
+    Ok(())
 }

@@ -9,8 +9,7 @@ use crate::limits;
 use crate::rounds::{Round, Schedule, ScheduleId};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
+use crate::store::table::{Index, Table, owner};
 
 /// A showtime by when it begins, in ms.
 pub(crate) type Turn = (u64, ShowtimeId);

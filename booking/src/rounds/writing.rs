@@ -8,13 +8,12 @@ use std::sync::Arc;
 
 use crate::ids::{MailId, OrderId, OrganizationId, RoundId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::orders::tickets::nth;
 use crate::rounds::audience::{Guest, Seating};
 use crate::rounds::timetable::{Errand, Turn, set_schedule};
 use crate::rounds::{Course, Notice, Occasion, Round, Schedule, Settings, takes_place};
-use crate::rules_version;
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 /// Begins what is due, and writes the next e-mails.
 pub(crate) fn go_on(state: &mut State, cx: &mut Context) {

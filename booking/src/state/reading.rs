@@ -1,16 +1,10 @@
 //! Queries about the state as a whole. Queries about records stand in the module that owns them.
 
 use super::{Meta, State};
-use crate::alerts;
 use crate::bank::{credits, reminders};
 use crate::books::{following, schedule};
-use crate::example;
-use crate::holds;
-use crate::privacy;
-use crate::queues;
-use crate::refunds;
-use crate::reservations;
 use crate::store::record::RecordKey;
+use crate::{alerts, example, holds, privacy, queues, refunds, reservations};
 
 /// Reading.
 impl State {
@@ -24,7 +18,7 @@ impl State {
     }
     /// A hash of everything: equal on all nodes at the same index.
     pub fn digest(&self) -> u128 {
-        let mut digest = self.digest;
+        let mut digest = self.stored_digest();
         digest.add((RecordKey::Meta, self.meta));
         digest.0
     }

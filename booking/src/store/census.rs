@@ -7,13 +7,12 @@ use crate::catalogue::{Event, Showtime, Venue};
 use crate::ids::OrganizationId;
 use crate::images::Image;
 use crate::keys::ApiKey;
-use crate::limits;
 use crate::plan::Plan;
 use crate::rejection::Rejection;
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Stored};
-use crate::text;
 use crate::vouchers::Voucher;
+use crate::{limits, text};
 
 /// A kind of which an organization can have so many.
 pub(crate) trait Bounded: Stored {

@@ -4,17 +4,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::alerts;
-use crate::change::Reply;
 use crate::holds::Hold;
 use crate::ids::ShowtimeId;
 use crate::inventory::StoredPlaces;
 use crate::notices::Object;
 use crate::orders::Order;
+use crate::reply::Reply;
 use crate::rounds::timetable;
 use crate::state::{Meta, State};
 use crate::store::record::{Record, RecordKey};
 use crate::store::table::Journal;
+use crate::{alerts, legacy};
 
 /// Makes a state from records, given in any order.
 #[derive(Default)]
@@ -28,6 +28,16 @@ pub struct Loader {
 pub(crate) struct Loading {
     pub(crate) journal: Journal,
     pub(crate) places: BTreeMap<ShowtimeId, StoredPlaces>,
+    /// Kept until their owners are loaded.
+    pub(crate) side_records: Vec<(RecordKey, Record)>,
+}
+
+impl Loading {
+    /// Nobody reads the journal's lists while loading; this keeps them from growing.
+    pub(crate) fn forget_changes(&mut self) {
+        self.journal.touched.clear();
+        self.journal.replaced.clear();
+    }
 }
 
 impl Loader {
@@ -39,9 +49,7 @@ impl Loader {
     /// Takes a record in. Refuses one that is not of its key's kind. Records take least memory in the order in which
     /// the state hands them out.
     pub fn put(&mut self, key: RecordKey, mut record: Record) -> Result<(), String> {
-        // What was touched is of no interest here; keep it from growing.
-        self.loading.journal.touched.clear();
-        self.loading.journal.replaced.clear();
+        self.loading.forget_changes();
         share(&self.state, &mut record);
         self.state.load(&mut self.loading, key, record)
     }
@@ -49,6 +57,9 @@ impl Loader {
     /// The state. Fails if records contradict one another.
     pub fn finish(self) -> Result<State, String> {
         let Self { mut state, mut loading } = self;
+        // The offset is zero so far: the old form has none of the fields that it accounts for.
+        loading.journal.legacy_offset = state.legacy_offset();
+        legacy::records::merge(&mut state, &mut loading)?;
         let showtimes: Vec<_> = state.showtimes().map(|showtime| (showtime.id, showtime.details.plan)).collect();
         for (id, plan) in showtimes {
             let plan = state.plan(plan).cloned().ok_or_else(|| format!("the plan of {id} is missing"))?;
@@ -65,7 +76,7 @@ impl Loader {
         for showtime in on_alert {
             alerts::follow(&mut state, showtime);
         }
-        state.digest = loading.journal.digest;
+        state.keep_digest(&loading.journal);
         Ok(state)
     }
 

@@ -3,12 +3,14 @@
 //! | file | what |
 //! |---|---|
 //! | `record` | every kind of record, its key and the module that owns it |
+//! | `added` | optional fields that a released struct has gained, and their encoding |
 //! | `table` | the records of one kind with their index; the journal that sees every change |
 //! | `loader` | builds a state from stored records |
 //! | `digest` | the hash over all records, by which replicas are compared |
 //! | `chunks` `buckets` `shared` | copy-on-write maps and values |
 //! | `census` `deadlines` | indexes that several tables use: counts per organization, and what ends when |
 
+pub mod added;
 pub mod buckets;
 pub(crate) mod census;
 pub mod chunks;

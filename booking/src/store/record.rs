@@ -13,6 +13,7 @@ use crate::ids::{
     OrderId, OrganizationId, PlanId, RoundId, SessionId, ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId,
     VoucherId, WebhookId,
 };
+use crate::legacy::records as legacy;
 use crate::state::{Meta, State};
 use crate::store::digest::Digest;
 use crate::store::loader::Loading;
@@ -71,8 +72,8 @@ macro_rules! records {
         }
 
         impl State {
-            /// The record under a key as it is now; none if there is none (any more).
-            pub fn record(&self, key: &RecordKey) -> Option<Record> {
+            /// The record under a key, as the rules see it.
+            pub(crate) fn record_in_memory(&self, key: &RecordKey) -> Option<Record> {
                 Some(match *key {
                     RecordKey::Meta => Record::Meta(self.meta),
                     $(RecordKey::$name($($part),+) => {
@@ -81,8 +82,7 @@ macro_rules! records {
                 })
             }
 
-            /// Hands out every record, kind by kind, in the order of their keys.
-            pub fn records(&self, each: &mut dyn FnMut(RecordKey, Record)) {
+            fn records_in_memory(&self, each: &mut dyn FnMut(RecordKey, Record)) {
                 each(RecordKey::Meta, Record::Meta(self.meta));
                 $(for (key, value) in <$value>::scan(self) {
                     each(<$value>::record_key(key), Record::$name(value.clone()));
@@ -108,6 +108,28 @@ macro_rules! records {
             }
         }
     };
+}
+
+/// Records in the form in which they are stored under the rules in force.
+impl State {
+    /// The record under a key; `None` if there is none (any more).
+    pub fn record(&self, key: &RecordKey) -> Option<Record> {
+        if self.legacy_offset().is_some() { legacy::find(self, *key) } else { self.record_in_memory(key) }
+    }
+
+    /// Hands out every record, kind by kind, in the order of their keys. A side record follows its owner.
+    pub fn records(&self, each: &mut dyn FnMut(RecordKey, Record)) {
+        if self.legacy_offset().is_none() {
+            return self.records_in_memory(each);
+        }
+        self.records_in_memory(&mut |key, mut record| {
+            let sides = legacy::split(&mut record);
+            each(key, record);
+            for (key, side) in sides {
+                each(key, side);
+            }
+        });
+    }
 }
 
 records! {
@@ -173,30 +195,30 @@ records! {
     QuietHours(id: letters::quiet::QuietHoursId) => letters: letters::quiet::QuietHours,
     /// How somebody is reached besides by e-mail.
     Contact(id: contacts::ContactId) => contacts: contacts::Contact,
-    /// How pages show a picture.
-    ImageLook(id: images::LookId) => images: images::ImageLook,
+    /// The old form of `Image::look`.
+    ImageLook(id: ImageId) => side_tables: legacy::ImageLook,
     /// An extra date for those who wait for another.
     ExtraDate(id: waitlist::extra::ExtraDateId) => extra_dates: waitlist::extra::ExtraDate,
     /// Somebody's turn at an extra date.
     Invited(id: waitlist::extra::InvitedId) => extra_dates: waitlist::extra::Invited,
-    /// What visitors should know of a venue.
-    VenueNotes(id: catalogue::notes::VenueNotesId) => catalogue: catalogue::notes::VenueNotes,
+    /// The old form of `Venue::notes`.
+    VenueNotes(id: VenueId) => side_tables: legacy::VenueNotes,
     /// What an organization says by itself, and how far that is.
     Schedule(id: rounds::ScheduleId) => rounds: rounds::Schedule,
     /// A message to people with tickets for a showtime, without its e-mails.
     Round(id: RoundId) => rounds: rounds::Round,
-    /// The views from a venue's sections.
-    VenueViews(id: catalogue::views::VenueViewsId) => catalogue: catalogue::views::VenueViews,
+    /// The old form of `Venue::views`.
+    VenueViews(id: VenueId) => side_tables: legacy::VenueViews,
     /// How long an organization keeps personal data of buyers.
     Retention(id: privacy::RetentionId) => privacy: privacy::Retention,
     /// What an order has that was sold in another ticket system.
     Imported(id: OrderId) => imports: moving::Imported,
     /// What an organization was filled with to try it out.
     Example(id: example::ExampleId) => examples: example::Example,
-    /// What the doors of a showtime need to know.
-    Briefing(id: ShowtimeId) => catalogue: catalogue::briefings::Briefing,
-    /// How many intervals an event has.
-    Intervals(id: EventId) => catalogue: catalogue::intervals::Intervals,
+    /// The old form of `Showtime::briefing`.
+    Briefing(id: ShowtimeId) => side_tables: legacy::Briefing,
+    /// The old form of `Event::intervals`.
+    Intervals(id: EventId) => side_tables: legacy::Intervals,
     /// Whom a hold is kept for.
     Reservation(id: HoldId) => reservations: reservations::Reservation,
     /// Something that happened to money.
@@ -223,8 +245,8 @@ records! {
     GiftShop(id: OrganizationId) => books: books::shop::GiftShop,
     /// An organization's own Stripe accounts.
     Merchant(id: OrganizationId) => merchants: merchants::Merchant,
-    /// The account that an order is paid to.
-    Payee(id: OrderId) => merchants: merchants::Payee,
+    /// The old form of `Order::payee`.
+    Payee(id: OrderId) => side_tables: legacy::Payee,
     /// The disputes of an order.
     Disputes(organization: OrganizationId, order: OrderId) => merchants: merchants::disputes::Disputes,
     /// The queue of a showtime, without its people.
@@ -241,8 +263,8 @@ records! {
     Notice(id: NoticeId) => notices: notices::Notice,
     /// From where on an organization's feed is complete.
     Horizon(id: OrganizationId) => notices: notices::Horizon,
-    /// When an order last changed.
-    Updated(id: OrderId) => notices: notices::updated::Updated,
+    /// The old form of `Order::updated_at_ms`.
+    Updated(id: OrderId) => side_tables: legacy::Updated,
     /// A webhook.
     Webhook(id: WebhookId) => webhooks: webhooks::Webhook,
     /// A notice on its way to a webhook.

@@ -8,6 +8,7 @@ use std::marker::PhantomData;
 use std::ops::RangeBounds;
 use std::sync::Arc;
 
+use crate::legacy::records::{self as legacy, DigestOffset};
 use crate::state::State;
 use crate::store::buckets::BucketMap;
 use crate::store::chunks::ChunkMap;
@@ -20,18 +21,50 @@ use crate::store::record::{Record, RecordKey};
 pub(crate) struct Journal {
     /// Digest of all records.
     pub(crate) digest: Digest,
+    /// Present as long as records are stored in their old form.
+    pub(crate) legacy_offset: Option<DigestOffset>,
     /// Records changed, in order; may repeat a key.
     pub(crate) touched: Vec<RecordKey>,
-    /// What was there before each change, for the records that the change feed follows.
+    /// What was stored before each change, for the records that the change feed follows.
     pub(crate) replaced: Vec<(RecordKey, Option<Record>)>,
 }
 
+/// A journal's digest at one moment.
+#[derive(Clone, Copy)]
+pub(crate) struct Checkpoint(Digest, Option<DigestOffset>);
+
 impl Journal {
+    pub(crate) fn checkpoint(&self) -> Checkpoint {
+        Checkpoint(self.digest, self.legacy_offset)
+    }
+
+    /// For a rule that has put the state back to what it was at the checkpoint.
+    pub(crate) fn roll_back(&mut self, checkpoint: Checkpoint) {
+        Checkpoint(self.digest, self.legacy_offset) = checkpoint;
+    }
+
     fn touch<V: Stored>(&mut self, key: V::Key, before: Option<&Arc<V>>) {
         let key = V::record_key(key);
         self.touched.push(key);
         if matches!(key, RecordKey::Order(_) | RecordKey::Event(_) | RecordKey::Showtime(_) | RecordKey::Entry(_)) {
-            self.replaced.push((key, before.cloned().map(V::record)));
+            let mut before = before.cloned().map(V::record);
+            if let Some(before) = before.as_mut().filter(|_| self.legacy_offset.is_some()) {
+                legacy::split(before);
+            }
+            self.replaced.push((key, before));
+        }
+    }
+
+    /// Adds a record to the digest, or takes it out.
+    fn hash<V: Stored>(&mut self, key: V::Key, value: &Arc<V>, is_there: bool) {
+        let key = V::record_key(key);
+        if is_there {
+            self.digest.add((key, &**value));
+        } else {
+            self.digest.remove((key, &**value));
+        }
+        if let Some(offset) = &mut self.legacy_offset {
+            offset.follow(key, &V::record(value.clone()), is_there, &mut self.touched);
         }
     }
 }
@@ -193,12 +226,12 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Table<V, I, M> {
 
     /// Puts a record under the key, in place of what was there.
     pub(crate) fn insert(&mut self, journal: &mut Journal, key: V::Key, value: Arc<V>) {
-        journal.digest.add((V::record_key(key), &*value));
+        journal.hash(key, &value, true);
         let entry = I::entry(key, &value);
         let old = self.map.insert(key, value);
         journal.touch(key, old.as_ref());
         if let Some(old) = old {
-            journal.digest.remove((V::record_key(key), &*old));
+            journal.hash(key, &old, false);
             self.index.change(&I::entry(key, &old), &entry);
         } else {
             self.index.set(&entry, true);
@@ -214,10 +247,10 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Table<V, I, M> {
     ) -> Option<R> {
         let slot = self.map.get_mut(&key)?;
         journal.touch(key, Some(&*slot));
-        journal.digest.remove((V::record_key(key), &**slot));
+        journal.hash(key, slot, false);
         let before = I::entry(key, slot);
         let result = change(Arc::make_mut(slot));
-        journal.digest.add((V::record_key(key), &**slot));
+        journal.hash(key, slot, true);
         self.index.change(&before, &I::entry(key, slot));
         Some(result)
     }
@@ -226,7 +259,7 @@ impl<V: Stored, I: Index<V>, M: CowMap<V::Key, Arc<V>>> Table<V, I, M> {
     pub(crate) fn remove(&mut self, journal: &mut Journal, key: V::Key) -> Option<Arc<V>> {
         let old = self.map.remove(&key)?;
         journal.touch(key, Some(&old));
-        journal.digest.remove((V::record_key(key), &*old));
+        journal.hash(key, &old, false);
         self.index.set(&I::entry(key, &old), false);
         Some(old)
     }

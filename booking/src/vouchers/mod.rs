@@ -6,19 +6,18 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 use crate::ids::{BlockId, EventId, OrganizationId, ShowtimeId, VoucherId};
-use crate::limits;
 use crate::prices::Per;
 use crate::prices::reckoning::{Discount, WHOLE};
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
+use crate::reply::NewVouchers;
 use crate::state::{Context, State};
 use crate::store::census::Census;
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{limits, text};
 
 pub(crate) mod redemption;
 
@@ -186,7 +185,7 @@ fn check_block(state: &State, block: Option<BlockId>, organization: Organization
     }
 }
 
-pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) -> Result<Reply, Rejection> {
+pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) -> Result<NewVouchers, Rejection> {
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Thing::Organization));
     }
@@ -227,8 +226,8 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateVouchers) ->
         cx.changes.push(Change::VoucherChanged(id));
     }
     match c.codes.len() {
-        1 => reply(state, c.first),
-        count => Ok(Reply::Vouchers { first: c.first, count: count as u32 }),
+        1 => reply(state, c.first).map(NewVouchers::One),
+        count => Ok(NewVouchers::Many { first: c.first, count: count as u32 }),
     }
 }
 
@@ -239,8 +238,8 @@ fn read(code: &str) -> Result<Code, Rejection> {
     })
 }
 
-fn reply(state: &State, id: VoucherId) -> Result<Reply, Rejection> {
-    state.vouchers.all.get(&id).map(|v| Reply::Voucher(v.clone())).ok_or(Rejection::NotFound(Thing::Voucher))
+fn reply(state: &State, id: VoucherId) -> Result<Arc<Voucher>, Rejection> {
+    state.vouchers.all.get(&id).cloned().ok_or(Rejection::NotFound(Thing::Voucher))
 }
 
 fn find(state: &State, id: VoucherId, organization: OrganizationId) -> Result<&Arc<Voucher>, Rejection> {
@@ -248,7 +247,7 @@ fn find(state: &State, id: VoucherId, organization: OrganizationId) -> Result<&A
 }
 
 /// Changes what a voucher does from now on; holds and orders that used it stay as they are.
-pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVoucher) -> Result<Reply, Rejection> {
+pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVoucher) -> Result<Arc<Voucher>, Rejection> {
     let voucher = find(state, c.id, c.organization)?;
     let (version, ended, block) = (voucher.version, voucher.ended, voucher.details.block);
     if version != c.expected {
@@ -270,7 +269,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateVoucher) -> 
 }
 
 /// Removes a voucher that nobody uses; one that was used ends instead, for receipts name it. Its code is free again.
-pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVoucher) -> Result<Reply, Rejection> {
+pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVoucher) -> Result<(), Rejection> {
     let voucher = find(state, c.id, c.organization)?;
     if voucher.held > 0 || voucher.ordered > 0 {
         state.vouchers.all.update(&mut cx.journal, c.id, |voucher| {
@@ -281,7 +280,7 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeleteVoucher) -> 
         state.vouchers.all.remove(&mut cx.journal, c.id);
     }
     cx.changes.push(Change::VoucherChanged(c.id));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 #[derive(Debug, Clone, Default)]

@@ -1,6 +1,5 @@
 //! Offers made at night: their e-mail waits for the morning, and so does the time to book.
 
-use crate::change::Reply;
 use crate::command::DelayOffer;
 use crate::holds::{self, HoldState};
 use crate::limits;
@@ -11,12 +10,12 @@ use crate::waitlist::joining::change;
 
 /// Whoever is offered seats has as long from the moment of the e-mail as they would have had from that of the offer, but not
 /// beyond the end of sales. Reckoned from how long the offer stood at first, so that saying it twice changes nothing.
-pub(crate) fn delay(state: &mut State, cx: &mut Context, c: &DelayOffer) -> Result<Reply, Rejection> {
-    let Some(entry) = state.waitlists.entry(c.entry).cloned() else { return Ok(Reply::Done) };
-    let EntryState::Offered(hold) = entry.state else { return Ok(Reply::Done) };
+pub(crate) fn delay(state: &mut State, cx: &mut Context, c: &DelayOffer) -> Result<(), Rejection> {
+    let Some(entry) = state.waitlists.entry(c.entry).cloned() else { return Ok(()) };
+    let EntryState::Offered(hold) = entry.state else { return Ok(()) };
     let hold = state.hold(hold).filter(|hold| hold.state == HoldState::Active).cloned();
     let (Some(hold), Some(showtime)) = (hold, state.showtime(entry.showtime)) else {
-        return Ok(Reply::Done);
+        return Ok(());
     };
     let stands_ms = hold.extended_until_ms.saturating_sub(hold.placed_at_ms);
     let told_at_ms = c.told_at_ms.min(hold.placed_at_ms.saturating_add(limits::QUIET_MAX_MS));
@@ -26,5 +25,5 @@ pub(crate) fn delay(state: &mut State, cx: &mut Context, c: &DelayOffer) -> Resu
         let remind_at_ms = ends_at_ms - ends_at_ms.saturating_sub(told_at_ms) / 4;
         change(state, cx, c.entry, |entry| entry.remind_at_ms = Some(remind_at_ms));
     }
-    Ok(Reply::Done)
+    Ok(())
 }

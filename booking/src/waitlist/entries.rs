@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use crate::ids::{EntryId, HoldId, ShowtimeId};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Journal, Table};
+use crate::store::table::{Index, Journal, Table, owner};
 use crate::text;
 use crate::waitlist::{Entry, EntryState, Waitlist, WaitlistId};
 

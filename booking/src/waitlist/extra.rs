@@ -8,8 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::ids::{EntryId, HoldId, OrganizationId, ShowtimeId};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Journal, Table};
+use crate::store::table::{Index, Journal, Table, owner};
 
 /// Names an extra date for those who wait for another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

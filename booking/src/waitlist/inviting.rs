@@ -9,19 +9,18 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::catalogue::Showtime;
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::InviteWaiting;
-use crate::holds;
 use crate::ids::{EntryId, HoldId, OrderId, ShowtimeId};
 use crate::inventory::{Inventory, PlaceState};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::orders::tickets::nth;
 use crate::plan::Plan;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
 use crate::waitlist::extra::{ExtraDate, ExtraDateId, Invited, InvitedId};
 use crate::waitlist::{Entry, EntryState, Told, Wishes, joining, sharing};
+use crate::{holds, limits};
 
 impl State {
     /// Until when people can have offers at a showtime before its public sale begins, in ms; none if it has begun, or none is planned.
@@ -41,7 +40,7 @@ impl State {
 }
 
 /// Has everybody who is in line invited.
-pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &InviteWaiting) -> Result<Reply, Rejection> {
+pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &InviteWaiting) -> Result<(), Rejection> {
     let find = |id: ShowtimeId| {
         let showtime = state.showtime(id).filter(|showtime| showtime.organization == c.organization);
         showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))
@@ -76,7 +75,7 @@ pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &InviteWaiting) -> 
         tickets: before.1,
     };
     state.extra_dates.dates.insert(&mut cx.journal, id, Arc::new(date));
-    Ok(Reply::Done)
+    Ok(())
 }
 
 /// Invites the next in line.

@@ -5,19 +5,17 @@ use std::sync::Arc;
 
 use crate::accounts::check_email;
 use crate::catalogue::{Showtime, ShowtimeState};
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{ChangeEntry, JoinWaitlist, LeaveWaitlist, SetWaitlist};
 use crate::contacts::{ContactId, changing as contacts};
 use crate::holds::{self, HoldState};
 use crate::ids::{EntryId, HoldId, OrganizationId, ShowtimeId};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
-use crate::rules_version;
 use crate::state::{Context, State};
 use crate::store::digest;
-use crate::text;
 use crate::waitlist::{Entry, EntryState, Told, Waitlist, WaitlistId, WaitlistSettings, Wishes, inviting, sharing};
+use crate::{limits, rules_version, text};
 
 /// The entry, if the caller may act on it.
 fn find(state: &State, id: EntryId, organization: Option<OrganizationId>) -> Result<Arc<Entry>, Rejection> {
@@ -25,8 +23,8 @@ fn find(state: &State, id: EntryId, organization: Option<OrganizationId>) -> Res
     entry.cloned().ok_or(Rejection::NotFound(Thing::Entry))
 }
 
-fn reply(state: &State, id: EntryId) -> Result<Reply, Rejection> {
-    find(state, id, None).map(Reply::Entry)
+fn reply(state: &State, id: EntryId) -> Result<Arc<Entry>, Rejection> {
+    find(state, id, None)
 }
 
 /// Changes an entry and says so.
@@ -47,7 +45,7 @@ pub(crate) fn turn(state: &mut State, cx: &mut Context, id: EntryId, into: Entry
 
 /// Puts somebody on the list. Whoever is on it already gets their link again, at most every [`limits::LINK_AGAIN_MS`]: the
 /// reply is the entry that they have.
-pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Result<Reply, Rejection> {
+pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Result<Arc<Entry>, Rejection> {
     holds::expire_due(state, cx, c.showtime);
     if !state.follows(rules_version::WAITLISTS) {
         return Err(Conflict::WaitlistsNeedUpgrade.into());
@@ -99,7 +97,7 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Res
     reply(state, c.id)
 }
 
-fn again(state: &mut State, cx: &mut Context, known: &Entry) -> Result<Reply, Rejection> {
+fn again(state: &mut State, cx: &mut Context, known: &Entry) -> Result<Arc<Entry>, Rejection> {
     let told = match known.state {
         EntryState::Unconfirmed => Told::Confirm,
         EntryState::Offered(_) => Told::Offered,
@@ -202,7 +200,7 @@ fn line_up(state: &mut State, cx: &mut Context, id: EntryId) {
 }
 
 /// Whoever reads the address has said that they want to wait.
-pub(crate) fn confirm(state: &mut State, cx: &mut Context, id: EntryId) -> Result<Reply, Rejection> {
+pub(crate) fn confirm(state: &mut State, cx: &mut Context, id: EntryId) -> Result<Arc<Entry>, Rejection> {
     let entry = find(state, id, None)?;
     if entry.state == EntryState::Unconfirmed {
         let showtime = state.showtime(entry.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
@@ -213,7 +211,7 @@ pub(crate) fn confirm(state: &mut State, cx: &mut Context, id: EntryId) -> Resul
 }
 
 /// Somebody in line wants something else. They keep their place.
-pub(crate) fn wish(state: &mut State, cx: &mut Context, c: &ChangeEntry) -> Result<Reply, Rejection> {
+pub(crate) fn wish(state: &mut State, cx: &mut Context, c: &ChangeEntry) -> Result<Arc<Entry>, Rejection> {
     let entry = find(state, c.id, None)?;
     if !matches!(entry.state, EntryState::Unconfirmed | EntryState::Waiting) {
         return Err(Conflict::EntryNotWaiting.into());
@@ -229,7 +227,7 @@ pub(crate) fn wish(state: &mut State, cx: &mut Context, c: &ChangeEntry) -> Resu
 }
 
 /// Somebody does not want to wait any more, or declines an offer.
-pub(crate) fn leave(state: &mut State, cx: &mut Context, c: &LeaveWaitlist) -> Result<Reply, Rejection> {
+pub(crate) fn leave(state: &mut State, cx: &mut Context, c: &LeaveWaitlist) -> Result<Arc<Entry>, Rejection> {
     let entry = find(state, c.id, c.organization)?;
     match entry.state {
         EntryState::Offered(hold) => {
@@ -262,7 +260,7 @@ pub(crate) fn offer_ended(state: &mut State, cx: &mut Context, hold: HoldId, how
 }
 
 /// Staff say how the list works.
-pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Result<Reply, Rejection> {
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Result<Arc<Waitlist>, Rejection> {
     let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == c.organization);
     let showtime = showtime.cloned().ok_or(Rejection::NotFound(Thing::Showtime))?;
     let (min, max) = (limits::OFFER_MIN_MS / 60_000, limits::OFFER_MAX_MS / 60_000);
@@ -274,7 +272,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetWaitlist) -> Resul
     list_of(state, cx, &showtime);
     state.waitlists.change_list(&mut cx.journal, c.showtime, |list| list.settings = c.settings);
     sharing::stir(state, cx, c.showtime, 0);
-    state.waitlists.list(c.showtime).cloned().map(Reply::Waitlist).ok_or(Rejection::NotFound(Thing::Showtime))
+    state.waitlists.list(c.showtime).cloned().ok_or(Rejection::NotFound(Thing::Showtime))
 }
 
 /// A showtime has changed: its prices, its plan, its date.

@@ -20,10 +20,9 @@ use crate::catalogue::Showtime;
 use crate::command::AreaQuantity;
 use crate::holds::on_sale;
 use crate::ids::{EntryId, HoldId, OrderId, OrganizationId, PlanId, ShowtimeId};
-use crate::limits;
 use crate::orders::Buyer;
-use crate::rules_version;
 use crate::state::State;
+use crate::{limits, rules_version};
 
 pub(crate) mod delaying;
 pub(crate) mod entries;

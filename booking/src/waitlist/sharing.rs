@@ -11,15 +11,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::best_available;
 use crate::catalogue::Showtime;
-use crate::change::Reply;
 use crate::command::{AreaQuantity, AreaTickets, OfferSeats, PlaceHold};
-use crate::holds;
 use crate::ids::{EntryId, HoldId, ShowtimeId};
 use crate::inventory::{Inventory, PlaceState};
 use crate::letters::{self, Letter};
-use crate::limits;
 use crate::orders::tickets::nth;
 use crate::prices::PriceTier;
 use crate::prices::places::PricedPlaces;
@@ -27,6 +23,7 @@ use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::waitlist::joining::change;
 use crate::waitlist::{Entry, EntryState, Party, Told, Waitlist, Wishes};
+use crate::{Added, best_available, holds, limits};
 
 /// Of each price tier whether all seats could be of it.
 pub(crate) fn tiers_for(showtime: &Showtime, wishes: &Wishes, now_ms: u64) -> Vec<bool> {
@@ -109,6 +106,7 @@ fn find_in(view: &Inventory, showtime: &Showtime, (wishes, tiers): (&Wishes, &[b
         areas: areas.collect(),
         types: Vec::new(),
         voucher: None,
+        access: Added(None),
     };
     let places = holds::priced((view, showtime), &wanted, now_ms).ok()?;
     Some(Found { seats, area, places })
@@ -203,7 +201,7 @@ pub(crate) fn settle(state: &mut State, cx: &mut Context) {
 }
 
 /// Staff offer somebody seats before it is their turn.
-pub(crate) fn offer(state: &mut State, cx: &mut Context, c: &OfferSeats) -> Result<Reply, Rejection> {
+pub(crate) fn offer(state: &mut State, cx: &mut Context, c: &OfferSeats) -> Result<Arc<Entry>, Rejection> {
     let entry = state.waitlists.entry(c.entry).filter(|entry| entry.organization == c.organization);
     let entry = entry.cloned().ok_or(Rejection::NotFound(Thing::Entry))?;
     if entry.state != EntryState::Waiting {
@@ -220,7 +218,7 @@ pub(crate) fn offer(state: &mut State, cx: &mut Context, c: &OfferSeats) -> Resu
     round.end(state, cx, Some(next.unwrap_or(0)));
     stir(state, cx, entry.showtime, 0);
     let entry = state.waitlists.entry(c.entry).cloned().ok_or(Rejection::NotFound(Thing::Entry))?;
-    Ok(Reply::Entry(entry))
+    Ok(entry)
 }
 
 /// Places that are kept back for a party.

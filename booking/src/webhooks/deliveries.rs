@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::ReportDelivery;
 use crate::ids::{NoticeId, WebhookId};
 use crate::limits;
@@ -136,9 +136,9 @@ fn call_next(state: &State, cx: &mut Context, webhook: WebhookId, subject: u128)
 }
 
 /// Records an attempt. One for a delivery that no longer waits changes nothing.
-pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDelivery) -> Reply {
+pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDelivery) {
     let waiting = state.delivery(c.id).filter(|delivery| delivery.state == DeliveryState::Waiting).cloned();
-    let (Some(delivery), Some(webhook)) = (waiting, state.webhook(c.id.webhook).cloned()) else { return Reply::Done };
+    let (Some(delivery), Some(webhook)) = (waiting, state.webhook(c.id.webhook).cloned()) else { return };
     let now_ms = cx.now_ms;
     let is_over = |since_ms: u64| now_ms.saturating_sub(since_ms) >= limits::DELIVERY_TRIED_MS;
     let is_test = state.notice(c.id.notice).is_some_and(|notice| notice.kind == Kind::Test);
@@ -159,7 +159,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDelivery) ->
         (delivery.state, delivery.tries) = (next, delivery.tries.saturating_add(1));
     });
     match next {
-        DeliveryState::Waiting => return Reply::Done,
+        DeliveryState::Waiting => return,
         DeliveryState::Delivered => {
             edit(state, cx, webhook.id, |webhook| webhook.delivered_at_ms = Some(now_ms));
             trim(state, cx, webhook.id, c.id.notice);
@@ -171,7 +171,6 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDelivery) ->
         DeliveryState::Failed => {}
     }
     call_next(state, cx, webhook.id, delivery.subject);
-    Reply::Done
 }
 
 /// Drops the oldest successful delivery of too many, other than the one that has just succeeded.

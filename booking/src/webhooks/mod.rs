@@ -5,18 +5,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::change::{Change, Reply};
+use crate::change::Change;
 use crate::command::{ChangeWebhook, WebhookChange};
 use crate::ids::{OrganizationId, WebhookId};
-use crate::limits;
 use crate::merchants::Sealed;
 use crate::notices::{self, Kind, Notice, Object};
 use crate::rejection::{Conflict, Rejection, Thing};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::owner;
-use crate::store::table::{Index, Table};
-use crate::text;
+use crate::store::table::{Index, Table, owner};
+use crate::{limits, text};
 
 pub mod deliveries;
 
@@ -96,7 +94,11 @@ fn check_secret(secret: &Sealed) -> Result<(), Rejection> {
 }
 
 /// Creates, changes, tests or deletes a webhook.
-pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeWebhook) -> Result<Reply, Rejection> {
+pub(crate) fn change(
+    state: &mut State,
+    cx: &mut Context,
+    c: &ChangeWebhook,
+) -> Result<Option<Arc<Webhook>>, Rejection> {
     let found = state.webhook(c.id).filter(|webhook| webhook.organization == c.organization).cloned();
     let found = found.ok_or(Rejection::NotFound(Thing::Webhook));
     let now_ms = cx.now_ms;
@@ -142,7 +144,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeWebhook) -> 
             cx.changes.push(Change::WebhookChanged(c.id));
         }
     }
-    Ok(state.webhook(c.id).cloned().map_or(Reply::Done, Reply::Webhook))
+    Ok(state.webhook(c.id).cloned())
 }
 
 fn create(

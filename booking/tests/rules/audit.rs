@@ -1,14 +1,13 @@
 //! The audit log: what is written down, of whom, and that nothing can be taken out of it unseen.
 
 use booking::accounts::Role;
-use booking::audit::{Action, CLUSTER, Deed, Origin};
+use booking::audit::{Action, AuditLog, Deed, Origin};
 use booking::command::{
     BlockPlaces, CreateApiKey, CreateClient, DeleteEvent, Invite, RefreshGrant, ReleaseHold, ReportAction,
     RevokeApiKey, SetOperator, SetPassword, SetRole,
 };
 use booking::ids::{
-    BlockId, ClientId, EventId, GrantId, HoldId, KeyId, LinkId, OrganizationId, PlanId, SessionId, ShowtimeId, UserId,
-    VenueId,
+    BlockId, ClientId, EventId, GrantId, HoldId, KeyId, LinkId, PlanId, SessionId, ShowtimeId, UserId, VenueId,
 };
 use booking::issuer::ClientDetails;
 use booking::keys::Scope;
@@ -24,11 +23,11 @@ fn open(house: &mut House) -> ShowtimeId {
     house.open(1, &plan(PLAN, (SHOP, VenueId(1)), &[ROW], &[]))
 }
 
-fn written(house: &House, organization: OrganizationId) -> Vec<Action> {
+fn written(house: &House, organization: impl Into<AuditLog>) -> Vec<Action> {
     house.state.deeds(organization).map(|deed| deed.action).collect()
 }
 
-fn newest(house: &House, organization: OrganizationId) -> Deed {
+fn newest(house: &House, organization: impl Into<AuditLog>) -> Deed {
     (**house.state.deeds(organization).next_back().unwrap()).clone()
 }
 
@@ -82,7 +81,7 @@ fn buyers_write_nothing_and_the_box_office_does() {
     house.must(place_hold(1, showtime, PLAN, &[0]));
     // Grace works for nobody: what she does with her account is her business.
     house.must(begin(&house.state.clone(), 7, GRACE));
-    assert_eq!((written(&house, SHOP), written(&house, CLUSTER).len()), (before, 1));
+    assert_eq!((written(&house, SHOP), written(&house, AuditLog::Cluster).len()), (before, 1));
     house.must(sell(1, 1));
     assert_eq!(newest(&house, SHOP).action, Action::OrderSold);
     house.must(place_hold(2, showtime, PLAN, &[1, 2]));
@@ -100,7 +99,7 @@ fn who_works_here_is_seen_signing_in_where_she_works() {
     let mut house = house();
     house.must(Command::SetOperator(SetOperator { user: ADA, is_operator: true }));
     house.must(begin(&house.state.clone(), 7, ADA));
-    for row in [SHOP, CLUSTER] {
+    for row in [SHOP.into(), AuditLog::Cluster] {
         let deed = newest(&house, row);
         assert_eq!((deed.action, deed.actor, &*deed.object), (Action::SignedIn, Actor::User(ADA), &*ADA.to_string()));
     }
@@ -117,7 +116,7 @@ fn who_works_here_is_seen_signing_in_where_she_works() {
     house.must(follow(5, UserId(5), "hash"));
     let joined = newest(&house, SHOP);
     assert_eq!((joined.action, &*joined.name), (Action::MemberJoined, "staff"));
-    let told = format!("{:?}", house.state.deeds(SHOP).chain(house.state.deeds(CLUSTER)).collect::<Vec<_>>());
+    let told = format!("{:?}", house.state.deeds(SHOP).chain(house.state.deeds(AuditLog::Cluster)).collect::<Vec<_>>());
     assert!(!told.contains("x.org") && !told.contains("hash"), "{told}");
 }
 

@@ -5,7 +5,7 @@ use booking::ids::{BlockId, OrderId, PlanId, RefundId, ShowtimeId, VenueId, Vouc
 use booking::inventory::PlaceState;
 use booking::orders::TicketPlace;
 use booking::vouchers::{VoucherDetails, VoucherScope};
-use booking::{Command, RULES_VERSION, invariants};
+use booking::{Added, Command, RULES_VERSION, invariants};
 
 use super::house::{AreaOf, House, RowOf, SHOP, hold_of, plan, sell};
 
@@ -60,6 +60,7 @@ fn give_back(house: &mut House, nth: u128, tickets: &[TicketPlace]) {
         tickets: tickets.iter().map(of).collect(),
         keeps_fees: false,
         reason: "".into(),
+        gift: Added(None),
     };
     house.must(Command::RefundOrder(refund.into()));
     assert_eq!(invariants::check(&house.state), Vec::<String>::new());

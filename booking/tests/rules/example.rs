@@ -10,7 +10,7 @@ use booking::ids::{EventId, HoldId, OrderId, OrganizationId, PaymentId, PlanId, 
 use booking::limits::{EXAMPLE_LOOKED_AT_EACH_MS, EXAMPLE_REMOVED_PER_TICK_MAX};
 use booking::orders::Buyer;
 use booking::plan::Plan;
-use booking::{Actor, Command, Loader, Rejection, invariants};
+use booking::{Actor, Added, Command, Loader, Rejection, invariants};
 
 use super::house::{
     CURTAIN_MS, House, KEY, RowOf, SHOP, event_details, hold_of, place_hold, plan, showtime_details, venue_details,
@@ -65,7 +65,7 @@ fn example(sales: u32) -> MakeExample {
         venue: CreateVenue { id: VENUE, organization, details: venue_details() },
         plan: Arc::new(plan),
         events: vec![ExampleEvent {
-            event: CreateEvent { id: EVENT, organization, details: event_details() },
+            event: CreateEvent { id: EVENT, organization, details: event_details(), intervals: Added(None) },
             showtimes,
         }],
         sales: (0..sales).map(sale).collect(),

@@ -11,7 +11,7 @@ use booking::ids::{EntryId, EventId, HoldId, MailId, OrderId, OrganizationId, Pl
 use booking::letters::Letter;
 use booking::plan::Plan;
 use booking::waitlist::{EntryState, Told, Wishes};
-use booking::{Command, Rejection, Reply, invariants, limits};
+use booking::{Added, Command, Rejection, Reply, invariants, limits};
 
 use super::house::{AreaOf, House, MIDNIGHT_MS, RowOf, SHOP, event_details, place_hold, plan, sell, showtime_details};
 use super::waitlist::{PLAN, free, give_back, join, later, small, sold_out, state, wishes};
@@ -231,6 +231,7 @@ fn people_are_invited_only_where_and_while_that_makes_sense() {
         id: EventId(2),
         organization: SHOP,
         details: EventDetails { title: "Other".into(), ..event_details() },
+        intervals: Added(None),
     };
     house.must(Command::CreateEvent(event));
     let details = ShowtimeDetails { on_sale_from_ms: Some(OPENS_MS), ..showtime_details(&small()) };
@@ -257,7 +258,7 @@ fn a_venue_has_notes_for_its_visitors() {
     let notes = VenueNotes { entrance: "Side door".into(), travel: "Tram 5".into(), access: "".into() };
     let version = house.state.venue(VenueId(1)).unwrap().version;
     house.must(set(SHOP, 1, notes.clone()));
-    assert_eq!(house.state.venue_notes(VenueId(1)).map(|kept| &**kept), Some(&notes));
+    assert_eq!(house.state.venue_notes(VenueId(1)), Some(&notes));
     assert!(house.state.venue(VenueId(1)).unwrap().version > version);
     let long = VenueNotes { access: "x".repeat(1_001).into(), ..notes.clone() };
     assert!(matches!(house.apply(set(SHOP, 1, long), None).reply, Err(Rejection::Violating(_))));

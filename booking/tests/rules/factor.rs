@@ -1,7 +1,7 @@
 //! The second factor: each code once, few tries, and no way around it; but a passkey, which is both factors at once. And an organization that changes hands.
 
 use booking::accounts::{Proof, Role, Signed};
-use booking::audit::{Action, CLUSTER};
+use booking::audit::{Action, AuditLog};
 use booking::command::{
     AddPasskey, BeginSession, RemovePasskey, RemoveSecondFactor, SetRole, SetSecondFactor, TransferOwnership,
 };
@@ -84,7 +84,7 @@ fn it_is_turned_off_by_what_proves_it_or_by_an_operator() {
     house.must(set(5));
     house.must(off(None));
     // Whoever runs the cluster did it, and the cluster's own log says so.
-    assert_eq!(house.state.deeds(CLUSTER).next_back().unwrap().action, Action::SecondFactorRemoved);
+    assert_eq!(house.state.deeds(AuditLog::Cluster).next_back().unwrap().action, Action::SecondFactorRemoved);
     assert!(matches!(refused(&mut house, off(None)), Rejection::Conflicting(_)));
     let told = house.state.mails(MailId(0)).filter(|mail| mail.letter == Letter::SecondFactorRemoved).count();
     assert_eq!(told, 2);

@@ -22,20 +22,23 @@ use booking::ids::{
 use booking::images::{EventImage, Image, ImageFile};
 use booking::inventory::AreaCounts;
 use booking::keys::{ApiKey, Scope};
+use booking::legacy::commands::Twin;
 use booking::orders::Buyer;
 use booking::plan::{Plan, attribute};
 use booking::prices::places::{Besides, Line, PricedArea, PricedPlaces, PricedSeat};
 use booking::prices::reckoning::Discount;
 use booking::prices::{EarlyPrice, Fee, FeeAmount, Per, PriceTier, Prices, PricesId, Tax, TicketType};
 use booking::state::Meta;
+use booking::store::added;
 use booking::vouchers::{Voucher, VoucherDetails, VoucherScope};
-use booking::{Actor, Command, Idempotency, Record, RecordKey, Rejection, Reply, Request, Thing};
+use booking::{Actor, Added, Command, Idempotency, Record, RecordKey, Rejection, Reply, Request, Thing};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::house::{AreaOf, RowOf, event_details, plan, showtime_details, venue_details};
 
 mod accounts;
+mod added_fields;
 mod audit;
 mod bank;
 mod books;
@@ -191,11 +194,27 @@ fn buyer() -> Buyer {
 }
 
 fn venue() -> Venue {
-    Venue { id: VENUE, organization: ORG, details: venue_details(), version: 7, created_at_ms: 1 }
+    Venue {
+        id: VENUE,
+        organization: ORG,
+        details: venue_details(),
+        version: 7,
+        created_at_ms: 1,
+        notes: Added(None),
+        views: Added(None),
+    }
 }
 
 fn event() -> Event {
-    Event { id: EVENT, organization: ORG, details: shown(), version: 7, created_at_ms: 1, changed_at_ms: 2 }
+    Event {
+        id: EVENT,
+        organization: ORG,
+        details: shown(),
+        version: 7,
+        created_at_ms: 1,
+        changed_at_ms: 2,
+        intervals: Added(None),
+    }
 }
 
 fn shown() -> EventDetails {
@@ -216,6 +235,7 @@ fn image() -> Image {
         uses: 0,
         unused_since_ms: Some(4),
         created_at_ms: 1,
+        look: Added(None),
     }
 }
 
@@ -234,6 +254,7 @@ fn showtime() -> Showtime {
         version: 7,
         created_at_ms: 1,
         changed_at_ms: 2,
+        briefing: Added(None),
     }
 }
 
@@ -280,8 +301,14 @@ fn commands() -> Vec<Command> {
         Command::UpdateVenue(UpdateVenue { organization, id: VENUE, expected, details: venue_details() }),
         Command::DeleteVenue(DeleteVenue { organization, id: VENUE }),
         Command::ImportPlan(Arc::new(small_plan())),
-        Command::CreateEvent(CreateEvent { id: EVENT, organization, details: shown() }),
-        Command::UpdateEvent(UpdateEvent { organization, id: EVENT, expected, details: event_details() }),
+        Command::CreateEvent(CreateEvent { id: EVENT, organization, details: shown(), intervals: Added(None) }),
+        Command::UpdateEvent(UpdateEvent {
+            organization,
+            id: EVENT,
+            expected,
+            details: event_details(),
+            intervals: Added(None),
+        }),
         Command::DeleteEvent(DeleteEvent { organization, id: EVENT }),
         Command::CreateShowtime(Box::new(CreateShowtime {
             id: SHOW,
@@ -315,6 +342,7 @@ fn commands() -> Vec<Command> {
             areas: vec![AreaTickets { area: 1, quantity: 2, ticket_type: Some("c".into()) }],
             types: vec![SeatType { seat: 2, ticket_type: "c".into() }],
             voucher: Some("V".into()),
+            access: Added(None),
         }),
         Command::ExtendHold(ExtendHold { id: HOLD, organization: None }),
         Command::ReleaseHold(ReleaseHold { id: HOLD, organization: Some(ORG) }),
@@ -433,8 +461,27 @@ fn variant(sample: &impl std::fmt::Debug) -> String {
     text.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()
 }
 
+/// Golden bytes have integers of fixed width, so that a changed integer type shows.
+fn encode(value: &impl Serialize) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    added::encode(&mut bytes, |bytes| bincode::serialize_into(bytes, value).unwrap());
+    bytes
+}
+
+fn decode<T: DeserializeOwned>(bytes: &[u8]) -> bincode::Result<T> {
+    added::decode(bytes, |body| bincode::deserialize(body)).unwrap()
+}
+
+pub(crate) fn from_hex(hex: &str) -> Vec<u8> {
+    let digits = hex.as_bytes().chunks(2).map(|pair| str::from_utf8(pair).unwrap());
+    digits.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect()
+}
+
+#[derive(Default)]
 struct Pinned {
     text: String,
+    /// The `Debug` output of all samples.
+    samples: String,
     seen: BTreeSet<String>,
 }
 
@@ -443,6 +490,10 @@ impl Pinned {
     fn has_every<T: DeserializeOwned + std::fmt::Debug>(&self, kind: &str) {
         let refusal = bincode::deserialize::<T>(&u32::MAX.to_le_bytes()).unwrap_err().to_string();
         let variants: usize = refusal.rsplit_once("i < ").unwrap().1.parse().unwrap();
+        self.has(kind, variants);
+    }
+
+    fn has(&self, kind: &str, variants: usize) {
         let pinned = self.seen.iter().filter(|name| name.split("::").next() == Some(kind)).count();
         assert_eq!(pinned, variants, "every {kind} needs a sample");
     }
@@ -459,11 +510,23 @@ impl Pinned {
         sample: &T,
         text: &str,
     ) {
-        let bytes = bincode::serialize(sample).unwrap();
-        let back: T = bincode::deserialize(&bytes).unwrap();
-        assert_eq!(&back, sample, "it does not come back as it went in");
+        assert_eq!(&decode::<T>(&encode(sample)).unwrap(), sample, "it does not come back as it went in");
+        self.write_line(kind, sample, text);
+    }
+
+    /// Pins a command, and its old form if it has one.
+    fn pin_command(&mut self, command: &Command) {
+        self.pin("Command", command);
+        if let Some(twin) = Twin::from_command(command.clone()) {
+            assert_eq!(&decode::<Command>(&encode(&twin)).unwrap(), command, "its old form is read as another command");
+            self.write_line("Command", &twin, "");
+        }
+    }
+
+    fn write_line(&mut self, kind: &str, sample: &(impl Serialize + std::fmt::Debug), text: &str) {
+        let _ = write!(self.samples, "{sample:?}");
         let name = format!("{kind}::{}", variant(sample));
-        let hex = bytes.iter().fold(String::new(), |mut hex, byte| {
+        let hex = encode(sample).iter().fold(String::new(), |mut hex, byte| {
             let _ = write!(hex, "{byte:02x}");
             hex
         });
@@ -473,7 +536,7 @@ impl Pinned {
 
 #[test]
 fn bytes_that_reach_the_disk_never_change() {
-    let mut pinned = Pinned { text: String::new(), seen: BTreeSet::new() };
+    let mut pinned = Pinned::default();
     let more =
         voucher_commands().into_iter().chain(order_commands()).chain(account_commands()).chain(issuer_commands());
     let more = more.chain(letter_commands()).chain([update_organization()]).chain(audit_commands());
@@ -482,7 +545,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands()).chain(notice_commands());
     let more = more.chain(wallet_commands());
     for command in commands().into_iter().chain(more).chain(merchant_commands()).chain(queue_commands()) {
-        pinned.pin("Command", &command);
+        pinned.pin_command(&command);
     }
     for rejection in rejections() {
         pinned.pin("Rejection", &rejection);
@@ -505,6 +568,9 @@ fn bytes_that_reach_the_disk_never_change() {
         pinned.pin("RecordKey", &key);
         pinned.pin("Record", &record);
     }
+    for record in added_fields::records() {
+        pinned.pin("Record", &record);
+    }
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {
         let mark = Idempotency { key: 1, fingerprint: 2, minted: true };
         let origin = Origin { address: Some([127, 0, 0, 1].into()), request: "r".into() };
@@ -516,7 +582,8 @@ fn bytes_that_reach_the_disk_never_change() {
         pinned.pin("Action", action);
     }
     frozen::compare(&pinned.text);
-    pinned.has_every::<Command>("Command");
+    added_fields::assert_every_field_is_filled(&pinned.samples);
+    pinned.has("Command", Command::NUMBERS.len());
     pinned.has_every::<Rejection>("Rejection");
     pinned.has_every::<Thing>("Thing");
     pinned.has_every::<Reply>("Reply");

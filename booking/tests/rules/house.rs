@@ -14,7 +14,7 @@ use booking::orders::Buyer;
 use booking::plan::{Area, Category, Plan, Point, Row, Run, Seat, Section};
 use booking::prices::{PriceTier, Prices, TicketType};
 use booking::refunds::RefundRule;
-use booking::{Actor, Applied, Command, Idempotency, Position, Proposal, RULES_VERSION, Request, State};
+use booking::{Actor, Added, Applied, Command, Idempotency, Position, Proposal, RULES_VERSION, Request, State};
 
 /// The organization that owns the first things.
 pub(crate) const SHOP: OrganizationId = OrganizationId(1);
@@ -143,6 +143,7 @@ pub(crate) fn venue_details() -> VenueDetails {
         country: "DE".into(),
         zone: "Europe/Berlin".into(),
         geo: Some((52_500_000, 13_400_000)),
+        ..VenueDetails::default()
     }
 }
 
@@ -197,7 +198,7 @@ pub(crate) fn showtime_details(plan: &Plan) -> ShowtimeDetails {
 /// A hold of nothing yet.
 pub(crate) fn hold_of(id: u128, showtime: ShowtimeId, plan: PlanId) -> PlaceHold {
     let (seats, areas, types) = (Vec::new(), Vec::new(), Vec::new());
-    PlaceHold { id: HoldId(id), showtime, plan, seats, best: None, areas, types, voucher: None }
+    PlaceHold { id: HoldId(id), showtime, plan, seats, best: None, areas, types, voucher: None, access: Added(None) }
 }
 
 pub(crate) fn place_hold(id: u128, showtime: ShowtimeId, plan: PlanId, seats: &[u32]) -> Command {
@@ -248,7 +249,8 @@ impl House {
         house.must(Command::CreateApiKey(key));
         let venue = CreateVenue { id: VenueId(1), organization: SHOP, details: venue_details() };
         house.must(Command::CreateVenue(venue));
-        let event = CreateEvent { id: EventId(1), organization: SHOP, details: event_details() };
+        let event =
+            CreateEvent { id: EventId(1), organization: SHOP, details: event_details(), intervals: Added(None) };
         house.must(Command::CreateEvent(event));
         house
     }

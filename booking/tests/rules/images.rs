@@ -10,7 +10,8 @@ use booking::ids::{EventId, ImageId, OrganizationId, VenueId};
 use booking::images::{EventImage, Focus, ImageFile, ImageLook};
 use booking::organizations::{Brand, Texts};
 use booking::{
-    Actor, Change, Command, Loader, Position, Proposal, Rejection, Reply, Request, State, Thing, invariants, limits,
+    Actor, Added, Change, Command, Loader, Position, Proposal, Rejection, Reply, Request, State, Thing, invariants,
+    limits,
 };
 
 use super::house::{MIDNIGHT_MS, SHOP, event_details};
@@ -62,8 +63,14 @@ impl World {
         let mut details = event_details();
         details.images = images.iter().map(shown).collect();
         match self.state.event(id).map(|event| event.version) {
-            Some(expected) => self.ask(Command::UpdateEvent(UpdateEvent { organization, id, expected, details })),
-            None => self.ask(Command::CreateEvent(CreateEvent { id, organization, details })),
+            Some(expected) => self.ask(Command::UpdateEvent(UpdateEvent {
+                organization,
+                id,
+                expected,
+                details,
+                intervals: Added(None),
+            })),
+            None => self.ask(Command::CreateEvent(CreateEvent { id, organization, details, intervals: Added(None) })),
         }
     }
 
@@ -136,8 +143,8 @@ fn a_view_from_a_section_stays_as_long_as_its_venue_shows_it() {
     let mut world = World::new();
     world.add(1, SHOP, &[10]).unwrap();
     world.add(2, RIVAL, &[20]).unwrap();
-    let (name, zone, none) = ("Hall".into(), "Europe/Vienna".into(), Box::<str>::default);
-    let details = VenueDetails { name, zone, address: none(), city: none(), country: none(), geo: None };
+    let (name, zone) = ("Hall".into(), "Europe/Vienna".into());
+    let details = VenueDetails { name, zone, ..VenueDetails::default() };
     world.ask(Command::CreateVenue(CreateVenue { id: VenueId(1), organization: SHOP, details })).unwrap();
     let show = |world: &mut World, seen: &[(&str, u128)]| {
         let image = |id: u128| EventImage { image: ImageId(id), alt: "the stage".into() };

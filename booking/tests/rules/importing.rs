@@ -13,7 +13,7 @@ use booking::moving::Finding::{CodeTwice, New, NoPrice, Taken, Wrong};
 use booking::orders::{Buyer, OrderState, Payment, TicketPlace};
 use booking::prices::{Fee, FeeAmount, Per, Tax};
 use booking::refunds::RefundState;
-use booking::{Command, Loader, Rejection, Reply, State, invariants};
+use booking::{Added, Command, Loader, Rejection, Reply, State, invariants};
 
 use super::house::{AreaOf, CURTAIN_MS, House, RowOf, SHOP, arena, place_hold, plan, showtime_details};
 
@@ -151,6 +151,7 @@ fn an_old_code_lets_one_person_in_until_its_ticket_is_transferred_or_refunded() 
         tickets,
         keeps_fees: false,
         reason,
+        gift: Added(None),
     })));
     assert_eq!(scan(&mut house, 3), Verdict::Void);
     let refund = house.state.order(order).unwrap().refunds[0].clone();

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test may stop where it stands")]
 
 mod accounts;
+mod added_fields;
 mod alerts;
 mod audit;
 mod blocks;
@@ -17,6 +18,7 @@ mod house;
 mod images;
 mod importing;
 mod issuer;
+mod legacy;
 mod money;
 mod moving;
 mod nearest;
@@ -26,5 +28,6 @@ mod queues;
 mod random;
 mod rounds;
 mod scenario;
+mod sources;
 mod templates;
 mod waitlist;

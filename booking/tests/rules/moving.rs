@@ -17,7 +17,7 @@ use booking::orders::TicketPlace;
 use booking::plan::{Area, Plan};
 use booking::prices::places::PricedPlaces;
 use booking::vouchers::{VoucherDetails, VoucherScope};
-use booking::{Change, Command, Rejection, Reply, State, invariants};
+use booking::{Added, Change, Command, Rejection, Reply, State, invariants};
 
 use super::house::{AreaOf, CURTAIN_MS, House, RowOf, SHOP, arena, place_hold, plan, sell, showtime_details};
 
@@ -114,6 +114,7 @@ fn hold(n: u128, seats: Vec<u32>, areas: &[AreaQuantity], voucher: Option<&str>)
         areas: areas.iter().map(tickets).collect(),
         types: Vec::new(),
         voucher: voucher.map(Into::into),
+        access: Added(None),
     })
 }
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use booking::catalogue::ShowtimeDetails;
 use booking::command::{
-    CancelOrder, DeleteShowtime, JoinQueue, Joiner, MoveQueue, Pay, PlaceHold, PlaceOrder, PlaceQueuedHold,
-    ReleaseHold, SetQueue, UpdateShowtime,
+    Access, CancelOrder, DeleteShowtime, JoinQueue, Joiner, MoveQueue, Pay, PlaceHold, PlaceOrder, ReleaseHold,
+    SetQueue, UpdateShowtime,
 };
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, PlanId, RefundId, ShowtimeId, VenueId};
 use booking::orders::Buyer;
@@ -125,7 +125,7 @@ impl Room {
         self.made += 1;
         let hold = PlaceHold { seats: self.free_seats(count), ..hold_of(self.made, SHOW, PLAN) };
         let entrance = Entrance { serial: self.queue().serial, line: Line::Public, place };
-        self.ask(Command::PlaceQueuedHold(PlaceQueuedHold { hold, entrance }.into())).map(|_| self.made)
+        self.ask(Command::PlaceHold(hold.with_access(Access::Queue(entrance)))).map(|_| self.made)
     }
 
     fn release(&mut self, hold: u128) {

@@ -15,8 +15,8 @@ use booking::orders::{OrderState, TicketPlace};
 use booking::payments::{Online, OnlineState};
 use booking::plan::{Plan, attribute};
 use booking::{
-    Actor, Applied, Change, Command, Idempotency, Loader, Position, Proposal, Record, RecordKey, Rejection, Reply,
-    Request, State, best_available, invariants,
+    Actor, Added, Applied, Change, Command, Idempotency, Loader, Position, Proposal, Record, RecordKey, Rejection,
+    Reply, Request, State, best_available, invariants, rules_version,
 };
 
 mod accounts;
@@ -133,6 +133,7 @@ impl Asker {
             areas: Vec::new(),
             types: Vec::new(),
             voucher: self.dice.code(),
+            access: Added(None),
         };
         for AreaQuantity { area, quantity } in self.areas() {
             c.areas.push(AreaTickets { area, quantity, ticket_type: self.dice.ticket_type() });
@@ -389,6 +390,10 @@ impl Observer {
 
     /// Keeps a copy of the records as the write-behind does: by the touched keys alone.
     fn copy_touched(&mut self, state: &State, applied: &Applied) {
+        if applied.touched_all {
+            self.copy.clear();
+            state.records(&mut |key, record| drop(self.copy.insert(key, record)));
+        }
         for key in &applied.touched {
             match state.record(key) {
                 Some(record) => self.copy.insert(*key, record),
@@ -446,7 +451,12 @@ fn furnish(state: &mut State, observer: &mut Observer) -> u64 {
         organization(SHOP, "Shop"),
         organization(RIVAL, "Rival"),
         Command::CreateVenue(CreateVenue { id: VenueId(100), organization: SHOP, details: venue_details() }),
-        Command::CreateEvent(CreateEvent { id: EventId(1), organization: SHOP, details: paying::curious() }),
+        Command::CreateEvent(CreateEvent {
+            id: EventId(1),
+            organization: SHOP,
+            details: paying::curious(),
+            intervals: Added(None),
+        }),
         Command::ImportPlan(Arc::new(plan(PlanId(1), owner, &rows(10), &areas))),
         Command::ImportPlan(Arc::new(plan(PlanId(2), owner, &rows(7), &areas))),
     ];
@@ -524,10 +534,11 @@ fn run(seed: u64, crowd: bool) -> Tally {
         now_ms += if asker.dice.one_in(30) { asker.dice.below(120_000) } else { asker.dice.below(2_000) };
         // A leader with a clock behind: the state's time may not go back with it.
         let at_ms = if asker.dice.one_in(20) { now_ms.saturating_sub(50_000) } else { now_ms.min(CURTAIN_MS - 1) };
-        // The newest rules come into force on the way, as they do when a cluster is upgraded.
+        // Newer rules come into force on the way, as they do when a cluster is upgraded from each release to the next.
         let request = if step == STEPS / 4 {
-            let command = Command::RaiseRulesVersion(booking::RULES_VERSION);
-            Request::of_node(command)
+            Request::of_node(Command::RaiseRulesVersion(rules_version::ADDED_FIELDS - 1))
+        } else if step == STEPS / 2 {
+            Request::of_node(Command::RaiseRulesVersion(booking::RULES_VERSION))
         } else {
             asker.next(&first)
         };

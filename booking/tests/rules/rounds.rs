@@ -10,7 +10,7 @@ use booking::ids::{HoldId, MailId, OrderId, OrganizationId, PlanId, RefundId, Ro
 use booking::limits::{JUST_TOLD_MS, MESSAGES_PER_SHOWTIME_MAX, THANKED_AFTER_MS, TOLD_PER_TICK_MAX};
 use booking::orders::Buyer;
 use booking::rounds::{Audience, Course, Message, Settings};
-use booking::{Command, Loader, Rejection, Reply, State, Thing, invariants};
+use booking::{Added, Command, Loader, Rejection, Reply, State, Thing, invariants};
 
 use super::house::{CURTAIN_MS, House, MIDNIGHT_MS, RowOf, SHOP, place_hold, plan};
 
@@ -81,6 +81,7 @@ fn refund(house: &mut House, order: u128) {
         tickets: Vec::new(),
         keeps_fees: false,
         reason: "".into(),
+        gift: Added(None),
     })));
 }
 

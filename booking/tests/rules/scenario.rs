@@ -17,7 +17,7 @@ use booking::inventory::PlaceState;
 use booking::orders::{Buyer, Order, OrderState, TicketPlace};
 use booking::plan::attribute;
 use booking::prices::{PriceTier, TicketType};
-use booking::{Actor, Applied, Change, Command, Idempotency, Reply, best_available, invariants};
+use booking::{Actor, Added, Applied, Change, Command, Idempotency, Reply, best_available, invariants};
 
 mod changes;
 mod money;
@@ -331,7 +331,17 @@ impl Stage {
         };
         let areas = words.named.iter().filter_map(area).collect();
         let voucher = words.named.get("voucher").map(|code| (*code).into());
-        Command::PlaceHold(PlaceHold { id, showtime, plan: plan_named, seats, best, areas, types, voucher })
+        Command::PlaceHold(PlaceHold {
+            id,
+            showtime,
+            plan: plan_named,
+            seats,
+            best,
+            areas,
+            types,
+            voucher,
+            access: Added(None),
+        })
     }
 
     fn command(&mut self, who: &str, words: &Words) -> Option<Command> {
@@ -410,10 +420,10 @@ impl Stage {
                 Command::CreateVenue(CreateVenue { id: VenueId(id?), organization, details })
             }
             "delete-venue" => Command::DeleteVenue(DeleteVenue { organization, id: VenueId(id?) }),
-            "event" => Command::CreateEvent(CreateEvent { id: event, organization, details }),
+            "event" => Command::CreateEvent(CreateEvent { id: event, organization, details, intervals: Added(None) }),
             "set-event" => {
                 let expected = version(self.house.state.event(event).map(|e| e.version));
-                Command::UpdateEvent(UpdateEvent { organization, id: event, expected, details })
+                Command::UpdateEvent(UpdateEvent { organization, id: event, expected, details, intervals: Added(None) })
             }
             "delete-event" => Command::DeleteEvent(DeleteEvent { organization, id: event }),
             _ => return None,

@@ -12,7 +12,7 @@ use booking::letters::Letter;
 use booking::orders::Buyer;
 use booking::plan::{Plan, attribute};
 use booking::waitlist::{EntryState, Told, WaitlistSettings, Wishes};
-use booking::{Command, Rejection, Reply, invariants, limits};
+use booking::{Added, Command, Rejection, Reply, invariants, limits};
 
 use super::house::{AreaOf, CURTAIN_MS, House, RowOf, SHOP, place_hold, plan, sell};
 
@@ -72,6 +72,7 @@ pub(crate) fn give_back(house: &mut House, seats: &[u128]) {
             tickets: Vec::new(),
             keeps_fees: false,
             reason: "".into(),
+            gift: Added(None),
         })));
         assert_eq!(invariants::check(&house.state), Vec::<String>::new());
     }

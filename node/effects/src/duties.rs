@@ -186,6 +186,6 @@ pub(crate) async fn report(cluster: &Cluster, order: &Arc<Order>, intent: Option
 async fn propose(cluster: &Cluster, order: &Order, command: Command) -> Result<Result<(), Rejection>, String> {
     // Said twice it changes nothing the second time: no mark is needed.
     let request = Request::of_node(command);
-    let answer = cluster.propose(order.organization.0, request).await.map_err(|error| error.to_string())?;
+    let answer = cluster.propose(order.organization, request).await.map_err(|error| error.to_string())?;
     Ok(answer.outcome.map(drop))
 }

@@ -55,7 +55,7 @@ impl<S> Letters<'_, S> {
 
     async fn propose(&self, command: Command) -> Result<(), raft::Error> {
         let request = Request::of_node(command);
-        self.cluster.propose(0, request).await.map(drop)
+        self.cluster.propose(None, request).await.map(drop)
     }
 
     /// Holds a letter back if it can wait for the morning. An offer can only if the time to book waits with it.

@@ -80,7 +80,7 @@ where
         }
         let command = Command::ChangePass(Box::new(ChangePass { id, change }));
         let request = Request::of_node(command);
-        match self.cluster.propose(organization.0, request).await {
+        match self.cluster.propose(organization, request).await {
             Ok(_) => left,
             Err(_) => Left::Again(rest),
         }

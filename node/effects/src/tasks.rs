@@ -90,7 +90,7 @@ impl<P: Provider> Kind for Tasks<'_, P> {
 async fn tell(cluster: &Cluster, pace: &Pace, task: &Task, why: String, for_good: bool) {
     let command = Command::ReportTrouble(ReportTrouble { id: task.id, why: why.into(), for_good });
     let request = Request::of_node(command);
-    while let Err(error) = cluster.propose(task.organization.0, request.clone()).await {
+    while let Err(error) = cluster.propose(task.organization, request.clone()).await {
         tracing::warn!(task = %task.id, %error, "cannot record yet that a task keeps failing");
         tokio::time::sleep(pace.pause_last).await;
     }

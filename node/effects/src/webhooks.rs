@@ -81,7 +81,7 @@ where
         let command =
             Command::ReportDelivery(ReportDelivery { id, took_ms: began.elapsed().as_millis() as u32, outcome });
         let request = Request::of_node(command);
-        while let Err(error) = self.cluster.propose(organization.0, request.clone()).await {
+        while let Err(error) = self.cluster.propose(organization, request.clone()).await {
             tracing::debug!(webhook = %id.webhook, %error, "the outcome of a delivery has not been recorded yet");
             tokio::time::sleep(self.pace.pause_first).await;
         }

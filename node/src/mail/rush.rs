@@ -79,7 +79,7 @@ async fn ask(cluster: &Cluster, showtime: &str, email: String) {
     let ask = AskAlert { showtime: showtime.parse().unwrap(), email: email.into(), language: None };
     let command = Command::AskAlert(Box::new(ask));
     let request = Request { actor: Actor::Buyer, idempotency: None, command, origin: None };
-    cluster.propose(0, request).await.unwrap().outcome.unwrap();
+    cluster.propose(None, request).await.unwrap().outcome.unwrap();
 }
 
 #[tokio::test]

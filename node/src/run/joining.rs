@@ -60,7 +60,7 @@ pub(super) async fn work(cluster: Cluster, config: ClusterSection) {
 async fn report(cluster: &Cluster, action: Action, node: u64) {
     let command = Command::ReportAction(ReportAction { action, object: node.to_string().into(), user: None });
     let request = Request::of_node(command);
-    if let Err(error) = cluster.propose(0, request).await {
+    if let Err(error) = cluster.propose(None, request).await {
         tracing::error!(action = action.name(), %error, "an action could not be written to the audit log");
     }
 }

@@ -187,7 +187,7 @@ impl Rig {
             // Marked, so that a stream that breaks under it does not matter.
             let mark = Some(Idempotency { key: self.next, fingerprint: 1, minted: false });
             let request = Request { actor: Actor::Node, idempotency: mark, command, origin: None };
-            self.nodes[through].propose(1, request).await.unwrap().outcome.unwrap();
+            self.nodes[through].propose(OrganizationId(1), request).await.unwrap().outcome.unwrap();
         }
     }
 
@@ -313,7 +313,7 @@ async fn a_removed_node_is_out_although_it_has_the_secret_and_its_disk() {
     let out = rig.nodes.pop().unwrap();
     let before = rig.standing().await;
     let request = Request::of_node(Command::Tick);
-    assert!(out.propose(1, request).await.is_err(), "a node that was removed still sells");
+    assert!(out.propose(OrganizationId(1), request).await.is_err(), "a node that was removed still sells");
     rig.unmoved_since(&before).await;
     out.shutdown().await;
     rig.end().await;

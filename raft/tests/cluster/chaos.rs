@@ -52,7 +52,7 @@ async fn client(id: u64, nodes: Directory, acknowledged: Arc<Mutex<BTreeSet<u128
         } else {
             serial += 1;
             let n = (u128::from(id) << 32) | serial;
-            if let Ok(answer) = node.propose(u128::from(id), make_organization(n)).await {
+            if let Ok(answer) = node.propose(OrganizationId(u128::from(id)), make_organization(n)).await {
                 assert!(answer.outcome.is_ok(), "{answer:?}");
                 acknowledged.lock().unwrap().insert(n);
             }

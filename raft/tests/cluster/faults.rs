@@ -97,7 +97,7 @@ async fn requests_under_way_when_the_leader_is_lost_happen_once() {
     let mut tasks = JoinSet::new();
     for n in 1..=300_u128 {
         let node = h.node(1 + usize::try_from(n % 2).unwrap()).clone();
-        tasks.spawn(async move { node.propose(n, make_organization(n)).await });
+        tasks.spawn(async move { node.propose(OrganizationId(n), make_organization(n)).await });
     }
     until("some to be applied", || (h.node(1).metrics().applied_requests > 5).then_some(())).await;
     let lost = Instant::now();
@@ -141,7 +141,7 @@ async fn shutting_the_leader_down_hands_over() {
 
 async fn stamp(h: &Harness, through: usize) -> u64 {
     let tick = Request::of_node(Command::Tick);
-    h.node(through).propose(0, tick).await.unwrap().at_ms
+    h.node(through).propose(None, tick).await.unwrap().at_ms
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

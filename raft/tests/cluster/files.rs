@@ -38,7 +38,7 @@ async fn add(h: &Harness, through: usize, n: u8) -> FileHash {
         command: Command::AddImage(image),
         origin: None,
     };
-    let answer = h.node(through).propose(SHOP, request).await.unwrap();
+    let answer = h.node(through).propose(OrganizationId(SHOP), request).await.unwrap();
     answer.outcome.unwrap();
     for (_, node) in h.running().filter(|(_, node)| node.status().role != Role::Unjoined) {
         node.wait_applied(answer.index, Duration::from_secs(20)).await.unwrap();

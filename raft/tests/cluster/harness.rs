@@ -204,7 +204,7 @@ impl Harness {
     }
 
     pub(crate) async fn make_organization(&self, through: usize, n: u128) -> Result<Answer, Error> {
-        self.node(through).propose(n, make_organization(n)).await
+        self.node(through).propose(OrganizationId(n), make_organization(n)).await
     }
 
     pub(crate) async fn shutdown(mut self) {

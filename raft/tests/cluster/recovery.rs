@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use booking::ids::OrganizationId;
 use booking::{Command, Request};
 use raft::{Cluster, Error, Parts, Role};
 use storage::{Keep, MemDisk, OsDisk};
@@ -85,7 +86,7 @@ async fn a_snapshot_is_made_every_day_on_which_something_happened() {
     assert_eq!(made(&h), 3);
     a_day_passes(&h);
     let tick = Request::of_node(Command::Tick);
-    h.node(0).propose(0, tick).await.unwrap();
+    h.node(0).propose(None, tick).await.unwrap();
     let another = until("another", || (made(&h) > 3).then_some(()));
     assert!(tokio::time::timeout(Duration::from_secs(3), another).await.is_err());
     let second = h.make_organization(0, 2).await.unwrap().index;
@@ -124,7 +125,7 @@ async fn one_node_that_is_left_founds_a_new_cluster() {
     raft::restore(&disk, &file("all"), &address(0).to_string(), "http://new").unwrap();
     let node = Cluster::start(h.options(0), Parts { disk, ..h.parts(0) }).await.unwrap();
     for n in 1..=301 {
-        assert!(node.propose(n, make_organization(n)).await.unwrap().replayed, "{n} was acknowledged");
+        assert!(node.propose(OrganizationId(n), make_organization(n)).await.unwrap().replayed, "{n} was acknowledged");
     }
     node.shutdown().await;
 
@@ -276,7 +277,7 @@ async fn a_node_starts_from_its_copy_and_from_a_backup() {
     };
     node.initialize().await.unwrap();
     for n in 1..=40 {
-        let made = node.propose(0, make_organization(n)).await;
+        let made = node.propose(None, make_organization(n)).await;
         assert!(made.is_ok(), "{made:?} {:?} {:?}", node.status(), node.metrics());
     }
     let digest = node.digest(None).await.unwrap().unwrap();
@@ -302,7 +303,7 @@ async fn a_node_starts_from_its_copy_and_from_a_backup() {
     assert_eq!(restored.epoch, epoch + 1);
     assert!(raft::restore(&shared, &backup, &here, "http://new").is_err(), "the disk belongs to a cluster now");
     let node = Cluster::start(h.options(0), Parts { disk: shared, ..h.parts(0) }).await.unwrap();
-    node.propose(0, make_organization(41)).await.unwrap();
+    node.propose(None, make_organization(41)).await.unwrap();
     assert_eq!(node.state().organizations().count(), 41);
     assert_eq!(node.state().meta().epoch, epoch + 1);
     assert_eq!(node.status().cluster_id, restored.cluster_id);

@@ -31,7 +31,7 @@ async fn many_at_a_time_share_entries() {
     let mut tasks = JoinSet::new();
     for n in 1..=2_000_u128 {
         let node = h.node(usize::try_from(n % 3).unwrap()).clone();
-        tasks.spawn(async move { node.propose(n % 7, make_organization(n)).await });
+        tasks.spawn(async move { node.propose(OrganizationId(n % 7), make_organization(n)).await });
     }
     while let Some(done) = tasks.join_next().await {
         assert!(done.unwrap().unwrap().outcome.is_ok());

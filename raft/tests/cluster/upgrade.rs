@@ -94,7 +94,7 @@ async fn a_node_stops_before_rules_that_it_does_not_know() {
     let before = h.settled().await;
     // Nobody would log this while a member does not know them; a node replaced by an older program looks the same.
     let raise = Request::of_node(Command::RaiseRulesVersion(NEXT));
-    h.node(if leader == 2 { 0 } else { leader }).propose(0, raise).await.ok();
+    h.node(if leader == 2 { 0 } else { leader }).propose(None, raise).await.ok();
     until("it to stop", || told.lock().unwrap().first().cloned()).await;
     assert!(told.lock().unwrap()[0].contains("upgrade this node"), "{told:?}");
     assert_eq!(h.node(2).status().rules_version, NOW, "it did not apply what it does not know");

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, RwLock};
 use std::time::Duration;
 
+use booking::Added;
 use booking::catalogue::{
     EventDetails, EventState, OrphanRule, ShowtimeDetails, ShowtimeState, VenueDetails, Visibility,
 };
@@ -76,11 +77,11 @@ impl World {
         let id = VenueId(self.id());
         let details = VenueDetails {
             name: name.into(),
-            address: "".into(),
             city: city.into(),
             country: "DE".into(),
             zone: "Europe/Berlin".into(),
             geo: Some(geo),
+            ..VenueDetails::default()
         };
         self.apply(Command::CreateVenue(CreateVenue { id, organization, details }));
         id
@@ -95,7 +96,7 @@ impl World {
 
     pub(crate) fn event(&self, organization: OrganizationId, details: EventDetails) -> EventId {
         let id = EventId(self.id());
-        self.apply(Command::CreateEvent(CreateEvent { id, organization, details }));
+        self.apply(Command::CreateEvent(CreateEvent { id, organization, details, intervals: Added(None) }));
         id
     }
 
@@ -111,7 +112,7 @@ impl World {
         let mut details = event.details.clone();
         change(&mut details);
         let (organization, expected) = (event.organization, event.version);
-        self.apply(Command::UpdateEvent(UpdateEvent { organization, id, expected, details }))
+        self.apply(Command::UpdateEvent(UpdateEvent { organization, id, expected, details, intervals: Added(None) }))
     }
 
     pub(crate) fn change_showtime(

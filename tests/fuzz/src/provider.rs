@@ -7,6 +7,7 @@ use std::sync::OnceLock;
 use api::payments::{Call, Heard, Payments, Unheard};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use booking::Added;
 use booking::command::{Pay, PlaceOrder, RefundOrder, ReportPayment, ReportRefund};
 use booking::ids::{HoldId, OrderId, PaymentId, PlanId, RefundId, ShowtimeId, VenueId};
 use booking::orders::Buyer;
@@ -55,7 +56,7 @@ fn house() -> &'static House {
         }
         let (id, order, organization, reason) = (RefundId(1), OrderId(3), Some(SHOP), "ill".into());
         let tickets = Vec::new();
-        let refund = RefundOrder { id, order, organization, tickets, keeps_fees: false, reason };
+        let refund = RefundOrder { id, order, organization, tickets, keeps_fees: false, reason, gift: Added(None) };
         house.must(Command::RefundOrder(Box::new(refund)));
         house
     })

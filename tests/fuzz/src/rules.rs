@@ -2,6 +2,7 @@
 
 use std::sync::OnceLock;
 
+use booking::Added;
 use booking::catalogue::OrphanRule;
 use booking::command::{
     AreaQuantity, AreaTickets, BestAvailable, BlockPlaces, CreateApiKey, CreateVouchers, DeleteEvent, DeleteVenue,
@@ -195,8 +196,15 @@ fn commands_to_try() -> Vec<Command> {
             id: EventId(2),
             organization: SHOP,
             details: event_details(),
+            intervals: Added(None),
         }),
-        Command::UpdateEvent(UpdateEvent { organization: SHOP, id: EventId(1), expected: 1, details: event_details() }),
+        Command::UpdateEvent(UpdateEvent {
+            organization: SHOP,
+            id: EventId(1),
+            expected: 1,
+            details: event_details(),
+            intervals: Added(None),
+        }),
         Command::DeleteEvent(DeleteEvent { organization: SHOP, id: EventId(2) }),
         place_hold(3, SHOWTIME, PLAN, &[2, 3]),
         Command::PlaceHold(best(2, 0)),

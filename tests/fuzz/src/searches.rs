@@ -3,6 +3,7 @@
 
 use std::sync::{Arc, OnceLock};
 
+use booking::Added;
 use booking::catalogue::EventState;
 use booking::command::{CreateEvent, CreateOrganization};
 use booking::ids::{EventId, OrganizationId};
@@ -41,7 +42,12 @@ fn state() -> State {
     for (n, title) in (1..).zip(["Die Zauberflöte", "Hamlet's Ghost", "L'Amour", "東京 Nights", "Play", "Players"]) {
         let mut details = event_details();
         (details.title, details.state) = (title.into(), EventState::Published);
-        commands.push(Command::CreateEvent(CreateEvent { id: EventId(n), organization, details }));
+        commands.push(Command::CreateEvent(CreateEvent {
+            id: EventId(n),
+            organization,
+            details,
+            intervals: Added(None),
+        }));
     }
     for (index, command) in (1..).zip(commands) {
         let request = Request::of_node(command);

@@ -285,7 +285,7 @@ impl Bank {
                         let taken = tokio::select! {
                             biased;
                             _ = running.life.over() => false,
-                            answer = running.node.propose(lane.0, request) => answer.is_ok(),
+                            answer = running.node.propose(lane, request) => answer.is_ok(),
                         };
                         if taken {
                             return bank.trace.count("calls of the bank");

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
+use booking::Added;
 use booking::command::{
     BestAvailable, CancelOrder, CreateShowtime, CreateShowtimes, ExtendHold, Pay, PlaceHold, PlaceOrder, RefundOrder,
     ReleaseHold, SeatType, ShowtimeTimes,
@@ -92,7 +93,7 @@ impl Market {
                 let answered = tokio::select! {
                     biased;
                     _ = running.life.over() => None,
-                    answered = running.node.propose(SHOP.0, request.clone()) => Some(answered),
+                    answered = running.node.propose(SHOP, request.clone()) => Some(answered),
                 };
                 match answered {
                     Some(Ok(answer)) => {
@@ -213,7 +214,17 @@ impl Client {
         let child = seats.first().copied().filter(|_| self.draw.one_in(4));
         let types = child.map(|seat| SeatType { seat, ticket_type: "child".into() }).into_iter().collect();
         let (id, areas) = (HoldId(self.name()), Vec::new());
-        Command::PlaceHold(PlaceHold { id, showtime, plan: PLAN, seats, best, areas, types, voucher })
+        Command::PlaceHold(PlaceHold {
+            id,
+            showtime,
+            plan: PLAN,
+            seats,
+            best,
+            areas,
+            types,
+            voucher,
+            access: Added(None),
+        })
     }
 
     /// Names what this client asks for now.
@@ -250,7 +261,15 @@ impl Client {
         }
         let (organization, keeps_fees) = (Some(SHOP).filter(|_| self.draw.one_in(2)), self.draw.one_in(2));
         let tickets = Vec::new();
-        Command::RefundOrder(Box::new(RefundOrder { id: refund, order, organization, tickets, keeps_fees, reason }))
+        Command::RefundOrder(Box::new(RefundOrder {
+            id: refund,
+            order,
+            organization,
+            tickets,
+            keeps_fees,
+            reason,
+            gift: Added(None),
+        }))
     }
 
     fn command(&mut self) -> Command {

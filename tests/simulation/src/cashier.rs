@@ -5,6 +5,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use booking::Added;
 use booking::bank::credits::Payer;
 use booking::bank::{BankAccount, transfers};
 use booking::books::report::{By, Question, Section};
@@ -108,7 +109,17 @@ impl Cashier {
     async fn order(&mut self, pay: Pay) -> Option<OrderId> {
         let (id, seats) = (HoldId(self.id()), vec![self.draw.below(SEATS.into()) as u32]);
         let (areas, types) = (Vec::new(), Vec::new());
-        let hold = PlaceHold { id, showtime: SHOWTIME, plan: PLAN, seats, best: None, areas, types, voucher: None };
+        let hold = PlaceHold {
+            id,
+            showtime: SHOWTIME,
+            plan: PLAN,
+            seats,
+            best: None,
+            areas,
+            types,
+            voucher: None,
+            access: Added(None),
+        };
         self.ask(Command::PlaceHold(hold)).await?;
         let (holds, id, organization) = (vec![id], OrderId(self.id()), pay.is_at_desk().then_some(SHOP));
         if organization.is_none() {
@@ -144,8 +155,15 @@ impl Cashier {
 
     async fn refund(&mut self) -> Option<()> {
         let (order, id, tickets) = (self.sold.pop()?, RefundId(self.id()), Vec::new());
-        let refund =
-            RefundOrder { id, order, organization: Some(SHOP), tickets, keeps_fees: false, reason: "ill".into() };
+        let refund = RefundOrder {
+            id,
+            order,
+            organization: Some(SHOP),
+            tickets,
+            keeps_fees: false,
+            reason: "ill".into(),
+            gift: Added(None),
+        };
         self.ask(Command::RefundOrder(refund.into())).await?;
         let (gift, tendering) = (self.new_gift(), paying(&[(Method::Cash, None, "")]));
         self.ask(Command::PayOut(PayOut { organization: SHOP, order, refund: id, tendering, gift }.into()))

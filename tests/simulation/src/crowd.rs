@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use booking::Added;
 use booking::catalogue::ShowtimeDetails;
-use booking::command::{CreateShowtime, JoinQueue, Joiner, MoveQueue, PlaceHold, PlaceQueuedHold, SetQueue};
+use booking::command::{Access, CreateShowtime, JoinQueue, Joiner, MoveQueue, PlaceHold, SetQueue};
 use booking::ids::{EventId, HoldId, ShowtimeId};
 use booking::queues::{Entrance, Joined, Line, Settings};
 use booking::rejection::Conflict;
@@ -88,9 +89,19 @@ impl Crowd {
         let place = (admitted + 5).saturating_sub(self.draw.below(15) as u32).max(1);
         let (id, seats) = (HoldId(KEYS | self.asked), vec![self.draw.below(SEATS.into()) as u32]);
         let (areas, types) = (Vec::new(), Vec::new());
-        let hold = PlaceHold { id, showtime: SHOWTIME, plan: PLAN, seats, best: None, areas, types, voucher: None };
+        let hold = PlaceHold {
+            id,
+            showtime: SHOWTIME,
+            plan: PLAN,
+            seats,
+            best: None,
+            areas,
+            types,
+            voucher: None,
+            access: Added(None),
+        };
         let entrance = Entrance { serial, line: Line::Public, place };
-        match self.ask(Command::PlaceQueuedHold(Box::new(PlaceQueuedHold { hold, entrance }))).await?.outcome {
+        match self.ask(Command::PlaceHold(hold.with_access(Access::Queue(entrance)))).await?.outcome {
             Ok(_) => {
                 self.served = self.served.max(place);
                 machines.trace.count("holds in a turn");

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use booking::Added;
 use booking::catalogue::{
     EventDetails, EventState, OrphanRule, ShowtimeDetails, ShowtimeState, VenueDetails, Visibility,
 };
@@ -135,7 +136,7 @@ pub(crate) fn setting_up() -> Vec<Command> {
         city: "Town".into(),
         country: "DE".into(),
         zone: "Europe/Berlin".into(),
-        geo: None,
+        ..VenueDetails::default()
     };
     let event = EventDetails {
         title: "Play".into(),
@@ -155,7 +156,12 @@ pub(crate) fn setting_up() -> Vec<Command> {
     let mut commands = vec![
         Command::CreateOrganization(CreateOrganization { id: SHOP, name: "Shop".into() }),
         Command::CreateVenue(CreateVenue { id: VenueId(1), organization: SHOP, details: venue }),
-        Command::CreateEvent(CreateEvent { id: EventId(1), organization: SHOP, details: event }),
+        Command::CreateEvent(CreateEvent {
+            id: EventId(1),
+            organization: SHOP,
+            details: event,
+            intervals: Added(None),
+        }),
         Command::ImportPlan(Arc::new(plan())),
     ];
     commands.extend(SHOWTIMES.map(|id| {

@@ -11,8 +11,6 @@ mod records;
 
 use std::borrow::Cow;
 
-use booking::plan::Plan;
-
 use self::header::{COLUMNS, Header, Table};
 use self::making::Making;
 pub(super) use self::making::{COLORS, rectangle};
@@ -21,6 +19,7 @@ use super::form::Position;
 use super::import;
 use super::numbers::{Habit, count};
 use super::told::{Odd, Spot, Warnings};
+use crate::plans::import::ParsedPlan;
 use crate::problem::Problem;
 
 /// Columns that may have numbers with marks between thousands.
@@ -141,7 +140,7 @@ fn habits(header: &Header, mut records: Records, warnings: &mut Warnings) -> Res
 }
 
 /// Reads a plan of this name; id, organization, venue and index are for the caller to set.
-pub fn read(text: &str, name: &str) -> Result<(Plan, Vec<String>), Problem> {
+pub fn read(text: &str, name: &str) -> Result<(ParsedPlan, Vec<String>), Problem> {
     let table = header::open(text)?;
     let mut making = Making::new(name);
     unread(&table, &mut making.warnings);

@@ -23,7 +23,7 @@ use booking::ids::{GiftId, HoldId, OrderId, PlanId, RefundId, ShowtimeId, TillId
 use booking::money::Money;
 use booking::orders::{Buyer, Order};
 use booking::prices::{Prices, Tax};
-use booking::{Actor, Command, RULES_VERSION, RecordKey, Rejection, Reply, invariants};
+use booking::{Actor, Added, Command, RULES_VERSION, RecordKey, Rejection, Reply, invariants};
 
 use crate::house::{House, KEY, RowOf, SHOP, place_hold, plan};
 
@@ -155,8 +155,15 @@ impl Office {
     /// Refunds tickets by their position in the order; all if none is named.
     fn refund(&mut self, order: &Order, tickets: &[usize], keeps_fees: bool) -> Result<RefundId, Rejection> {
         let (id, tickets) = (RefundId(self.id()), tickets.iter().map(|nth| order.tickets[*nth].id).collect());
-        let refund =
-            RefundOrder { id, order: order.id, organization: Some(SHOP), tickets, keeps_fees, reason: "ill".into() };
+        let refund = RefundOrder {
+            id,
+            order: order.id,
+            organization: Some(SHOP),
+            tickets,
+            keeps_fees,
+            reason: "ill".into(),
+            gift: Added(None),
+        };
         self.ask(Command::RefundOrder(refund.into())).map(|_| id)
     }
 

@@ -3,9 +3,7 @@
 use booking::books::schedule::ReportSchedule;
 use booking::books::tenders::Method;
 use booking::catalogue::ShowtimeState;
-use booking::command::{
-    BestAvailable, EraseBuyer, Overrides, Pay, PlaceHold, PlaceStaffHold, Reserve, SetReportSchedule,
-};
+use booking::command::{Access, BestAvailable, EraseBuyer, Overrides, Pay, PlaceHold, Reserve, SetReportSchedule};
 use booking::holds::HoldState;
 use booking::ids::{HoldId, MailId, OrderId, OrganizationId};
 use booking::letters::Letter;
@@ -49,7 +47,7 @@ impl Office {
             types: Vec::new(),
         };
         let hold = PlaceHold { best: Some(best), ..hold_of(self.id(), SHOW, PLAN) };
-        self.ask(Command::PlaceStaffHold(PlaceStaffHold { organization: SHOP, hold, overrides }.into()))
+        self.ask(Command::PlaceHold(hold.with_access(Access::Staff { organization: SHOP, overrides })))
             .map(|_| HoldId(self.made))
     }
 }
@@ -141,8 +139,9 @@ fn each_override_sets_one_rule_aside_and_is_in_the_audit_log() {
     assert_eq!(office.staff_hold(1, early), Err(Rejection::NotOnSale { from_ms: None }));
     office.change(SHOW, |details| details.state = ShowtimeState::Closed);
     office.staff_hold(1, late).unwrap();
-    let foreign = PlaceStaffHold { organization: OrganizationId(99), hold: hold_of(9, SHOW, PLAN), overrides: late };
-    assert_eq!(office.ask(Command::PlaceStaffHold(foreign.into())), Err(Rejection::NotFound(Thing::Showtime)));
+    let foreign =
+        hold_of(9, SHOW, PLAN).with_access(Access::Staff { organization: OrganizationId(99), overrides: late });
+    assert_eq!(office.ask(Command::PlaceHold(foreign)), Err(Rejection::NotFound(Thing::Showtime)));
     office.pass(DAY_MS);
     assert_eq!(office.staff_hold(1, late), Err(Rejection::NotOnSale { from_ms: None }));
 

@@ -5,9 +5,7 @@ use std::sync::Arc;
 use booking::books::report::By;
 use booking::books::shop::GiftShop;
 use booking::books::tenders::Method;
-use booking::command::{
-    Fact, NewGift, OrderGift, Pay, PayRest, RefundOrder, RefundToGift, ReportPayment, SetGiftShop, SetRetention,
-};
+use booking::command::{Fact, NewGift, OrderGift, Pay, PayRest, RefundOrder, ReportPayment, SetGiftShop, SetRetention};
 use booking::ids::{GiftId, OrderId, PaymentId, RefundId};
 use booking::letters::Letter;
 use booking::limits::{DAY_MS, PAYMENT_TIME_MS};
@@ -16,7 +14,7 @@ use booking::orders::{Buyer, Order, OrderState};
 use booking::payments::remote::Ordered;
 use booking::refunds::RefundState;
 use booking::rejection::{Conflict, Violation};
-use booking::{Command, Rejection, Thing};
+use booking::{Added, Command, Rejection, Thing};
 
 use super::transfers::booked;
 use super::{Office, SHOW, TICKET, all_by, euros, paying};
@@ -47,9 +45,17 @@ impl Office {
     pub(super) fn refund_to_gift(&mut self, order: &Order, code: &str) -> Result<Arc<Order>, Rejection> {
         let tickets = order.tickets.iter().filter(|ticket| ticket.is_valid()).map(|ticket| ticket.id).take(1).collect();
         let (id, organization) = (RefundId(self.id()), Some(SHOP));
-        let refund = RefundOrder { id, order: order.id, organization, tickets, keeps_fees: false, reason: "".into() };
+        let refund = RefundOrder {
+            id,
+            order: order.id,
+            organization,
+            tickets,
+            keeps_fees: false,
+            reason: "".into(),
+            gift: Added(None),
+        };
         let gift = NewGift { id: GiftId(self.id()), code: code.into() };
-        self.order(Command::RefundToGift(RefundToGift { refund, gift }.into()))
+        self.order(Command::RefundOrder(RefundOrder { gift: Added(Some(gift)), ..refund }.into()))
     }
 
     fn buy_with(&mut self, count: usize, codes: &[&str], rest: PayRest) -> Result<Arc<Order>, Rejection> {

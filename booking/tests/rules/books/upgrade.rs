@@ -4,8 +4,7 @@ use booking::books::report::By;
 use booking::books::tenders::Method;
 use booking::command::Pay;
 use booking::refunds::RefundState;
-use booking::rules_version;
-use booking::{Command, invariants};
+use booking::{Command, invariants, rules_version};
 
 use super::{Office, SHOW, TICKET, all_by};
 

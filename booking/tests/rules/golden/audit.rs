@@ -25,7 +25,7 @@ pub(super) fn audit_commands() -> Vec<Command> {
 }
 
 pub(super) fn audit_records() -> Vec<(RecordKey, Record)> {
-    let id = DeedId { organization: ORG, number: 7 };
+    let id = DeedId { log: ORG.into(), number: 7 };
     let deed = Deed {
         id,
         at_ms: 1,

@@ -10,14 +10,14 @@ use booking::books::shop::GiftShop;
 use booking::books::tenders::{Method, Tender};
 use booking::command::{
     Booked, DecideCredit, Decision, ImportCredits, NewGift, OrderGift, Pay, PayRest, PlaceOrder, RecordCredit,
-    RefundOrder, RefundToGift, SetBankAccount, SetGiftShop,
+    RefundOrder, SetBankAccount, SetGiftShop,
 };
 use booking::ids::{CreditId, GiftId, MailId, PaymentId, RefundId};
 use booking::letters::{Delivery, Letter, Mail};
 use booking::money::{Currency, Money};
 use booking::orders::{Order, Payment};
 use booking::payments::remote::{Ordered, Remote, Rest};
-use booking::{Actor, Command, Record, RecordKey, Reply};
+use booking::{Actor, Added, Command, Record, RecordKey, Reply};
 
 use super::{HOLD, ORDER, ORG, buyer, order};
 
@@ -82,6 +82,7 @@ pub(super) fn bank_commands() -> Vec<Command> {
         tickets: Vec::new(),
         keeps_fees: true,
         reason: "r".into(),
+        gift: Added(None),
     };
     let gift =
         OrderGift { id: ORDER, organization, amount: 1, ordered: ordered(), buyer: buyer(), pay: PayRest::Transfer };
@@ -91,7 +92,7 @@ pub(super) fn bank_commands() -> Vec<Command> {
         Command::RecordCredit(RecordCredit { id: CREDIT, organization, order, amount: 1 }.into()),
         Command::SetGiftShop(SetGiftShop { organization, shop: shop() }.into()),
         Command::OrderGift(gift.into()),
-        Command::RefundToGift(RefundToGift { refund, gift: ordered().gift }.into()),
+        Command::RefundOrder(RefundOrder { gift: Added(Some(ordered().gift)), ..refund }.into()),
     ];
     place.into_iter().chain(decide).chain(others).collect()
 }

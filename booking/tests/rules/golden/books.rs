@@ -11,8 +11,8 @@ use booking::books::schedule::{ReportSchedule, ScheduledReport};
 use booking::books::tenders::{Method, Tender, Tendered};
 use booking::books::tills::{Closing, Counted, Flow, Movement, Till, Totals};
 use booking::command::{
-    CloseTill, IssueInvoice, MoveCash, NewGift, Offered, OpenTill, Overrides, Pay, PayInvoice, PayOut, PlaceOrder,
-    PlaceStaffHold, ReissueTickets, Reserve, SellGift, SetInvoicing, SetReportSchedule, Tendering,
+    Access, CloseTill, IssueInvoice, MoveCash, NewGift, Offered, OpenTill, Overrides, Pay, PayInvoice, PayOut,
+    PlaceOrder, ReissueTickets, Reserve, SellGift, SetInvoicing, SetReportSchedule, Tendering,
 };
 use booking::ids::{GiftId, MailId, RefundId, TicketId, TillId};
 use booking::letters::{Delivery, Letter, Mail};
@@ -130,7 +130,7 @@ pub(super) fn book_commands() -> Vec<Command> {
     };
     vec![
         Command::PlaceOrder(sale.into()),
-        Command::PlaceStaffHold(PlaceStaffHold { organization, hold: hold_of(1, SHOW, PLAN), overrides }.into()),
+        Command::PlaceHold(hold_of(1, SHOW, PLAN).with_access(Access::Staff { organization, overrides })),
         Command::Reserve(
             Reserve { organization, hold: HOLD, buyer: Buyer::default(), note: "n".into(), until: Until::Time(1) }
                 .into(),

@@ -7,7 +7,7 @@ use booking::command::{
     RemoveExample,
 };
 use booking::example::{Example, ExampleId, Removing};
-use booking::{Actor, Command, Record, RecordKey};
+use booking::{Actor, Added, Command, Record, RecordKey};
 
 use super::super::house::hold_of;
 use super::{EVENT, HOLD, ORDER, ORG, PLAN, SHOW, VENUE, buyer, event_details, series, small_plan, venue_details};
@@ -15,7 +15,7 @@ use super::{EVENT, HOLD, ORDER, ORG, PLAN, SHOW, VENUE, buyer, event_details, se
 pub(super) fn example_commands() -> Vec<Command> {
     let organization = ORG;
     let Command::CreateShowtimes(showtimes) = series() else { unreachable!("a series") };
-    let event = CreateEvent { id: EVENT, organization, details: event_details() };
+    let event = CreateEvent { id: EVENT, organization, details: event_details(), intervals: Added(None) };
     let order = PlaceOrder {
         id: ORDER,
         organization: Some(ORG),

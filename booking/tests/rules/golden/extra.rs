@@ -2,15 +2,14 @@
 
 use std::sync::Arc;
 
-use booking::catalogue::briefings::Briefing;
-use booking::catalogue::intervals::Intervals;
-use booking::catalogue::notes::{VenueNotes, VenueNotesId};
-use booking::catalogue::views::{VenueViews, VenueViewsId, View};
+use booking::catalogue::notes::VenueNotes;
+use booking::catalogue::views::View;
 use booking::command::{CreateEvent, InviteWaiting, SetBriefing, SetVenueNotes, SetVenueViews, UpdateEvent};
 use booking::ids::{EntryId, ImageId, ShowtimeId};
 use booking::images::EventImage;
+use booking::legacy::records as legacy;
 use booking::waitlist::extra::{ExtraDate, ExtraDateId, Invited, InvitedId};
-use booking::{Command, Record, RecordKey};
+use booking::{Added, Command, Record, RecordKey};
 
 use super::waitlist::ENTRY;
 use super::{EVENT, HOLD, ORG, SHOW, VENUE, event};
@@ -18,23 +17,29 @@ use super::{EVENT, HOLD, ORG, SHOW, VENUE, event};
 const EXTRA: ShowtimeId = ShowtimeId(0x2b);
 const THERE: EntryId = EntryId(0x2c);
 
-fn notes() -> VenueNotes {
+pub(super) fn notes() -> VenueNotes {
     VenueNotes { entrance: "e".into(), travel: "t".into(), access: "a".into() }
 }
 
-fn views() -> Vec<View> {
+pub(super) fn views() -> Vec<View> {
     vec![View { section: "s".into(), image: EventImage { image: ImageId(0x2d), alt: "a".into() } }]
 }
 
 pub(super) fn extra_commands() -> Vec<Command> {
-    let create = CreateEvent { id: EVENT, organization: ORG, details: event().details };
-    let update = UpdateEvent { organization: ORG, id: EVENT, expected: 7, details: event().details };
+    let create = CreateEvent { id: EVENT, organization: ORG, details: event().details, intervals: Added(Some(1)) };
+    let update = UpdateEvent {
+        organization: ORG,
+        id: EVENT,
+        expected: 7,
+        details: event().details,
+        intervals: Added(Some(Some(2))),
+    };
     vec![
         Command::InviteWaiting(InviteWaiting { organization: ORG, from: SHOW, to: EXTRA, until_ms: 3 }),
         Command::SetVenueNotes(Box::new(SetVenueNotes { organization: ORG, venue: VENUE, notes: notes() })),
         Command::SetVenueViews(Box::new(SetVenueViews { organization: ORG, venue: VENUE, views: views() })),
-        Command::CreateEventWithIntervals(Box::new(create), 1),
-        Command::UpdateEventWithIntervals(Box::new(update), Some(2)),
+        Command::CreateEvent(create),
+        Command::UpdateEvent(update),
         Command::SetBriefing(SetBriefing { organization: ORG, showtime: SHOW, text: "b".into() }),
     ]
 }
@@ -47,9 +52,9 @@ pub(super) fn extra_records() -> Vec<(RecordKey, Record)> {
     vec![
         (RecordKey::ExtraDate(id), Record::ExtraDate(Arc::new(date))),
         (RecordKey::Invited(turn), Record::Invited(Arc::new(invited))),
-        (RecordKey::VenueNotes(VenueNotesId(VENUE)), Record::VenueNotes(Arc::new(notes()))),
-        (RecordKey::VenueViews(VenueViewsId(VENUE)), Record::VenueViews(Arc::new(VenueViews(views())))),
-        (RecordKey::Intervals(EVENT), Record::Intervals(Arc::new(Intervals(1)))),
-        (RecordKey::Briefing(SHOW), Record::Briefing(Arc::new(Briefing { text: "b".into() }))),
+        (RecordKey::VenueNotes(VENUE), Record::VenueNotes(Arc::new(legacy::VenueNotes(notes())))),
+        (RecordKey::VenueViews(VENUE), Record::VenueViews(Arc::new(legacy::VenueViews(views())))),
+        (RecordKey::Intervals(EVENT), Record::Intervals(Arc::new(legacy::Intervals(1)))),
+        (RecordKey::Briefing(SHOW), Record::Briefing(Arc::new(legacy::Briefing("b".into())))),
     ]
 }

@@ -4,25 +4,27 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use booking::audit::Action;
+use booking::legacy::commands::Twin;
 use booking::rejection::{AnswerFault, Conflict, PlanDefect, Violation};
 use booking::{Command, Record, RecordKey, Rejection, Reply, Request, Thing};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::variant;
+use super::{decode, encode, from_hex, variant};
 
-/// What the released version `f0b5a46` writes, format 1: data of this form is in use, and nothing writes this file.
-const FORMAT_1: &str = include_str!("format-1.txt");
-/// FNV-1a of it.
-const FORMAT_1_HASH: u64 = 0x74c7_ddbc_ff29_3fd6;
-/// What was pinned since.
-const SINCE: &str = include_str!("since.txt");
+/// The lines that each release added, with the FNV-1a hash of its file. To freeze a release, rename `unreleased.txt`,
+/// add a row here and raise `RELEASED_RULES`.
+const RELEASED: [(&str, &str, u64); 2] = [
+    ("0.1.0.txt", include_str!("0.1.0.txt"), 0x74c7_ddbc_ff29_3fd6),
+    ("0.2.0.txt", include_str!("0.2.0.txt"), 0x6ac0_d042_bfb5_1e81),
+];
+/// The rules version of the last release.
+const RELEASED_RULES: u32 = 8;
+const UNRELEASED: &str = include_str!("unreleased.txt");
 
-const WHAT_TO_DO: &str = "Data in the old form is in use, and nodes of the released version read and write it. Take the change back; or, if it must be:
-  1. keep the old types as the decoder of the old bytes, and let these lines be read by it;
-  2. give the new form a version byte of its own (raft/src/codec.rs), and pin its bytes as new lines;
-  3. go on writing the old form until the rules version that brings the new one is in force (booking::RULES_VERSION).
-A line of since.txt that no released version has written yet may be deleted by hand, and pinned anew.";
+const WHAT_TO_DO: &str = "Data in the old form is in use, and released nodes read and write it. Take the change back.
+A new field must have the type `Added<T, N>`, where N is a rules version that has not been released.
+A line of unreleased.txt may be deleted by hand, and pinned anew.";
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter(|line| !line.starts_with('#'))
@@ -51,23 +53,37 @@ fn added<'a>(pinned: &[&str], today: &'a str) -> Result<Vec<&'a str>, String> {
 /// Compares today's lines with all that were pinned. `BOOKING_BLESS=1` adds what is new.
 #[expect(clippy::disallowed_methods, reason = "adding to the file is the developer's tool, not the rules'")]
 pub(super) fn compare(today: &str) {
-    let new = added(&[FORMAT_1, SINCE], today).unwrap_or_else(|wrong| panic!("{wrong}"));
+    let pinned: Vec<&str> = RELEASED.iter().map(|(_, text, _)| *text).chain([UNRELEASED]).collect();
+    let new = added(&pinned, today).unwrap_or_else(|wrong| panic!("{wrong}"));
     if new.is_empty() {
         return;
     }
+    for line in &new {
+        let layout = layout(&bytes(line));
+        assert!(layout == 0 || layout > RELEASED_RULES, "rules {layout} are released: {line}\n{WHAT_TO_DO}");
+    }
     let more = new.join("\n");
     assert!(std::env::var_os("BOOKING_BLESS").is_some(), "not pinned yet, BOOKING_BLESS=1 adds them:\n{more}");
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules/golden/since.txt");
-    std::fs::write(path, format!("{SINCE}{more}\n")).unwrap();
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules/golden/unreleased.txt");
+    std::fs::write(path, format!("{UNRELEASED}{more}\n")).unwrap();
+}
+
+fn bytes(line: &str) -> Vec<u8> {
+    from_hex(line.split(' ').nth(1).unwrap())
+}
+
+fn layout(bytes: &[u8]) -> u32 {
+    if let [0xff, low, high, ..] = *bytes { u16::from_le_bytes([low, high]).into() } else { 0 }
 }
 
 /// Reads a line's bytes as what its name says.
 fn open(line: &str) {
-    let (name, hex) = (name(line), line.split(' ').nth(1).unwrap());
-    let (kind, of) = name.split_once("::").unwrap();
-    let digits = hex.as_bytes().chunks(2).map(|pair| str::from_utf8(pair).unwrap());
-    let bytes: Vec<u8> = digits.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect();
+    let ((kind, of), bytes) = (name(line).split_once("::").unwrap(), bytes(line));
     match kind {
+        "Command" if variant(&decode::<Command>(&bytes).unwrap()) != of => {
+            let twin = Twin::from_command(decode(&bytes).unwrap()).unwrap();
+            assert_eq!((variant(&twin), encode(&twin)), (of.to_owned(), bytes), "{WHAT_TO_DO}");
+        }
         "Command" => read::<Command>(of, &bytes),
         "Rejection" => read::<Rejection>(of, &bytes),
         "Conflict" => read::<Conflict>(of, &bytes),
@@ -85,20 +101,25 @@ fn open(line: &str) {
 }
 
 fn read<T: Serialize + DeserializeOwned + std::fmt::Debug>(of: &str, bytes: &[u8]) {
-    let value: T =
-        bincode::deserialize(bytes).unwrap_or_else(|error| panic!("{of} cannot be read: {error}\n{WHAT_TO_DO}"));
+    let value: T = decode(bytes).unwrap_or_else(|error| panic!("{of} cannot be read: {error}\n{WHAT_TO_DO}"));
     assert_eq!(variant(&value), of, "it is read as something else\n{WHAT_TO_DO}");
-    assert_eq!(bincode::serialize(&value).unwrap(), bytes, "{of} loses something when it is read\n{WHAT_TO_DO}");
+    assert_eq!(encode(&value), bytes, "{of} loses something when it is read\n{WHAT_TO_DO}");
 }
 
 #[test]
-fn what_the_released_version_wrote_is_read() {
-    let hash = FORMAT_1
-        .bytes()
-        .fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
-    assert_eq!(hash, FORMAT_1_HASH, "format-1.txt was edited: it is what a released version writes\n{WHAT_TO_DO}");
-    lines(FORMAT_1).for_each(open);
-    lines(SINCE).for_each(open);
+fn what_released_versions_wrote_is_read() {
+    for (file, text, frozen) in RELEASED {
+        let hash = text
+            .bytes()
+            .fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
+        assert_eq!(
+            hash, frozen,
+            "{file} was edited: it is what a released version writes
+{WHAT_TO_DO}"
+        );
+        lines(text).for_each(open);
+    }
+    lines(UNRELEASED).for_each(open);
 }
 
 #[test]
@@ -113,6 +134,6 @@ fn lines_are_added_and_never_changed() {
         ("Thing::A 00\nThing::C 02\nThing::D 03\n", "Thing::B was pinned and has no sample any more"),
     ] {
         let wrong = added(&pinned, today).unwrap_err();
-        assert!(wrong.contains(told) && wrong.contains("version byte"), "{wrong}");
+        assert!(wrong.contains(told) && wrong.contains("Added<T, N>"), "{wrong}");
     }
 }

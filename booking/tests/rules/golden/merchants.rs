@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use booking::command::{ChangeMerchant, MerchantChange, ReportDispute};
+use booking::legacy::records::Payee;
 use booking::merchants::disputes::{Dispute, DisputeState, Disputes};
-use booking::merchants::{Account, AccountId, Merchant, Mode, Payee, Sealed};
+use booking::merchants::{Account, AccountId, Merchant, Mode, Sealed};
 use booking::money::Money;
 use booking::{Command, Record, RecordKey};
 

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use booking::command::{ChangeWebhook, ReportDelivery, SetSites, WebhookChange};
 use booking::ids::{NoticeId, WebhookId};
+use booking::legacy::records::Updated;
 use booking::merchants::Sealed;
-use booking::notices::updated::Updated;
 use booking::notices::{Horizon, Kind, Notice, Object, Point, TicketOf};
 use booking::sites::Sites;
 use booking::webhooks::deliveries::{Attempt, Delivery, DeliveryId, DeliveryState, Outcome};

@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use booking::Actor;
-use booking::Command;
 use booking::admission::{Admission, Holder, Scan, Scanned, Verdict, Way};
 use booking::catalogue::questions::{AnswerKind, Question};
 use booking::command::{
@@ -20,6 +18,7 @@ use booking::prices::Per;
 use booking::refunds::showtime::Refunding;
 use booking::refunds::{Refund, RefundState};
 use booking::tasks::{Duty, Task, Trouble};
+use booking::{Actor, Added, Command};
 
 use super::{BLOCK, EVENT, FLOOR, HOLD, KEY, ORDER, ORG, PLAN, SHOW, USER, buyer, hold};
 
@@ -93,6 +92,8 @@ pub(super) fn order() -> Order {
         note: "n".into(),
         asked: questions().into_iter().zip(["t", "c", "yes"]).map(asked).collect(),
         account: Some(USER),
+        payee: Added(None),
+        updated_at_ms: Added(None),
     }
 }
 
@@ -217,6 +218,7 @@ pub(super) fn order_commands() -> Vec<Command> {
             tickets: vec![TicketId(0x1a)],
             keeps_fees: true,
             reason: "r".into(),
+            gift: Added(None),
         })),
         payment(Fact::Created { page: Some("https://p".into()) }),
         payment(Fact::Refused { why: "w".into() }),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use booking::command::{AskQueueLink, JoinQueue, Joiner, MoveQueue, PlaceQueuedHold, SetQueue};
+use booking::command::{Access, AskQueueLink, JoinQueue, Joiner, MoveQueue, SetQueue};
 use booking::ids::{HoldId, MailId, PlanId};
 use booking::letters::{Delivery, Letter, Mail};
 use booking::queues::{
@@ -37,7 +37,7 @@ pub(super) fn queue_commands() -> Vec<Command> {
     let others = [
         Command::JoinQueue(JoinQueue { showtime: SHOW, serial: 4, people: vec![joiner] }),
         Command::MoveQueue(MoveQueue { showtime: SHOW, health: 1, seed: [7; 32] }),
-        Command::PlaceQueuedHold(PlaceQueuedHold { hold: hold_of(3, SHOW, PlanId(4)), entrance }.into()),
+        Command::PlaceHold(hold_of(3, SHOW, PlanId(4)).with_access(Access::Queue(entrance))),
         Command::AskQueueLink(AskQueueLink { showtime: SHOW, email: "e".into(), language: Some("l".into()) }.into()),
     ];
     let sets = [Proof::Off, Proof::Normal, Proof::Hard].map(|proof| Command::SetQueue(set(proof).into()));

@@ -8,7 +8,7 @@ use booking::command::{GivenAnswer, Pay, PlaceOrder, UpdateEvent, UpdateOrder};
 use booking::ids::{EventId, HoldId, OrderId, PlanId, ShowtimeId};
 use booking::orders::{Order, OrderStep};
 use booking::prices::Per;
-use booking::{Command, Rejection, Reply, invariants};
+use booking::{Added, Command, Rejection, Reply, invariants};
 
 use super::super::house::{CURTAIN_MS, SHOP, event_details, place_hold};
 use super::desk::{nothing, update};
@@ -25,7 +25,7 @@ fn given(question: &str, ticket: Option<u16>, answer: &str) -> GivenAnswer {
 fn ask(till: &mut Till, questions: Vec<Arc<Question>>) -> Result<Reply, Rejection> {
     let expected = till.house.state.event(EventId(1)).unwrap().version;
     let details = EventDetails { questions, ..event_details() };
-    let update = UpdateEvent { organization: SHOP, id: EventId(1), expected, details };
+    let update = UpdateEvent { organization: SHOP, id: EventId(1), expected, details, intervals: Added(None) };
     till.house.apply(Command::UpdateEvent(update), None).reply
 }
 

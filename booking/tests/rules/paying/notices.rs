@@ -6,8 +6,7 @@ use booking::ids::{OrderId, OrganizationId, ShowtimeId};
 use booking::limits::{DAY_MS, NOTICE_KEPT_MS};
 use booking::notices::{Kind, Object, Point};
 use booking::orders::{Order, OrderState};
-use booking::rules_version;
-use booking::{Command, State, invariants};
+use booking::{Command, State, invariants, rules_version};
 
 use super::super::house::SHOP;
 use super::refunds::Till;

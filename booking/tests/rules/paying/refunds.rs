@@ -19,7 +19,7 @@ use booking::prices::{Fee, FeeAmount, Per};
 use booking::refunds::RefundState;
 use booking::rejection::Conflict;
 use booking::tasks::Duty;
-use booking::{Actor, Command, RULES_VERSION, Rejection, Reply, invariants};
+use booking::{Actor, Added, Command, RULES_VERSION, Rejection, Reply, invariants};
 
 use super::super::house::{CURTAIN_MS, House, RowOf, SHOP, event_details, place_hold, plan};
 
@@ -61,7 +61,7 @@ impl Till {
     fn no_refunds(&mut self) {
         let expected = self.house.state.event(EventId(1)).unwrap().version;
         let details = booking::catalogue::EventDetails { refunds: None, ..event_details() };
-        let update = UpdateEvent { organization: SHOP, id: EventId(1), expected, details };
+        let update = UpdateEvent { organization: SHOP, id: EventId(1), expected, details, intervals: Added(None) };
         self.house.must(Command::UpdateEvent(update));
     }
 
@@ -119,7 +119,8 @@ impl Till {
         let of = self.get(order);
         let tickets = tickets.iter().map(|n| of.tickets[*n].id).collect();
         let id = RefundId(self.made);
-        let command = RefundOrder { id, order, organization: who, tickets, keeps_fees, reason: "ill".into() };
+        let command =
+            RefundOrder { id, order, organization: who, tickets, keeps_fees, reason: "ill".into(), gift: Added(None) };
         let applied = self.house.apply(Command::RefundOrder(command.into()), None);
         assert_eq!(invariants::check(&self.house.state), Vec::<String>::new());
         applied.reply.map(|reply| if let Reply::Order(order) = reply { order } else { panic!("{reply:?}") })

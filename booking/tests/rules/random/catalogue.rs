@@ -10,7 +10,7 @@ use booking::ids::{EventId, ImageId, KeyId, VenueId};
 use booking::images::{EventImage, Focus, ImageFile, ImageLook};
 use booking::keys::Scope;
 use booking::organizations::Brand;
-use booking::{Command, State};
+use booking::{Added, Command, State};
 
 use super::super::house::{event_details, venue_details};
 use super::{Asker, some_id};
@@ -35,10 +35,16 @@ impl Asker {
                 Command::UpdateVenue(UpdateVenue { organization, id: venue, expected, details: venue_details() })
             }
             2 => Command::DeleteVenue(DeleteVenue { organization, id: venue }),
-            3 => Command::CreateEvent(CreateEvent { id: event, organization, details: title }),
+            3 => Command::CreateEvent(CreateEvent { id: event, organization, details: title, intervals: Added(None) }),
             4 => {
                 let expected = state.event(event).map_or(0, |e| e.version);
-                Command::UpdateEvent(UpdateEvent { organization, id: event, expected, details: title })
+                Command::UpdateEvent(UpdateEvent {
+                    organization,
+                    id: event,
+                    expected,
+                    details: title,
+                    intervals: Added(None),
+                })
             }
             5 => Command::DeleteEvent(DeleteEvent { organization, id: event }),
             6 => Command::CreateApiKey(CreateApiKey {

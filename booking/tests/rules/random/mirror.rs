@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use booking::State;
 use booking::catalogue::{Event, Showtime};
 use booking::ids::{EntryId, OrderId, OrganizationId};
 use booking::notices::{Object, Point};
 use booking::orders::{Order, Ticket};
 use booking::refunds::Refund;
-use booking::rules_version;
 use booking::waitlist::Entry;
+use booking::{State, rules_version};
 
 /// What readers see of each object, by its id.
 type Objects = BTreeMap<String, String>;

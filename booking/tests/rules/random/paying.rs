@@ -14,7 +14,7 @@ use booking::ids::{EventId, OrderId, PaymentId, RefundId, ShowtimeId, TaskId, Ti
 use booking::money::Money;
 use booking::orders::{Buyer, Order, Ticket, TicketPlace};
 use booking::prices::Per;
-use booking::{Command, State};
+use booking::{Added, Command, State};
 
 use super::super::house::{SHOP, event_details};
 use super::Asker;
@@ -140,6 +140,7 @@ impl Asker {
                 tickets: if self.dice.one_in(3) { Vec::new() } else { tickets },
                 keeps_fees: self.dice.one_in(3),
                 reason: "ill".into(),
+                gift: Added(None),
             })),
             3 => Command::RefundShowtime(RefundShowtime {
                 organization: self.organization(),

@@ -4,17 +4,17 @@ use api::internals::plans::export::form;
 use api::internals::plans::generate::HallBody;
 use api::internals::plans::{csv, generate, json};
 use booking::plan::{Plan, Seat};
-use serde_json::Value;
-use serde_json::json;
+use serde_json::{Value, json};
+
+use crate::unit::plans::assigned;
 
 /// The plan, and the plan that its export makes.
 fn there_and_back(bytes: &[u8]) -> (Plan, Plan, Value) {
-    let (mut plan, _) = json::read(std::str::from_utf8(bytes).unwrap()).map_err(|p| p.write("")).unwrap();
+    let (plan, _) = assigned(json::read(std::str::from_utf8(bytes).unwrap()).map_err(|p| p.write("")).unwrap());
     let exported = serde_json::to_vec(&form(&plan)).unwrap();
-    let (mut back, warnings) = json::read(std::str::from_utf8(&exported).unwrap()).map_err(|p| p.write("")).unwrap();
+    let (back, warnings) =
+        assigned(json::read(std::str::from_utf8(&exported).unwrap()).map_err(|p| p.write("")).unwrap());
     assert_eq!(warnings, Vec::<String>::new(), "an export is in order");
-    plan.index();
-    back.index();
     (plan, back, serde_json::from_slice(&exported).unwrap())
 }
 
@@ -59,7 +59,7 @@ fn a_hundred_thousand_places_are_read_in_seconds() {
     let hall = json!({"name": "Stadium", "sections": (0..200).map(block).collect::<Vec<_>>()});
     let begun = tokio::time::Instant::now();
     let hall: HallBody = serde_json::from_value(hall).unwrap();
-    let (plan, _) = generate::read(&hall).map_err(|p| p.write("")).unwrap();
+    let (plan, _) = assigned(generate::read(&hall).map_err(|p| p.write("")).unwrap());
     let (plan, back, _) = there_and_back(&serde_json::to_vec(&form(&plan)).unwrap());
     assert!(plan == back && plan.places() == 100_000 && plan.defect().is_none());
     let seat = |s: &Seat| {
@@ -68,7 +68,7 @@ fn a_hundred_thousand_places_are_read_in_seconds() {
     };
     let table: String =
         std::iter::once("section,row,seat,category\n".to_owned()).chain(plan.seats.iter().map(seat)).collect();
-    let (table, _) = csv::read(&table, "Stadium").map_err(|p| p.write("")).unwrap();
+    let (table, _) = assigned(csv::read(&table, "Stadium").map_err(|p| p.write("")).unwrap());
     assert_eq!(table.places(), 100_000);
     // Four plans of this size were read, one generated.
     assert!(begun.elapsed() < std::time::Duration::from_mins(1), "{:?}", begun.elapsed());

@@ -5,11 +5,12 @@ use api::internals::problem::Problem;
 use booking::plan::Plan;
 use serde_json::{Value, json};
 
+use crate::unit::plans::assigned;
+
 fn made(body: Value) -> Result<Plan, Problem> {
     let hall: HallBody = serde_json::from_value(body).unwrap();
-    let (mut plan, warnings) = read(&hall)?;
+    let (plan, warnings) = assigned(read(&hall)?);
     assert_eq!(warnings, Vec::<String>::new());
-    plan.index();
     assert_eq!(plan.defect(), None);
     Ok(plan)
 }

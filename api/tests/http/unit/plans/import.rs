@@ -4,10 +4,11 @@ use api::internals::plans::json::read;
 use api::internals::problem::Kind;
 use booking::plan::{Plan, Point};
 
+use crate::unit::plans::assigned;
+
 fn plan(name: &str) -> (Plan, Vec<String>) {
     let path = format!("{}/../deploy/plans/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    let (mut plan, warnings) = read(&std::fs::read_to_string(path).unwrap()).map_err(|p| p.write("")).unwrap();
-    plan.index();
+    let (plan, warnings) = assigned(read(&std::fs::read_to_string(path).unwrap()).map_err(|p| p.write("")).unwrap());
     assert_eq!(plan.defect(), None);
     (plan, warnings)
 }
@@ -73,7 +74,7 @@ fn gaps_and_row_ends_part_neighbours_and_columns_do_not() {
         row(&[(200, 0), (200, 10), (200, 20), (200, 30)]),
     ];
     let body = format!(r#"{{"categories":[{{"name":"A"}}],"zones":[{{"odd":1,"rows":[{}]}}]}}"#, rows.join(","));
-    let (plan, _) = read(&body).map_err(|p| p.write("")).unwrap();
+    let (plan, _) = assigned(read(&body).map_err(|p| p.write("")).unwrap());
     let runs: Vec<(u32, u32)> = plan.runs.iter().map(|r| (r.first, r.len)).collect();
     assert_eq!(runs, [(0, 3), (3, 2), (5, 2), (7, 4)]);
     assert_eq!(&*plan.sections[0].extra, r#"{"odd":1}"#);

@@ -6,9 +6,10 @@ use api::internals::plans::csv::read;
 use api::internals::problem::{Kind, Problem};
 use booking::plan::Plan;
 
+use crate::unit::plans::assigned;
+
 fn taken(text: &str) -> (Plan, Vec<String>) {
-    let (mut plan, warnings) = read(text, "Hall").map_err(|p| p.says().to_owned()).unwrap();
-    plan.index();
+    let (plan, warnings) = assigned(read(text, "Hall").map_err(|p| p.says().to_owned()).unwrap());
     assert_eq!(plan.defect(), None);
     (plan, warnings)
 }

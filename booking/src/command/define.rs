@@ -1,0 +1,133 @@
+//! The macro that turns the rows of the command table into the [`Command`](super::Command) enum and its methods.
+
+/// Stands for `$token` wherever a row has a payload. Macros need the payload itself to repeat over it.
+macro_rules! with_payload {
+    ($payload:ty, $token:tt) => {
+        $token
+    };
+}
+pub(super) use with_payload;
+
+macro_rules! commands {
+    (
+        |$state:ident, $cx:ident, $actor:ident, $c:ident|
+        $(
+            $(#[$doc:meta])*
+            $number:literal $name:ident $(($payload:ty))? -> $reply:ty {
+                rule: $rule:expr,
+                since: $since:expr, priority: $priority:expr, weight: $weight:expr,
+                audit: $audit:expr,
+            }
+        )*
+    ) => {
+        /// A change that is asked of the state.
+        #[derive(Debug, Clone, PartialEq)]
+        #[repr(u16)]
+        pub enum Command {
+            $($(#[$doc])* $name $(($payload))? = $number,)*
+        }
+
+        const _: () = {
+            use serde::de::{self, EnumAccess, VariantAccess as _};
+            use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+            use $crate::audit::drafts::Draft;
+            use $crate::command::define::with_payload;
+            use $crate::state::{Context, State};
+            use $crate::{Rejection, Reply, ReplyType};
+
+            $($(impl Payload for $name {
+                type Reply = $reply;
+
+                fn into_command(self) -> Command {
+                    Command::$name(<$payload>::from(self))
+                }
+            })?)*
+
+            #[expect(unused_variables, reason = "most cells of the table do not look at the payload")]
+            impl Command {
+                /// The number of every command.
+                pub const NUMBERS: &[u32] = &[$($number),*];
+
+                /// The rules version that brought it. Its [`Added`](crate::Added) fields may need a later one.
+                pub fn since(&self) -> u32 {
+                    match self {
+                        $(Self::$name $((with_payload!($payload, $c)))? => $since,)*
+                    }
+                }
+
+                pub fn priority(&self) -> Priority {
+                    match self {
+                        $(Self::$name $((with_payload!($payload, $c)))? => $priority,)*
+                    }
+                }
+
+                /// Its share of a log entry, out of [`ENTRY_WEIGHT_MAX`].
+                pub fn weight(&self) -> u16 {
+                    match self {
+                        $(Self::$name $((with_payload!($payload, $c)))? => $weight,)*
+                    }
+                }
+
+                pub(crate) fn audit_draft(&self, $state: &State) -> Option<Draft> {
+                    match self {
+                        $(Self::$name $((with_payload!($payload, $c)))? => Option::from($audit),)*
+                    }
+                }
+
+                pub(crate) fn run(
+                    &self,
+                    $state: &mut State,
+                    $cx: &mut Context,
+                    $actor: Actor,
+                ) -> Result<Reply, Rejection> {
+                    Ok(match self {
+                        $(Self::$name $((with_payload!($payload, $c)))? => <$reply as ReplyType>::into_reply($rule),)*
+                    })
+                }
+            }
+
+            // Written by hand because serde would number the variants by their position. A missing payload is `()`,
+            // which has no bytes.
+            impl Serialize for Command {
+                fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                    match self {
+                        $(Self::$name $((with_payload!($payload, $c)))? => {
+                            let payload = ($(with_payload!($payload, $c),)?);
+                            serializer.serialize_newtype_variant("Command", $number, stringify!($name), &payload)
+                        })*
+                    }
+                }
+            }
+
+            struct Visitor;
+
+            impl<'de> de::Visitor<'de> for Visitor {
+                type Value = Command;
+
+                fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                    f.write_str("a command")
+                }
+
+                fn visit_enum<D: EnumAccess<'de>>(self, data: D) -> Result<Command, D::Error> {
+                    let (number, variant) = data.variant::<u32>()?;
+                    match number {
+                        $($number => variant
+                            .newtype_variant::<($($payload,)?)>()
+                            .map(|($(with_payload!($payload, $c),)?)| {
+                                Command::$name $((with_payload!($payload, $c)))?
+                            }),)*
+                        _ => $crate::legacy::commands::read(number, variant),
+                    }
+                }
+            }
+
+            impl<'de> Deserialize<'de> for Command {
+                fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                    deserializer.deserialize_enum("Command", &[], Visitor)
+                }
+            }
+        };
+    };
+}
+pub(super) use commands;

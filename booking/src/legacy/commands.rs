@@ -1,0 +1,110 @@
+//! Twin commands: an existing command plus one value, which is now a field of that command.
+
+use serde::de::{Error as _, VariantAccess};
+use serde::{Serialize, Serializer};
+
+use crate::command::{Access, Command, CreateEvent, NewGift, Overrides, PlaceHold, RefundOrder, Request, UpdateEvent};
+use crate::ids::OrganizationId;
+use crate::queues::Entrance;
+use crate::{Added, rules_version};
+
+const CREATE_EVENT_WITH_INTERVALS: u32 = 104;
+const UPDATE_EVENT_WITH_INTERVALS: u32 = 105;
+const PLACE_STAFF_HOLD: u32 = 106;
+const REFUND_TO_GIFT: u32 = 124;
+const PLACE_QUEUED_HOLD: u32 = 130;
+
+/// A command in its old form. It is only ever written: reading its bytes gives today's [`Command`].
+#[derive(Debug)]
+pub enum Twin {
+    CreateEventWithIntervals(CreateEvent, u8),
+    UpdateEventWithIntervals(UpdateEvent, Option<u8>),
+    PlaceStaffHold(OrganizationId, PlaceHold, Overrides),
+    RefundToGift(RefundOrder, NewGift),
+    PlaceQueuedHold(PlaceHold, Entrance),
+}
+
+impl Twin {
+    /// The old form of a command, if it has one of its own.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "there will be no further twins")]
+    pub fn from_command(command: Command) -> Option<Self> {
+        Some(match command {
+            Command::CreateEvent(mut create) => {
+                let intervals = create.intervals.take()?;
+                Self::CreateEventWithIntervals(create, intervals)
+            }
+            Command::UpdateEvent(mut update) => {
+                let intervals = update.intervals.take()?;
+                Self::UpdateEventWithIntervals(update, intervals)
+            }
+            Command::RefundOrder(mut refund) => {
+                let gift = refund.gift.take()?;
+                Self::RefundToGift(*refund, gift)
+            }
+            Command::PlaceHold(mut hold) => match *hold.access.take()? {
+                Access::Staff { organization, overrides } => Self::PlaceStaffHold(organization, hold, overrides),
+                Access::Queue(entrance) => Self::PlaceQueuedHold(hold, entrance),
+            },
+            _ => return None,
+        })
+    }
+
+    /// The rules version that brought it.
+    pub fn since(&self) -> u32 {
+        match self {
+            Self::CreateEventWithIntervals(..) | Self::UpdateEventWithIntervals(..) => rules_version::INTERVALS,
+            Self::PlaceStaffHold(..) => rules_version::BOOKS,
+            Self::RefundToGift(..) => rules_version::REMOTE_PAYMENTS,
+            Self::PlaceQueuedHold(..) => rules_version::QUEUES,
+        }
+    }
+}
+
+/// A request with its command in the old form, if that has one of its own.
+pub fn twin_request(request: &Request) -> Option<Request<Twin>> {
+    let Request { actor, idempotency, command, origin } = request.clone();
+    Some(Request { actor, idempotency, command: Twin::from_command(command)?, origin })
+}
+
+impl Serialize for Twin {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        fn write<S: Serializer>(serializer: S, number: u32, payload: &impl Serialize) -> Result<S::Ok, S::Error> {
+            serializer.serialize_newtype_variant("Command", number, "Twin", payload)
+        }
+        match self {
+            Self::CreateEventWithIntervals(c, count) => write(serializer, CREATE_EVENT_WITH_INTERVALS, &(c, count)),
+            Self::UpdateEventWithIntervals(c, count) => write(serializer, UPDATE_EVENT_WITH_INTERVALS, &(c, count)),
+            Self::PlaceStaffHold(of, c, overrides) => write(serializer, PLACE_STAFF_HOLD, &(of, c, overrides)),
+            Self::RefundToGift(c, gift) => write(serializer, REFUND_TO_GIFT, &(c, gift)),
+            Self::PlaceQueuedHold(c, entrance) => write(serializer, PLACE_QUEUED_HOLD, &(c, entrance)),
+        }
+    }
+}
+
+/// Reads a command whose number is not in the command table.
+pub(crate) fn read<'de, V: VariantAccess<'de>>(number: u32, variant: V) -> Result<Command, V::Error> {
+    let hold_with = |hold: PlaceHold, access| Command::PlaceHold(hold.with_access(access));
+    Ok(match number {
+        CREATE_EVENT_WITH_INTERVALS => {
+            let (create, intervals) = variant.newtype_variant()?;
+            Command::CreateEvent(CreateEvent { intervals: Added(Some(intervals)), ..create })
+        }
+        UPDATE_EVENT_WITH_INTERVALS => {
+            let (update, intervals) = variant.newtype_variant()?;
+            Command::UpdateEvent(UpdateEvent { intervals: Added(Some(intervals)), ..update })
+        }
+        PLACE_STAFF_HOLD => {
+            let (organization, hold, overrides) = variant.newtype_variant()?;
+            hold_with(hold, Access::Staff { organization, overrides })
+        }
+        REFUND_TO_GIFT => {
+            let (refund, gift) = variant.newtype_variant()?;
+            Command::RefundOrder(Box::new(RefundOrder { gift: Added(Some(gift)), ..refund }))
+        }
+        PLACE_QUEUED_HOLD => {
+            let (hold, entrance) = variant.newtype_variant()?;
+            hold_with(hold, Access::Queue(entrance))
+        }
+        _ => return Err(V::Error::custom(format_args!("there is no command with the number {number}"))),
+    })
+}
