@@ -4,7 +4,7 @@ use axum::extract::State as Shared;
 use booking::catalogue::{Venue, VenueDetails};
 use booking::command::{CreateVenue, DeleteVenue, UpdateVenue};
 use booking::ids::{OrganizationId, VenueId};
-use booking::{Command, State};
+use booking::{Added, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -41,6 +41,10 @@ pub(crate) struct VenueBody {
     address: Box<str>,
     #[serde(default)]
     city: Box<str>,
+    /// Absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 64)]
+    postcode: Option<Box<str>>,
     /// ISO 3166 code, such as `AT`, or empty.
     #[serde(default)]
     country: Box<str>,
@@ -74,6 +78,7 @@ impl VenueBody {
             name: d.name.clone(),
             address: d.address.clone(),
             city: d.city.clone(),
+            postcode: d.postcode.0.clone(),
             country: d.country.clone(),
             zone: d.zone.clone(),
             geo: d.geo.map(|(latitude, longitude)| Geo {
@@ -92,6 +97,7 @@ impl VenueBody {
             name: self.name,
             address: self.address,
             city: self.city,
+            postcode: Added(self.postcode.as_deref().map(str::trim).filter(|text| !text.is_empty()).map(Box::from)),
             country: self.country,
             zone: self.zone,
             geo: self.geo.map(|g| (millionths(g.latitude), millionths(g.longitude))),

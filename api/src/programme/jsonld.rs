@@ -74,9 +74,13 @@ fn object<'a>(kind: &str, members: impl IntoIterator<Item = (&'a str, Value)>) -
 
 fn place(showing: &Showing) -> Value {
     let details = &showing.venue.details;
-    let parts =
-        [("streetAddress", &details.address), ("addressLocality", &details.city), ("addressCountry", &details.country)];
-    let given = parts.into_iter().filter(|(_, v)| !v.is_empty()).map(|(name, value)| (name, Value::from(&**value)));
+    let parts = [
+        ("streetAddress", &*details.address),
+        ("addressLocality", &details.city),
+        ("postalCode", details.postcode.as_deref().unwrap_or_default()),
+        ("addressCountry", &details.country),
+    ];
+    let given = parts.into_iter().filter(|(_, v)| !v.is_empty()).map(|(name, value)| (name, Value::from(value)));
     let geo = details.geo.map(|(latitude, longitude)| {
         let degrees = |millionths: i32| Value::from(f64::from(millionths) / 1_000_000.0);
         ("geo", object("GeoCoordinates", [("latitude", degrees(latitude)), ("longitude", degrees(longitude))]))

@@ -362,3 +362,34 @@ async fn what_is_made_within_a_millisecond_is_listed_in_that_order() {
     let listed: Vec<String> = listed["items"].as_array().unwrap().iter().map(id).collect();
     assert_eq!(listed, made);
 }
+
+#[tokio::test]
+async fn a_postcode_is_saved_shown_to_search_engines_and_cleared() {
+    let node = Node::start().await;
+    let house = House::build(&node).await;
+    let venue = format!("/api/v1/venues/{}", house.venue);
+    for (patch, status, postcode) in [
+        (json!({"postcode": " SE1 9PX "}), 200, json!("SE1 9PX")),
+        (json!({"city": "London"}), 200, json!("SE1 9PX")),
+        (json!({"postcode": "1".repeat(65)}), 422, json!("SE1 9PX")),
+        (json!({"postcode": null}), 200, Value::Null),
+        (json!({"postcode": "01067"}), 200, json!("01067")),
+        (json!({"postcode": ""}), 200, Value::Null),
+    ] {
+        node.staff("PATCH", &venue, &patch).await.expect(status);
+        assert_eq!(node.buyer("GET", &venue, &Value::Null).await.expect(200)["postcode"], postcode, "{patch}");
+        let page = node.buyer("GET", &format!("/api/v1/events/{}/jsonld", house.event), &Value::Null).await;
+        let data: Value = serde_json::from_slice(&page.body).unwrap();
+        let address = &data["@graph"][0]["location"]["address"];
+        assert_eq!((&address["@type"], &address["postalCode"]), (&json!("PostalAddress"), &postcode), "{data}");
+    }
+}
+
+#[tokio::test]
+async fn a_postcode_is_refused_until_every_node_knows_it() {
+    let node = Node::start_under(8, Arc::new(raft::SystemClock), |_| {}).await;
+    let venue = |postcode| json!({"name": "House", "zone": "Europe/London", "postcode": postcode});
+    let refused = node.staff("POST", "/api/v1/venues", &venue("SE1 9PX")).await.expect(409);
+    assert_eq!(refused["reason"], "upgrade-in-progress");
+    node.staff("POST", "/api/v1/venues", &venue("")).await.expect(201);
+}

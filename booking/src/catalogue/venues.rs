@@ -8,14 +8,11 @@ use crate::catalogue::notes::VenueNotes;
 use crate::catalogue::views::{self, View};
 use crate::change::Change;
 use crate::command::{CreateVenue, DeleteVenue, UpdateVenue};
-use crate::ids::PlanId;
-use crate::ids::{OrganizationId, VenueId};
-use crate::limits;
+use crate::ids::{OrganizationId, PlanId, VenueId};
 use crate::plan::Plan;
 use crate::rejection::{Conflict, Rejection, Thing, Violation};
 use crate::state::{Context, State};
-use crate::text;
-use crate::{Added, images};
+use crate::{Added, images, limits, text};
 
 /// What staff say of a venue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -32,6 +29,8 @@ pub struct VenueDetails {
     pub zone: Box<str>,
     /// Latitude and longitude in millionths of a degree.
     pub geo: Option<(i32, i32)>,
+    /// As staff typed it, because its form differs from country to country.
+    pub postcode: Added<Box<str>, 9>,
 }
 
 /// A house.
@@ -58,6 +57,7 @@ fn check(details: &VenueDetails) -> Result<(), Rejection> {
     for (member, value) in [("address", &details.address), ("city", &details.city)] {
         text::at_most(member, value, limits::NAME_CHARS_MAX)?;
     }
+    text::at_most("postcode", details.postcode.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     let country = details.country.as_bytes();
     if !country.is_empty() && (country.len() != 2 || !country.iter().all(u8::is_ascii_uppercase)) {
         return Err(Violation::BadCountry.into());

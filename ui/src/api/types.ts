@@ -8294,6 +8294,8 @@ export interface components {
             name: string;
             notes?: components["schemas"]["VenueNotes"] | null;
             organization: string;
+            /** @description Absent if there is none. */
+            postcode?: string | null;
             /**
              * @description IANA time zone.
              * @example Europe/Berlin
@@ -8308,6 +8310,8 @@ export interface components {
             country?: string;
             geo?: components["schemas"]["Geo"] | null;
             name: string;
+            /** @description Absent if there is none. */
+            postcode?: string | null;
             /**
              * @description IANA time zone.
              * @example Europe/Berlin
@@ -8339,6 +8343,7 @@ export interface components {
             country?: string;
             geo?: components["schemas"]["Geo"] | null;
             name?: string;
+            postcode?: string | null;
             /** @example Europe/Berlin */
             zone?: string;
         };

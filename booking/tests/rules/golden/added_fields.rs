@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use booking::catalogue::{Event, Showtime, Venue};
+use booking::catalogue::{Event, Showtime, Venue, VenueDetails};
 use booking::images::Image;
 use booking::orders::Order;
 use booking::{Added, Record};
@@ -12,7 +12,9 @@ use super::images::LOOK;
 use super::{event, image, order, showtime, venue};
 
 pub(super) fn records() -> Vec<Record> {
+    let details = VenueDetails { postcode: Added(Some("p".into())), ..venue().details };
     vec![
+        Record::Venue(Arc::new(Venue { details, ..venue() })),
         Record::Venue(Arc::new(Venue { notes: Added(Some(notes())), views: Added(Some(views())), ..venue() })),
         Record::Event(Arc::new(Event { intervals: Added(Some(1)), ..event() })),
         Record::Showtime(Arc::new(Showtime { briefing: Added(Some("b".into())), ..showtime() })),

@@ -42,7 +42,7 @@
     base = theirs;
   }
   const load = () => work.do(async () => {
-    if (isNew) form = stored<{ form: Written } | undefined>(KEPT, undefined, visit)?.form ?? form;
+    if (isNew) form = { ...form, ...stored<{ form: Written } | undefined>(KEPT, undefined, visit)?.form };
     else {
       await read();
       plans = (await plansOf(id)).length;
@@ -102,6 +102,7 @@
       <div class="fields">
         <label class="field"><span>{word('venues.address')}</span><input bind:value={form.address} maxlength="200" autocomplete="off" />{@render beside('address')}</label>
         <label class="field"><span>{word('venues.city')}</span><input bind:value={form.city} maxlength="200" autocomplete="off" />{@render beside('city')}</label>
+        <label class="field"><span>{word('venues.postcode')}</span><input bind:value={form.postcode} maxlength="64" autocomplete="off" />{@render beside('postcode')}</label>
         <label class="field"><span>{word('venues.country')}</span><select bind:value={form.country}><option value="">–</option>{#each countries(language()) as { code, name } (code)}<option value={code}>{name}</option>{/each}</select>{@render beside('country')}</label>
         <label class="field"><span>{word('venues.zone')}</span><select bind:value={form.zone} required>{#each zones(form.zone) as zone (zone)}<option>{zone}</option>{/each}</select><span class="hint">{word('venues.zone.hint')}</span>{@render beside('zone')}</label>
       </div>

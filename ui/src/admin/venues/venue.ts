@@ -2,12 +2,12 @@
 //! form whose venue somebody else has changed.
 import type { Schemas } from '../../api/client';
 
-export type Written = { name: string; address: string; city: string; country: string; zone: string; place: string };
-export const FIELDS = ['name', 'address', 'city', 'country', 'zone', 'place'] as const;
+export type Written = { name: string; address: string; city: string; postcode: string; country: string; zone: string; place: string };
+export const FIELDS = ['name', 'address', 'city', 'postcode', 'country', 'zone', 'place'] as const;
 type Geo = { latitude: number; longitude: number };
 
 export const written = (venue?: Schemas['Venue']): Written => ({
-  name: venue?.name ?? '', address: venue?.address ?? '', city: venue?.city ?? '', country: venue?.country ?? '',
+  name: venue?.name ?? '', address: venue?.address ?? '', city: venue?.city ?? '', postcode: venue?.postcode ?? '', country: venue?.country ?? '',
   zone: venue?.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, place: venue?.geo ? `${venue.geo.latitude}, ${venue.geo.longitude}` : '',
 });
 
@@ -23,7 +23,7 @@ export function placeOf(text: string): Geo | undefined {
 }
 
 export const bodyOf = ({ place, ...of }: Written): Schemas['VenueBody'] => ({
-  name: of.name.trim(), address: of.address.trim(), city: of.city.trim(), country: of.country, zone: of.zone, geo: placeOf(place) ?? null,
+  name: of.name.trim(), address: of.address.trim(), city: of.city.trim(), postcode: of.postcode.trim() || null, country: of.country, zone: of.zone, geo: placeOf(place) ?? null,
 });
 
 /** What somebody wrote on the ground of `base`, put onto what the venue has become: what only others changed is theirs, the rest is as
