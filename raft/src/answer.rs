@@ -34,7 +34,7 @@ impl Answer {
 
 /// How an attempt to have a request carried out ended. Travels between nodes: append-only.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Ended {
+pub enum Ended {
     /// It was logged, committed and applied.
     Answered(Answer),
     /// It was not logged and never will be.

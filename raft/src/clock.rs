@@ -70,11 +70,11 @@ impl Clock for ManualClock {
 
 /// What a peer says of time in its frames.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, serde::Serialize, serde::Deserialize)]
-pub(crate) struct TimeNote {
+pub struct TimeNote {
     /// Its wall clock.
-    pub(crate) wall_ms: u64,
+    pub wall_ms: u64,
     /// Cluster time as it reckons it; 0 if it has heard of none since it started.
-    pub(crate) cluster_ms: u64,
+    pub cluster_ms: u64,
 }
 
 /// A sample of a peer's clock older than this does not count, in ms.
@@ -86,7 +86,7 @@ const SLEW_DIVISOR: u64 = 2_000;
 const CREDIT_MAX_US: u64 = 60_000_000;
 
 /// This node's reckoning of cluster time.
-pub(crate) struct ClusterTime {
+pub struct ClusterTime {
     clock: std::sync::Arc<dyn Clock>,
     inner: Mutex<Reckoning>,
 }
@@ -146,7 +146,7 @@ impl Reckoning {
 }
 
 impl ClusterTime {
-    pub(crate) fn new(clock: std::sync::Arc<dyn Clock>) -> Self {
+    pub fn new(clock: std::sync::Arc<dyn Clock>) -> Self {
         let at_boot_ms = clock.boot_ms();
         let inner = Reckoning {
             time_us: 0,
@@ -173,7 +173,7 @@ impl ClusterTime {
     }
 
     /// A leader showed its time: from now on it is ours.
-    pub(crate) fn heard_leader(&self, note: TimeNote) {
+    pub fn heard_leader(&self, note: TimeNote) {
         if note.cluster_ms == 0 {
             return;
         }
@@ -184,13 +184,13 @@ impl ClusterTime {
     }
 
     /// A peer answered this leader.
-    pub(crate) fn heard_peer(&self, peer: u64, note: TimeNote) {
+    pub fn heard_peer(&self, peer: u64, note: TimeNote) {
         let at_boot_ms = self.clock.boot_ms();
         lock(&self.inner).samples.insert(peer, Sample { note, at_boot_ms });
     }
 
     /// An entry with this stamp was applied: time is never before it.
-    pub(crate) fn applied(&self, stamp_ms: u64) {
+    pub fn applied(&self, stamp_ms: u64) {
         let mut r = lock(&self.inner);
         r.last_stamp_ms = r.last_stamp_ms.max(stamp_ms);
         if stamp_ms * 1_000 > r.time_us {
@@ -201,7 +201,7 @@ impl ClusterTime {
 
     /// The stamp for an entry that this leader proposes now; `None` while it has not heard enough voters to know the
     /// time. Only to be asked once all entries of earlier terms are applied.
-    pub(crate) fn stamp(&self, voters: &[u64], me: u64) -> Option<u64> {
+    pub fn stamp(&self, voters: &[u64], me: u64) -> Option<u64> {
         let (wall_ms, boot_ms) = (self.clock.wall_ms(), self.clock.boot_ms());
         let mut r = lock(&self.inner);
         r.advance(boot_ms);
@@ -233,81 +233,5 @@ impl ClusterTime {
     /// Forgets what peers said: called when this node becomes leader, so that it asks anew.
     pub(crate) fn forget_peers(&self) {
         lock(&self.inner).samples.clear();
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::sync::Arc;
-
-    const HOUR_MS: u64 = 3_600_000;
-    const VOTERS: [u64; 3] = [1, 2, 3];
-
-    fn started(wall_ms: u64) -> (Arc<ManualClock>, ClusterTime) {
-        let clock = Arc::new(ManualClock::new(wall_ms));
-        let time = ClusterTime::new(Arc::<ManualClock>::clone(&clock));
-        (clock, time)
-    }
-
-    fn hear(time: &ClusterTime, peer: u64, wall_ms: u64, cluster_ms: u64) {
-        time.heard_peer(peer, TimeNote { wall_ms, cluster_ms });
-    }
-
-    #[test]
-    fn a_fresh_cluster_waits_for_a_majority_and_takes_its_median() {
-        let (_clock, time) = started(1_000_000);
-        assert_eq!(time.stamp(&VOTERS, 1), None, "one clock of three is no majority");
-        hear(&time, 2, 1_000_500, 0);
-        assert_eq!(time.stamp(&VOTERS, 1), Some(1_000_000), "the lower median");
-    }
-
-    #[test]
-    fn a_jump_of_the_leaders_wall_clock_moves_time_by_500_ppm_at_most() {
-        let (clock, time) = started(10 * HOUR_MS);
-        hear(&time, 2, 10 * HOUR_MS, 0);
-        assert_eq!(time.stamp(&VOTERS, 1), Some(10 * HOUR_MS));
-        // All clocks that it knows of are an hour ahead at once.
-        clock.jump(11 * HOUR_MS);
-        hear(&time, 2, 11 * HOUR_MS, 0);
-        hear(&time, 3, 11 * HOUR_MS, 0);
-        for second in 1..=60 {
-            clock.pass(1_000);
-            hear(&time, 2, 11 * HOUR_MS + second * 1_000, 0);
-            let stamp = time.stamp(&VOTERS, 1).expect("known");
-            assert!(stamp >= 10 * HOUR_MS + second * 1_000, "never slower here");
-            assert!(stamp <= 10 * HOUR_MS + second * 1_000 + 31, "{stamp}");
-        }
-        clock.jump(HOUR_MS);
-        let before = time.stamp(&VOTERS, 1).expect("known");
-        clock.pass(10_000);
-        let after = time.stamp(&VOTERS, 1).expect("known");
-        assert!((9_994..=10_006).contains(&(after - before)), "{}", after - before);
-    }
-
-    #[test]
-    fn a_new_leader_goes_on_from_what_the_old_one_showed() {
-        let (clock, time) = started(99 * HOUR_MS);
-        time.applied(5_000);
-        time.heard_leader(TimeNote { wall_ms: 0, cluster_ms: 7_000 });
-        clock.pass(250);
-        assert_eq!(time.stamp(&VOTERS, 1), Some(7_250), "no majority of clocks is needed to go on");
-    }
-
-    #[test]
-    fn a_restarted_leader_learns_time_from_a_peer_that_stayed() {
-        let (_clock, time) = started(99 * HOUR_MS);
-        time.applied(5_000);
-        hear(&time, 2, 99 * HOUR_MS, 8_000);
-        assert_eq!(time.stamp(&VOTERS, 1), Some(8_000), "no step to the wall clock: the cluster was never down");
-    }
-
-    #[test]
-    fn time_never_runs_back() {
-        let (_clock, time) = started(1_000);
-        time.applied(50_000);
-        assert_eq!(time.stamp(&[1], 1), Some(50_000));
-        time.heard_leader(TimeNote { wall_ms: 0, cluster_ms: 40_000 });
-        assert_eq!(time.stamp(&[1], 1), Some(50_000));
     }
 }

@@ -62,8 +62,7 @@ impl Cluster {
         Self(node)
     }
 
-    /// The node behind it, for tests of its insides.
-    #[cfg(test)]
+    /// The node behind it, for `internals`.
     pub(crate) fn node(&self) -> &Arc<Node> {
         &self.0
     }

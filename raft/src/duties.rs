@@ -153,7 +153,7 @@ async fn compact(node: Arc<Node>, raft: Raft) {
 }
 
 /// Bytes of log until the next snapshot: more after a large one, or each sale would cost more as the state grows.
-fn log_between(configured: u64, snapshot_bytes: u64) -> u64 {
+pub fn log_between(configured: u64, snapshot_bytes: u64) -> u64 {
     let scaled = u128::from(configured) * u128::from(snapshot_bytes) / u128::from(LARGE_SNAPSHOT_BYTES);
     u64::try_from(scaled).unwrap_or(u64::MAX).max(configured)
 }
@@ -275,7 +275,7 @@ async fn why_not_to_campaign(node: &Arc<Node>) -> Option<String> {
         let link = node.control(member.id);
         let asked = tokio::time::timeout(Duration::from_secs(1), link.ask(node, &Ask::LastLog)).await;
         match asked {
-            Ok(Ok(Answer::LastLog(theirs))) if theirs <= node.last_log() => {}
+            Ok(Ok(Answer::LastLog(theirs))) if theirs.map(Into::into) <= node.last_log() => {}
             Ok(Ok(Answer::LastLog(_))) => return Some(format!("voter {} has a longer log", member.id)),
             _ => {
                 return Some(format!(
@@ -286,16 +286,4 @@ async fn why_not_to_campaign(node: &Arc<Node>) -> Option<String> {
         }
     }
     None
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn snapshots_take_no_more_work_for_a_sale_as_the_state_grows() {
-        const MIB: u64 = 1 << 20;
-        assert_eq!([0, 64 * MIB, 640 * MIB].map(|bytes| log_between(64 * MIB, bytes) / MIB), [64, 64, 640]);
-        assert_eq!(log_between(u64::MAX, u64::MAX), u64::MAX);
-    }
 }

@@ -12,12 +12,15 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use crate::answer::Ended;
 use crate::codec;
 use crate::options::Secret;
-use crate::peers::fuzz::{
-    Appended, FrameReader, HELLO_BYTES, Hello, Offer, UNBOUND, answer, call, encode_hello, get_append, get_forward,
-    put_append, put_forward, put_frame,
-};
+use crate::peers::append::Appended;
+use crate::peers::frame::{FrameReader, put_frame};
+use crate::peers::handshake::{HELLO_BYTES, Hello, answer, call, encode_hello};
+use crate::peers::message::{get_append, get_forward, put_append, put_forward};
+use crate::peers::snapshot_stream::Offer;
+use crate::peers::tls::UNBOUND;
 use crate::peers::{Ask, Party, Purpose, Reply};
-use crate::types::{Batch, Payload, StoredMembership, Vote};
+use crate::types::{Batch, Payload};
+use crate::wire::{StoredMembership, Vote};
 
 /// What a decoder makes of bytes stays what it is when it is written and read again.
 fn settles<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> bool {

@@ -18,11 +18,13 @@
 //! | `peers/` `network` | what nodes say to each other, and over what |
 //! | `membership` | joining, voting, leaving |
 //! | `clock` `rules` | clocks and cluster time; raising the rules version |
-//! | `codec` `types` | bytes; openraft's types |
+//! | `codec` `wire` `types` | bytes; our own forms of openraft's types, as sent and stored; openraft's types |
 //! | `runtime` `work` `random` | tasks; what blocks, on threads; random bytes |
 //! | `watched` `sync` `histogram` | values that others wait for; locks; durations |
 //! | `timeline` | when entries were synced and applied, for traces |
-//! | `fuzz` | the decoders, for `tests/fuzz` |
+//! | `fuzz` `internals` | the decoders, for `tests/fuzz`; private items, for `raft/tests` |
+//!
+//! All tests are in `raft/tests`. A `#[cfg(test)]` module in `src` would never run.
 
 mod admission;
 mod answer;
@@ -37,6 +39,8 @@ mod files;
 #[doc(hidden)]
 pub mod fuzz;
 mod histogram;
+#[doc(hidden)]
+pub mod internals;
 mod log_store;
 mod machine;
 mod membership;
@@ -61,6 +65,7 @@ mod timeline;
 mod touched;
 mod types;
 mod watched;
+mod wire;
 mod work;
 mod write_behind;
 

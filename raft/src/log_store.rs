@@ -76,7 +76,7 @@ impl RaftLogReader<Types> for LogStore {
 
     async fn read_vote(&mut self) -> Result<Option<Vote>, io::Error> {
         match self.log.vote() {
-            Some(bytes) => Ok(Some(codec::decode(&bytes)?)),
+            Some(bytes) => Ok(Some(codec::decode_vote(&bytes)?)),
             None => Ok(None),
         }
     }
@@ -105,19 +105,19 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn save_vote(&mut self, vote: &Vote) -> Result<(), io::Error> {
-        let bytes = codec::encode(vote);
+        let bytes = codec::encode_vote(*vote);
         durable(|done| self.log.save_vote(bytes, done)).await
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), io::Error> {
         // Awaited in openraft's core at each apply: it rides along with the next write and never waits.
-        self.log.save_committed(codec::encode(&committed));
+        self.log.save_committed(codec::encode_committed(committed));
         Ok(())
     }
 
     async fn read_committed(&mut self) -> Result<Option<LogId>, io::Error> {
         let Some(bytes) = self.log.committed() else { return Ok(None) };
-        let committed: Option<LogId> = codec::decode(&bytes)?;
+        let committed = codec::decode_committed(&bytes)?;
         // It rides along with a batch that may end before the entry it names, if a crash came between that batch and
         // the next: openraft would not start.
         let last = self.log.last_id().map(from_storage);

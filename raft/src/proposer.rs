@@ -23,35 +23,35 @@ use crate::sync::lock;
 use crate::types::{Finish, Raft, Types};
 
 /// Entries under way at a time. Measured on the prototype: 2 to 4 keep the disk busy and the entries full.
-const UNDER_WAY_MAX: usize = 4;
+pub const UNDER_WAY_MAX: usize = 4;
 /// Requests in an entry.
-const REQUESTS_MAX: usize = 256;
+pub const REQUESTS_MAX: usize = 256;
 /// While entries are under way, another one begins only with so many requests waiting. Each entry costs the three nodes
 /// some 0.1 ms of CPU, however few requests it holds: at 64 clients on two cores shared by all nodes, filling entries up
 /// gave 1.1 to 1.4 times the holds of sending them off at once, and no worse latency.
-const WORTH_ANOTHER: usize = 128;
+pub const WORTH_ANOTHER: usize = 128;
 /// Bytes of requests in an entry, unless one alone is larger.
 const BYTES_MAX: usize = 64 << 10;
 /// Requests of one lane that may wait; half as many that begin something, so that there is room for whoever goes on.
-const LANE_MAX: usize = 4_096;
+pub const LANE_MAX: usize = 4_096;
 /// Requests that may wait in all.
 const WAITING_MAX: usize = 65_536;
 /// A lane in which a request waited for longer, in ms, takes nothing that begins something until they wait less or none
 /// does. However slow the machine is, whoever is taken is answered soon, and long before anybody gives up. As much as
 /// `admission` lets in at once.
-const WAIT_MAX_MS: u64 = 250;
+pub const WAIT_MAX_MS: u64 = 250;
 
 /// An encoded request on its way.
-pub(crate) struct Waiting {
-    pub(crate) lane: u128,
-    pub(crate) weight: u16,
-    pub(crate) errand: Errand,
-    pub(crate) bytes: Bytes,
-    pub(crate) reply: ReplyTo,
+pub struct Waiting {
+    pub lane: u128,
+    pub weight: u16,
+    pub errand: Errand,
+    pub bytes: Bytes,
+    pub reply: ReplyTo,
 }
 
 /// Who waits for the answer.
-pub(crate) enum ReplyTo {
+pub enum ReplyTo {
     /// A request of this node.
     Local(oneshot::Sender<Ended>),
     /// A request that a peer sent on.
@@ -70,7 +70,7 @@ impl ReplyTo {
 
 /// What waits of one organization.
 #[derive(Default)]
-struct Lane {
+pub struct Lane {
     /// With the boot time at which each came.
     waiting: VecDeque<(u64, Waiting)>,
     /// Whether whoever had its turn last had waited for too long.
@@ -78,16 +78,16 @@ struct Lane {
 }
 
 #[derive(Default)]
-struct Queue {
-    lanes: BTreeMap<u128, Lane>,
+pub struct Queue {
+    pub lanes: BTreeMap<u128, Lane>,
     /// Lanes with waiting requests, whose turn it is first.
-    turns: VecDeque<u128>,
-    waiting: usize,
-    under_way: usize,
+    pub turns: VecDeque<u128>,
+    pub waiting: usize,
+    pub under_way: usize,
 }
 
 impl Queue {
-    fn push(&mut self, now_ms: u64, waiting: Waiting) -> Result<(), Waiting> {
+    pub fn push(&mut self, now_ms: u64, waiting: Waiting) -> Result<(), Waiting> {
         if self.waiting >= WAITING_MAX {
             return Err(waiting);
         }
@@ -106,13 +106,13 @@ impl Queue {
     }
 
     /// Whether an entry is to begin now: at once if none is under way.
-    fn may_begin(&self) -> bool {
+    pub fn may_begin(&self) -> bool {
         let worth = if self.under_way == 0 { 1 } else { WORTH_ANOTHER };
         self.waiting >= worth && self.under_way < UNDER_WAY_MAX
     }
 
     /// The requests of the next entry, one of each lane in turn.
-    fn pack(&mut self, now_ms: u64) -> Vec<Waiting> {
+    pub fn pack(&mut self, now_ms: u64) -> Vec<Waiting> {
         let mut packed: Vec<Waiting> = Vec::with_capacity(self.waiting.min(REQUESTS_MAX));
         let (mut bytes, mut weight) = (0_usize, 0_u32);
         while packed.len() < REQUESTS_MAX {
@@ -317,91 +317,5 @@ fn answer(replies: Vec<ReplyTo>, response: ClientWriteResponse<Types>) {
     for (reply, outcome) in replies.into_iter().zip(response.data.list) {
         let answer = Answer { index, term, at_ms, replayed: outcome.replayed, outcome: outcome.reply };
         reply.end(Ended::Answered(answer));
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn waiting(lane: u128, weight: u16, bytes: usize) -> Waiting {
-        let (sender, _) = oneshot::channel();
-        Waiting { lane, weight, errand: Errand::Begins, bytes: vec![0; bytes].into(), reply: ReplyTo::Local(sender) }
-    }
-
-    #[test]
-    fn lanes_take_turns() {
-        let mut queue = Queue::default();
-        for _ in 0..300 {
-            assert!(queue.push(0, waiting(1, 1, 10)).is_ok());
-        }
-        assert!(queue.push(0, waiting(2, 1, 10)).is_ok());
-        let packed = queue.pack(0);
-        assert_eq!(packed.len(), REQUESTS_MAX);
-        assert_eq!(packed[1].lane, 2, "one lane's backlog must not keep another waiting");
-        assert_eq!(queue.pack(0).len(), 45);
-        assert_eq!(queue.waiting, 0);
-        assert!(queue.lanes.is_empty() && queue.turns.is_empty());
-    }
-
-    #[test]
-    fn what_is_heavy_or_large_goes_alone() {
-        let mut queue = Queue::default();
-        for w in [waiting(1, 1, 10), waiting(1, 256, 10), waiting(1, 1, 8 << 20), waiting(1, 1, 10)] {
-            assert!(queue.push(0, w).is_ok());
-        }
-        let sizes: Vec<usize> = std::iter::from_fn(|| Some(queue.pack(0).len()).filter(|n| *n > 0)).collect();
-        assert_eq!(sizes, [1, 1, 1, 1]);
-    }
-
-    #[test]
-    fn entries_fill_up_behind_others() {
-        let mut queue = Queue::default();
-        assert!(!queue.may_begin());
-        assert!(queue.push(0, waiting(1, 1, 1)).is_ok());
-        assert!(queue.may_begin(), "a lone request does not wait");
-        queue.under_way = 1;
-        assert!(!queue.may_begin());
-        for _ in 1..WORTH_ANOTHER {
-            assert!(queue.push(0, waiting(1, 1, 1)).is_ok());
-        }
-        assert!(queue.may_begin(), "the disk is kept busy");
-        queue.under_way = UNDER_WAY_MAX;
-        assert!(!queue.may_begin());
-    }
-
-    #[test]
-    fn a_lane_that_waits_too_long_takes_nothing_new() {
-        let mut queue = Queue::default();
-        let goes_on = |lane| Waiting { errand: Errand::GoesOn, ..waiting(lane, 1, 1) };
-        for _ in 0..3 * REQUESTS_MAX {
-            assert!(queue.push(0, waiting(1, 1, 1)).is_ok());
-        }
-        queue.pack(WAIT_MAX_MS);
-        assert!(queue.push(WAIT_MAX_MS, waiting(1, 1, 1)).is_ok(), "not late yet");
-        let late_ms = WAIT_MAX_MS + 1;
-        queue.pack(late_ms);
-        assert!(queue.push(late_ms, waiting(1, 1, 1)).is_err());
-        assert!(queue.push(late_ms, goes_on(1)).is_ok(), "whoever holds something comes first");
-        assert!(queue.push(late_ms, waiting(2, 1, 1)).is_ok(), "another lane is not late for it");
-        while queue.waiting > 0 {
-            queue.pack(late_ms);
-        }
-        assert!(queue.push(late_ms, waiting(1, 1, 1)).is_ok(), "nobody waits any more");
-    }
-
-    #[test]
-    fn a_lane_is_bounded() {
-        let mut queue = Queue::default();
-        let goes_on = || Waiting { errand: Errand::GoesOn, ..waiting(1, 1, 1) };
-        for _ in 0..LANE_MAX / 2 {
-            assert!(queue.push(0, waiting(1, 1, 1)).is_ok());
-        }
-        assert!(queue.push(0, waiting(1, 1, 1)).is_err());
-        for _ in 0..LANE_MAX / 2 {
-            assert!(queue.push(0, goes_on()).is_ok());
-        }
-        assert!(queue.push(0, goes_on()).is_err());
-        assert!(queue.push(0, waiting(2, 1, 1)).is_ok());
     }
 }

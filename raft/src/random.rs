@@ -33,7 +33,7 @@ pub(crate) fn fill(bytes: &mut [u8]) -> io::Result<()> {
 
 /// Random numbers for openraft: when to campaign.
 #[derive(Default)]
-pub(crate) struct Random(ThreadRng);
+pub struct Random(ThreadRng);
 
 impl TryRng for Random {
     type Error = Infallible;

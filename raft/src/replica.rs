@@ -93,7 +93,7 @@ impl Deref for StateGuard<'_> {
 }
 
 /// See the module.
-pub(crate) struct Replica {
+pub struct Replica {
     held: RwLock<Held>,
     applied: AtomicU64,
     /// Index of the last entry in which somebody asked for something: in all others only time passed.
@@ -111,7 +111,7 @@ pub(crate) struct Replica {
 }
 
 impl Replica {
-    pub(crate) fn new(copied: bool) -> Self {
+    pub fn new(copied: bool) -> Self {
         Self {
             held: RwLock::default(),
             applied: AtomicU64::new(0),
@@ -128,7 +128,7 @@ impl Replica {
         }
     }
 
-    pub(crate) fn read(&self) -> StateGuard<'_> {
+    pub fn read(&self) -> StateGuard<'_> {
         let reader = Reader::of(&self.held);
         StateGuard { held: read(&self.held), _reader: reader }
     }
@@ -148,7 +148,7 @@ impl Replica {
     }
 
     /// Applies the requests of one entry.
-    pub(crate) fn apply(&self, id: LogId, at_ms: u64, requests: Vec<Request>) -> Outcomes {
+    pub fn apply(&self, id: LogId, at_ms: u64, requests: Vec<Request>) -> Outcomes {
         let mut list = Vec::with_capacity(requests.len());
         let mut changes: Vec<Change> = Vec::with_capacity(3 * requests.len());
         let count = requests.len() as u64;
@@ -274,7 +274,7 @@ impl Replica {
     }
 
     /// How many changes there were since the last call, and whether everything has to be copied. `give_up`: it has to.
-    pub(crate) fn count_touched(&self, give_up: bool) -> (usize, bool) {
+    pub fn count_touched(&self, give_up: bool) -> (usize, bool) {
         let mut touched = lock(&self.touched);
         if give_up {
             touched.give_up();

@@ -85,7 +85,7 @@ where
 const YIELD_BELOW: Duration = Duration::from_micros(100);
 
 /// What openraft sleeps on.
-pub(crate) enum Pause {
+pub enum Pause {
     Yield(bool),
     Timer(Pin<Box<tokio::time::Sleep>>),
 }
@@ -114,7 +114,7 @@ impl Future for Pause {
 
 /// openraft's runtime: tokio, with short waits made short.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Runtime;
+pub struct Runtime;
 
 impl AsyncRuntime for Runtime {
     type JoinError = tokio::task::JoinError;

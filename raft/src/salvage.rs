@@ -71,8 +71,8 @@ pub(crate) fn recover(
 
 /// The last index that this node knew to be decided: as noted in the log, or as the state reflects it.
 fn decided(log: &Log, held: &Held) -> Result<u64, Error> {
-    let noted: Option<LogId> = match log.committed() {
-        Some(bytes) => codec::decode(&bytes).map_err(io::Error::from)?,
+    let noted = match log.committed() {
+        Some(bytes) => codec::decode_committed(&bytes).map_err(io::Error::from)?,
         None => None,
     };
     // What was noted may name an entry that a crash kept from being written.

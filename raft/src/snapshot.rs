@@ -13,7 +13,7 @@ use tokio::sync::oneshot;
 
 use crate::codec;
 use crate::replica::Held;
-use crate::types::{Snapshot, SnapshotMeta, StoredMembership, from_storage, to_storage};
+use crate::types::{Snapshot, SnapshotMeta, from_storage, to_storage};
 use crate::work::{Work, on_thread};
 
 /// A whole snapshot's file.
@@ -26,7 +26,7 @@ pub(crate) fn other(error: impl std::fmt::Display) -> io::Error {
 
 /// What openraft wants to know of a snapshot.
 pub(crate) fn meta(header: &SnapshotHeader) -> io::Result<SnapshotMeta> {
-    let last_membership: StoredMembership = codec::decode(&header.extra)?;
+    let last_membership = codec::decode_membership(&header.extra)?;
     Ok(SnapshotMeta { last_log_id: Some(from_storage(header.last)), last_membership })
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn offered(reader: SnapshotReader) -> io::Result<Snapshot> {
 
 fn header(held: &Held, received: bool) -> io::Result<SnapshotHeader> {
     let last = held.applied.ok_or_else(|| other("there is nothing to create a snapshot of"))?;
-    let extra = codec::encode(&held.membership);
+    let extra = codec::encode_membership(&held.membership);
     Ok(SnapshotHeader { last: to_storage(last), digest: held.state.digest(), extra, received })
 }
 

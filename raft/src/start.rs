@@ -23,12 +23,12 @@ use crate::put_back;
 use crate::random;
 use crate::replica::Held;
 use crate::snapshot;
-use crate::types::{Peer, Raft, StoredMembership, Vote, from_storage, to_storage};
+use crate::types::{Membership, Peer, Raft, StoredMembership, Vote, from_storage, to_storage};
 use crate::work::on_thread;
 use crate::write_behind::WriteBehind;
 
 /// openraft's settings.
-fn config(timings: Timings) -> Result<Config, Error> {
+pub fn config(timings: Timings) -> Result<Config, Error> {
     let config = Config {
         cluster_name: "usher".to_owned(),
         heartbeat_interval: timings.heartbeat_ms,
@@ -56,7 +56,7 @@ fn config(timings: Timings) -> Result<Config, Error> {
 }
 
 /// Refuses settings under which replicas were seen to fork.
-pub(crate) fn assert_safe(config: &Config) -> Result<(), Error> {
+pub fn assert_safe(config: &Config) -> Result<(), Error> {
     if config.enable_leader_restore == Some(false) {
         Ok(())
     } else {
@@ -160,7 +160,7 @@ fn load_copy(store: &StateStore, mark: &Mark) -> Result<Held, String> {
     if state.digest() != mark.digest {
         return Err("its digest does not match its mark".to_owned());
     }
-    let membership = codec::decode(&mark.extra).map_err(|e| e.to_string())?;
+    let membership = codec::decode_membership(&mark.extra).map_err(|e| e.to_string())?;
     Ok(Held { state, applied: Some(from_storage(mark.applied)), membership })
 }
 
@@ -298,7 +298,7 @@ pub(crate) fn restore(disk: &Arc<dyn Disk>, file: &Path, advertise: &str, public
     let identity = draw_identity(cluster_id)?;
     let peer = Peer { address: advertise.to_owned(), public_url: public_url.to_owned(), disk_id: identity.disk_id };
     let voters = vec![BTreeSet::from([identity.node_id])];
-    let membership = openraft::Membership::new(voters, BTreeMap::from([(identity.node_id, peer)]))
+    let membership = Membership::new(voters, BTreeMap::from([(identity.node_id, peer)]))
         .map_err(|error| Error::Membership(error.to_string()))?;
     held.membership = StoredMembership::new(Some(last), membership);
     let snapshots = Snapshots::open(Arc::clone(disk)).map_err(|e| disk_error(&e))?;
@@ -309,7 +309,7 @@ pub(crate) fn restore(disk: &Arc<dyn Disk>, file: &Path, advertise: &str, public
         Log::open(Arc::clone(disk), LogOptions::new(identity, on_fatal)).map_err(|e| disk_error(&e))?;
     // A term that no leader of the old cluster had: log ids stay unique.
     let vote = Vote::new(last.leader_id.term + 1, identity.node_id);
-    write_now(&mut writer, |done| log.save_vote(codec::encode(&vote), done))?;
+    write_now(&mut writer, |done| log.save_vote(codec::encode_vote(vote), done))?;
     write_now(&mut writer, |done| log.reset_to(to_storage(last), done))?;
     drop((log, writer));
     // The identity comes last: until it is there, none of this happened.
@@ -403,18 +403,5 @@ impl Node {
         self.identity.set(identity).ok();
         self.run(core);
         Ok(identity)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn enable_leader_restore_is_asserted() {
-        let ours = config(Timings::default()).expect("valid");
-        assert_eq!(ours.enable_leader_restore, Some(false));
-        assert!(assert_safe(&Config::default()).is_err(), "the default forks replicas");
-        assert!(assert_safe(&Config { enable_leader_restore: Some(true), ..Config::default() }).is_err());
     }
 }

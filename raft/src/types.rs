@@ -1,4 +1,4 @@
-//! The types that openraft is set up with. Not their bytes: those are in `codec`.
+//! The types that openraft is set up with. Not their bytes: those are in `wire` and `codec`.
 
 use std::fmt;
 
@@ -13,18 +13,18 @@ use crate::snapshot::SnapshotFile;
 
 /// A node as the membership knows it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Peer {
+pub struct Peer {
     /// Host and port for peers.
-    pub(crate) address: String,
+    pub address: String,
     /// Base URL for clients.
-    pub(crate) public_url: String,
+    pub public_url: String,
     /// The disk that joined; another one under this node id is refused.
-    pub(crate) disk_id: u128,
+    pub disk_id: u128,
 }
 
 /// The requests of one log entry with their time, encoded (see `codec`): a whole entry body.
-#[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Batch(pub(crate) Bytes);
+#[derive(Clone)]
+pub struct Batch(pub Bytes);
 
 impl fmt::Debug for Batch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -39,25 +39,23 @@ impl fmt::Display for Batch {
 }
 
 /// What the requests of one entry came to; stays on the node.
-#[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Outcomes {
-    #[serde(skip)]
+#[derive(Default)]
+pub struct Outcomes {
     pub(crate) at_ms: u64,
-    #[serde(skip)]
-    pub(crate) list: Vec<Outcome>,
+    pub list: Vec<Outcome>,
 }
 
 /// What one request came to.
-pub(crate) struct Outcome {
+pub struct Outcome {
     pub(crate) replayed: bool,
-    pub(crate) reply: Result<booking::Reply, booking::Rejection>,
+    pub reply: Result<booking::Reply, booking::Rejection>,
 }
 
 /// What an entry's end is told to: called once, with `None` if openraft dropped it.
 type Told<T> = Box<dyn FnOnce(Option<T>) + Send>;
 
 /// What is to be done when an entry's end is known; told `None` if openraft dropped it without a word.
-pub(crate) struct Finish<T>(Option<Told<T>>);
+pub struct Finish<T>(Option<Told<T>>);
 
 impl<T> Finish<T> {
     pub(crate) fn new(end: impl FnOnce(Option<T>) + Send + 'static) -> Self {
@@ -83,7 +81,7 @@ impl<T: Send + 'static> Responder<Types, T> for Finish<T> {
 
 /// openraft's type configuration.
 #[derive(Debug, Clone, Copy, Default, Eq, PartialEq, Ord, PartialOrd)]
-pub(crate) struct Types;
+pub struct Types;
 
 impl openraft::RaftTypeConfig for Types {
     type D = Batch;
@@ -107,12 +105,13 @@ impl openraft::RaftTypeConfig for Types {
     type ErrorSource = openraft::AnyError;
 }
 
-pub(crate) type LeaderId = openraft::impls::leader_id_adv::LeaderId<u64, u64>;
-pub(crate) type Payload = openraft::EntryPayload<Batch, u64, Peer>;
-pub(crate) type Entry = DefaultEntryOf<Types>;
-pub(crate) type LogId = LogIdOf<Types>;
-pub(crate) type Vote = RaftVoteOf<Types>;
-pub(crate) type StoredMembership = StoredMembershipOf<Types>;
+pub type LeaderId = openraft::impls::leader_id_adv::LeaderId<u64, u64>;
+pub type Payload = openraft::EntryPayload<Batch, u64, Peer>;
+pub type Entry = DefaultEntryOf<Types>;
+pub type LogId = LogIdOf<Types>;
+pub type Vote = RaftVoteOf<Types>;
+pub type Membership = openraft::Membership<u64, Peer>;
+pub type StoredMembership = StoredMembershipOf<Types>;
 pub(crate) type SnapshotMeta = SnapshotMetaOf<Types>;
 pub(crate) type Snapshot = SnapshotOf<Types, SnapshotFile>;
 pub(crate) type Raft = openraft::Raft<Types, Machine>;
@@ -123,6 +122,6 @@ pub(crate) fn to_storage(id: LogId) -> storage::LogId {
 }
 
 /// openraft's form of a log id.
-pub(crate) fn from_storage(id: storage::LogId) -> LogId {
+pub fn from_storage(id: storage::LogId) -> LogId {
     LogId::new(LeaderId { term: id.term, node_id: id.node }, id.index)
 }

@@ -16,7 +16,7 @@ impl Drop for Bell {
 }
 
 /// Changes the value.
-pub(crate) struct Sender<T> {
+pub struct Sender<T> {
     // Goes before the bell rings: whoever is woken then finds it gone.
     value: watch::Sender<T>,
     bell: Bell,
@@ -51,7 +51,7 @@ impl<T> Sender<T> {
 }
 
 /// Waits for changes.
-pub(crate) struct Receiver<T> {
+pub struct Receiver<T> {
     value: watch::Receiver<T>,
     bell: Arc<Notify>,
 }
@@ -106,7 +106,7 @@ impl<T> Receiver<T> {
 
 /// For openraft.
 #[derive(Debug)]
-pub(crate) struct Watched;
+pub struct Watched;
 
 impl Watch for Watched {
     type Sender<T: Send + Sync> = Sender<T>;

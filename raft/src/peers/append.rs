@@ -21,6 +21,7 @@ use crate::peers::frame::{FRAME_BYTES_MAX, FrameReader, broken, kind, put_frame}
 use crate::peers::message::{get_append, put_append};
 use crate::peers::plausible;
 use crate::types::{Raft, Types};
+use crate::wire::AppendResponse;
 
 /// An append that is not answered for so long breaks the stream; the answer waits for the peer's disk.
 const ANSWER_WITHIN: Duration = Duration::from_secs(3);
@@ -28,9 +29,9 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 const WRITE_BYTES: usize = 256 << 10;
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Appended {
-    pub(crate) result: StreamAppendResult<Types>,
-    pub(crate) time: TimeNote,
+pub struct Appended {
+    pub result: AppendResponse,
+    pub time: TimeNote,
 }
 
 type Written = Pin<Box<dyn Future<Output = io::Result<()>> + Send>>;
@@ -89,7 +90,7 @@ impl Appends {
                     plausible::time(appended.time)?;
                     node.time.heard_peer(to, appended.time);
                     node.proposer.wake_if_waiting();
-                    Ok(appended.result)
+                    Ok(appended.result.into())
                 });
                 Some((answer, frames))
             }
@@ -217,7 +218,7 @@ pub(crate) async fn serve(node: &Arc<Node>, raft: Raft, caller: u64, stream: Byt
     while let Some(Ok(result)) = results.next().await {
         let mut next = Some(result);
         while let Some(result) = next.take() {
-            let appended = Appended { result, time: node.time.note() };
+            let appended = Appended { result: result.into(), time: node.time.note() };
             put_frame(&mut buffer, kind::APPENDED, |frame| codec::put(frame, &appended));
             if let Some(Some(Ok(more))) = results.next().now_or_never() {
                 next = Some(more);

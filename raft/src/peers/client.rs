@@ -79,9 +79,9 @@ impl Client {
         let durable = |index| log.as_ref().is_some_and(|log| log.is_durable(index));
         let committed = request.leader_commit.filter(|committed| durable(committed.index));
         let ask = Ask::Heartbeat {
-            vote: request.vote,
-            previous: request.prev_log_id,
-            committed,
+            vote: request.vote.into(),
+            previous: request.prev_log_id.map(Into::into),
+            committed: committed.map(Into::into),
             time: self.node.time.note(),
         };
         match self.ask(&ask, option).await? {
@@ -89,6 +89,7 @@ impl Client {
                 plausible::time(time).map_err(|error| unreachable_peer(&error))?;
                 self.node.time.heard_peer(self.to, time);
                 self.node.proposer.wake_if_waiting();
+                let result: StreamAppendResult<Types> = result.into();
                 if let (Ok(_), Some(previous), Some(committed)) = (&result, request.prev_log_id, committed) {
                     self.node.standing.note(self.to, previous.index.min(committed.index));
                 }
@@ -133,8 +134,8 @@ impl NetVote<Types> for Client {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        match self.ask(&Ask::Vote(rpc), &option).await? {
-            Reply::Vote(response) => Ok(response),
+        match self.ask(&Ask::Vote(rpc.into()), &option).await? {
+            Reply::Vote(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -144,8 +145,8 @@ impl NetVote<Types> for Client {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        match self.ask(&Ask::PreVote(rpc), &option).await? {
-            Reply::Vote(response) => Ok(response),
+        match self.ask(&Ask::PreVote(rpc.into()), &option).await? {
+            Reply::Vote(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -157,8 +158,8 @@ impl NetTransferLeader<Types> for Client {
         req: TransferLeaderRequest<Types>,
         option: RPCOption,
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
-        match self.ask(&Ask::TransferLeader(req), &option).await? {
-            Reply::Transfer(response) => Ok(response),
+        match self.ask(&Ask::TransferLeader(req.into()), &option).await? {
+            Reply::Transfer(response) => Ok(response.into()),
             other => Err(unexpected(&other)),
         }
     }

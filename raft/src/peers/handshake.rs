@@ -21,9 +21,9 @@ use crate::peers::tls::Binding;
 use crate::random;
 
 /// The peer protocol that this version speaks; it accepts the one before as well.
-pub(crate) const PROTOCOL: u16 = 1;
+pub const PROTOCOL: u16 = 1;
 const MAGIC: [u8; 8] = *b"usherpr\n";
-pub(crate) const HELLO_BYTES: usize = 8 + 2 + 1 + 16 + 8 + 16 + 8 + 32;
+pub const HELLO_BYTES: usize = 8 + 2 + 1 + 16 + 8 + 16 + 8 + 32;
 const WELCOME_BYTES: usize = 16 + 8 + 16 + 32 + 32;
 const PROOF_BYTES: usize = 32;
 /// Last bytes of the caller's nonce.
@@ -34,7 +34,7 @@ const REFUSAL_BYTES_MAX: usize = 512;
 
 /// What a stream is for. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Purpose {
+pub enum Purpose {
     /// Votes, heartbeats, read indexes, administration.
     Control,
     /// Requests for the leader.
@@ -65,33 +65,32 @@ impl Purpose {
 }
 
 /// Who a node is, towards its peers.
-#[expect(clippy::struct_field_names, reason = "each is an id, of another thing")]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) struct Party {
+pub struct Party {
     /// 0 before it joined.
-    pub(crate) cluster_id: u128,
+    pub cluster_id: u128,
     /// 0 before it joined.
-    pub(crate) node_id: u64,
+    pub node_id: u64,
     /// 0 before it joined.
-    pub(crate) disk_id: u128,
+    pub disk_id: u128,
 }
 
 /// Who answered.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Met {
-    pub(crate) party: Party,
+pub struct Met {
+    pub party: Party,
     /// Whether it proved that it knows the caller's newest secret.
-    pub(crate) knows_newest: bool,
+    pub knows_newest: bool,
 }
 
 /// What a caller says first.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Hello {
-    pub(crate) protocol: u16,
-    pub(crate) purpose: Purpose,
-    pub(crate) from: Party,
+pub struct Hello {
+    pub protocol: u16,
+    pub purpose: Purpose,
+    pub from: Party,
     /// The node it means to reach; 0 if it does not know.
-    pub(crate) to: u64,
+    pub to: u64,
 }
 
 fn nonce() -> io::Result<[u8; 32]> {
@@ -122,7 +121,7 @@ fn hint(secret: &Secret, binding: &Binding, said: &[u8]) -> io::Result<[u8; HINT
 }
 
 /// The secret that a caller has, of those that are accepted. A program that gives no hint has the one that was in use before.
-fn meant<'a>(secrets: &'a [Secret], binding: &Binding, said: &[u8; HELLO_BYTES]) -> io::Result<&'a Secret> {
+pub fn meant<'a>(secrets: &'a [Secret], binding: &Binding, said: &[u8; HELLO_BYTES]) -> io::Result<&'a Secret> {
     for secret in secrets {
         if said.ends_with(&hint(secret, binding, said)?) {
             return Ok(secret);
@@ -131,7 +130,7 @@ fn meant<'a>(secrets: &'a [Secret], binding: &Binding, said: &[u8; HELLO_BYTES])
     secrets.get(1).or(secrets.first()).ok_or_else(|| io::Error::other("this node has no secret"))
 }
 
-pub(crate) fn encode_hello(hello: &Hello, nonce: &[u8; 32]) -> Vec<u8> {
+pub fn encode_hello(hello: &Hello, nonce: &[u8; 32]) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(HELLO_BYTES);
     bytes.put_slice(&MAGIC);
     bytes.put_u16_le(hello.protocol);
@@ -182,7 +181,7 @@ async fn read_verdict(io: &mut (impl AsyncRead + Unpin)) -> io::Result<u16> {
 }
 
 /// The caller's side, with the secrets that it accepts, the newest first. Returns who answered.
-pub(crate) async fn call(io: &mut Stream, secrets: &[Secret], binding: &Binding, hello: &Hello) -> io::Result<Met> {
+pub async fn call(io: &mut Stream, secrets: &[Secret], binding: &Binding, hello: &Hello) -> io::Result<Met> {
     let mut said = encode_hello(hello, &nonce()?);
     if let (Some(newest), Some(at)) = (secrets.first(), said.len().checked_sub(HINT_BYTES)) {
         let hint = hint(newest, binding, &said)?;
@@ -219,14 +218,14 @@ pub(crate) async fn call(io: &mut Stream, secrets: &[Secret], binding: &Binding,
 }
 
 /// Whether this version can talk to one that speaks `protocol`.
-pub(crate) fn spoken(protocol: u16) -> bool {
+pub fn spoken(protocol: u16) -> bool {
     protocol == PROTOCOL || protocol.checked_add(1) == Some(PROTOCOL)
 }
 
 /// The answerer's side, with the secrets that it accepts, the newest first. `admit` says whether the caller may come in, or
 /// why not; it is asked before the caller's proof, so its words must tell nothing secret. Returns what the caller said, once
 /// proven.
-pub(crate) async fn answer(
+pub async fn answer(
     io: &mut Stream,
     secrets: &[Secret],
     binding: &Binding,
@@ -270,115 +269,4 @@ pub(crate) async fn answer(
     io.write_all(&bytes).await?;
     io.flush().await?;
     Ok(hello)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::peers::tls::UNBOUND;
-
-    /// Those that a node accepts.
-    type Secrets<'a> = &'a [&'a [u8]];
-
-    fn hello(protocol: u16) -> Hello {
-        Hello { protocol, purpose: Purpose::Control, from: Party { cluster_id: 1, node_id: 2, disk_id: 3 }, to: 4 }
-    }
-
-    async fn meet(protocol: u16, caller: &[u8], answerer: &[u8]) -> (io::Result<Met>, io::Result<Hello>) {
-        meet_through(protocol, (&[caller], UNBOUND), (&[answerer], UNBOUND)).await
-    }
-
-    async fn meet_through(
-        protocol: u16,
-        (caller, near_binding): (Secrets<'_>, Binding),
-        (answerer, far_binding): (Secrets<'_>, Binding),
-    ) -> (io::Result<Met>, io::Result<Hello>) {
-        let (near, far) = tokio::io::duplex(1 << 16);
-        let (mut near, mut far): (Stream, Stream) = (Box::new(near), Box::new(far));
-        let [caller, answerer] =
-            [caller, answerer].map(|all| all.iter().map(|s| Secret::new(s).unwrap()).collect::<Vec<_>>());
-        let me = Party { cluster_id: 1, node_id: 4, disk_id: 5 };
-        let hello = hello(protocol);
-        let calling = async {
-            let result = call(&mut near, &caller, &near_binding, &hello).await;
-            drop(near);
-            result
-        };
-        let answering = async {
-            let result = answer(&mut far, &answerer, &far_binding, me, |_| Ok(())).await;
-            drop(far);
-            result
-        };
-        tokio::join!(calling, answering)
-    }
-
-    #[tokio::test]
-    async fn those_who_know_the_secret_meet() {
-        let (called, answered) = meet(PROTOCOL, b"sixteen bytes ok", b"sixteen bytes ok").await;
-        assert_eq!(called.unwrap().party.node_id, 4);
-        assert_eq!(answered.unwrap().from.node_id, 2);
-    }
-
-    #[tokio::test]
-    async fn a_wrong_secret_is_seen_on_both_sides() {
-        let (called, answered) = meet(PROTOCOL, b"sixteen bytes ok", b"other sixteen by").await;
-        assert!(called.unwrap_err().to_string().contains("secret"));
-        assert!(answered.is_err());
-    }
-
-    #[tokio::test]
-    async fn proofs_of_one_connection_are_worth_nothing_on_another() {
-        let secrets: Secrets = &[b"sixteen bytes ok"];
-        let (called, answered) = meet_through(PROTOCOL, (secrets, [1; 32]), (secrets, [2; 32])).await;
-        assert!(called.unwrap_err().to_string().contains("intercepting the connection"));
-        assert!(answered.is_err());
-    }
-
-    #[tokio::test]
-    async fn nodes_meet_while_they_get_a_new_secret_one_by_one() {
-        let (old, new): (&[u8], &[u8]) = (b"the secret before", b"the secret to come");
-        let (before, between, after): (Secrets, Secrets, Secrets) = (&[old], &[new, old], &[new]);
-        for (caller, answerer, knows_newest) in [
-            (before, between, true),
-            (between, before, false),
-            (between, between, true),
-            (between, after, true),
-            (after, between, true),
-        ] {
-            let (called, answered) = meet_through(PROTOCOL, (caller, UNBOUND), (answerer, UNBOUND)).await;
-            assert_eq!(called.unwrap().knows_newest, knows_newest);
-            assert_eq!(answered.unwrap().from.node_id, 2);
-        }
-        for (caller, answerer) in [(before, after), (after, before)] {
-            let (called, answered) = meet_through(PROTOCOL, (caller, UNBOUND), (answerer, UNBOUND)).await;
-            assert!(called.unwrap_err().to_string().contains("secret") && answered.is_err());
-        }
-    }
-
-    /// As programs of the released version call: their whole nonce is random.
-    #[tokio::test]
-    async fn a_caller_without_a_hint_is_answered_with_the_secret_before() {
-        let secrets = [b"the secret to come", b"the secret before!"].map(|s| Secret::new(s).unwrap());
-        let said = encode_hello(&hello(PROTOCOL), &[7; 32]);
-        let found = meant(&secrets, &UNBOUND, said.first_chunk().unwrap()).unwrap();
-        assert_eq!(found.bytes(), secrets[1].bytes());
-        assert_eq!(meant(&secrets[..1], &UNBOUND, said.first_chunk().unwrap()).unwrap().bytes(), secrets[0].bytes());
-    }
-
-    #[tokio::test]
-    async fn another_protocol_is_refused_in_words() {
-        let (called, answered) = meet(PROTOCOL + 1, b"sixteen bytes ok", b"sixteen bytes ok").await;
-        assert!(called.unwrap_err().to_string().contains("protocol 2 is not supported"));
-        assert!(answered.is_err());
-        assert!(spoken(PROTOCOL) && spoken(PROTOCOL - 1) && !spoken(PROTOCOL + 1) && !spoken(u16::MAX));
-    }
-
-    #[tokio::test]
-    async fn noise_is_refused() {
-        let (mut near, far) = tokio::io::duplex(1 << 10);
-        let mut far: Stream = Box::new(far);
-        near.write_all(&[b'x'; HELLO_BYTES]).await.unwrap();
-        let secret = Secret::new(b"sixteen bytes ok").unwrap();
-        assert!(answer(&mut far, &[secret], &UNBOUND, Party::default(), |_| Ok(())).await.is_err());
-    }
 }

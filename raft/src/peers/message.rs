@@ -2,9 +2,7 @@
 //! Not the log and snapshot streams, which have frames of their own (`append`, `snapshot`).
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
-use openraft::raft::{
-    AppendEntriesRequest, StreamAppendResult, TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
-};
+use openraft::raft::AppendEntriesRequest;
 use serde::{Deserialize, Serialize};
 
 use crate::answer::Ended;
@@ -12,13 +10,14 @@ use crate::clock::TimeNote;
 use crate::codec::{self, Unreadable};
 use crate::peers::frame::{Outbox, kind};
 use crate::status::Member;
-use crate::types::{Entry, LogId, Types, Vote};
+use crate::types::{Entry, Types};
+use crate::wire::{AppendResponse, LogId, TransferRequest, TransferResponse, Vote, VoteRequest, VoteResponse};
 
 /// A question on a control stream.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Ask {
-    Vote(VoteRequest<Types>),
-    PreVote(VoteRequest<Types>),
+pub enum Ask {
+    Vote(VoteRequest),
+    PreVote(VoteRequest),
     /// An append without entries, apart from the log's stream so that it never waits behind it.
     Heartbeat {
         vote: Vote,
@@ -28,7 +27,7 @@ pub(crate) enum Ask {
     },
     /// Which index must a read wait for?
     ReadIndex,
-    TransferLeader(TransferLeaderRequest<Types>),
+    TransferLeader(TransferRequest),
     /// For the leader: a change of membership.
     Change(Change),
     /// For the leader: the members, with how far each has come.
@@ -47,7 +46,7 @@ pub(crate) enum Ask {
 
 /// A change of membership.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Change {
+pub enum Change {
     /// Contacts an address and adds who answers, without a vote.
     Add { address: String },
     /// Gives a node a vote.
@@ -60,14 +59,14 @@ pub(crate) enum Change {
 
 /// An answer on a control stream.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Reply {
-    Vote(VoteResponse<Types>),
+pub enum Reply {
+    Vote(VoteResponse),
     Heartbeat {
-        result: StreamAppendResult<Types>,
+        result: AppendResponse,
         time: TimeNote,
     },
     Index(u64),
-    Transfer(TransferLeaderResponse<Types>),
+    Transfer(TransferResponse),
     /// The change was made; the node it was about.
     Changed(u64),
     Members(Vec<Member>),
@@ -99,13 +98,13 @@ pub(crate) fn push_answer(outbox: &Outbox, id: u64, ended: &Ended) {
 }
 
 /// A request on a forward stream: lane, the request's bytes.
-pub(crate) fn put_forward(frame: &mut BytesMut, lane: u128, request: &[u8]) {
+pub fn put_forward(frame: &mut BytesMut, lane: u128, request: &[u8]) {
     frame.put_u128_le(lane);
     frame.put_slice(request);
 }
 
 /// See [`put_forward`].
-pub(crate) fn get_forward(mut body: Bytes) -> Result<(u128, Bytes), Unreadable> {
+pub fn get_forward(mut body: Bytes) -> Result<(u128, Bytes), Unreadable> {
     const WHAT: Unreadable = Unreadable::Malformed("forwarded request");
     let lane = body.try_get_u128_le().map_err(|_| WHAT)?;
     if body.len() > codec::REQUEST_BYTES_MAX {
@@ -123,8 +122,13 @@ struct AppendHead {
 }
 
 /// Appends to a frame what asks for entries to be appended; their bodies are taken as they are.
-pub(crate) fn put_append(frame: &mut BytesMut, request: &AppendEntriesRequest<Types>, time: TimeNote) {
-    let head = AppendHead { vote: request.vote, previous: request.prev_log_id, committed: request.leader_commit, time };
+pub fn put_append(frame: &mut BytesMut, request: &AppendEntriesRequest<Types>, time: TimeNote) {
+    let head = AppendHead {
+        vote: request.vote.into(),
+        previous: request.prev_log_id.map(Into::into),
+        committed: request.leader_commit.map(Into::into),
+        time,
+    };
     let head = codec::encode(&head);
     frame.put_u32_le(head.len() as u32);
     frame.put_slice(&head);
@@ -140,7 +144,7 @@ pub(crate) fn put_append(frame: &mut BytesMut, request: &AppendEntriesRequest<Ty
 }
 
 /// See [`put_append`]; bodies share the frame's memory.
-pub(crate) fn get_append(mut body: Bytes) -> Result<(AppendEntriesRequest<Types>, TimeNote), Unreadable> {
+pub fn get_append(mut body: Bytes) -> Result<(AppendEntriesRequest<Types>, TimeNote), Unreadable> {
     const WHAT: Unreadable = Unreadable::Malformed("append");
     let take = |body: &mut Bytes| -> Result<Bytes, Unreadable> {
         let length = body.try_get_u32_le().map_err(|_| WHAT)? as usize;
@@ -150,13 +154,13 @@ pub(crate) fn get_append(mut body: Bytes) -> Result<(AppendEntriesRequest<Types>
     let count = body.try_get_u32_le().map_err(|_| WHAT)? as usize;
     let mut entries = Vec::with_capacity(count.min(body.len() / 28));
     let mut next = head.previous.map_or(Some(0), |id| id.index.checked_add(1));
-    let mut term_min = head.previous.map_or(0, |id| id.leader_id.term);
+    let mut term_min = head.previous.map_or(0, |id| id.term);
     for _ in 0..count {
         let term = body.try_get_u64_le().map_err(|_| WHAT)?;
         let node = body.try_get_u64_le().map_err(|_| WHAT)?;
         let index = body.try_get_u64_le().map_err(|_| WHAT)?;
         // One follows the other; openraft takes that for granted.
-        if next != Some(index) || term < term_min || term > head.vote.leader_id.term {
+        if next != Some(index) || term < term_min || term > head.vote.term {
             return Err(Unreadable::Malformed("entries that do not follow one another"));
         }
         (next, term_min) = (index.checked_add(1), term);
@@ -167,61 +171,11 @@ pub(crate) fn get_append(mut body: Bytes) -> Result<(AppendEntriesRequest<Types>
     if !body.is_empty() {
         return Err(WHAT);
     }
-    let request =
-        AppendEntriesRequest { vote: head.vote, prev_log_id: head.previous, leader_commit: head.committed, entries };
+    let request = AppendEntriesRequest {
+        vote: head.vote.into(),
+        prev_log_id: head.previous.map(Into::into),
+        leader_commit: head.committed.map(Into::into),
+        entries,
+    };
     Ok((request, head.time))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::types::{LeaderId, Payload};
-
-    fn append() -> AppendEntriesRequest<Types> {
-        let id = |index| LogId::new(LeaderId { term: 3, node_id: 9 }, index);
-        let batch = codec::pack(5, [Bytes::from_static(b"request")].iter());
-        AppendEntriesRequest {
-            vote: Vote::new_committed(3, 9),
-            prev_log_id: Some(id(6)),
-            entries: vec![
-                Entry { log_id: id(7), payload: Payload::Blank },
-                Entry { log_id: id(8), payload: Payload::Normal(batch) },
-            ],
-            leader_commit: Some(id(6)),
-        }
-    }
-
-    fn bytes() -> Vec<u8> {
-        let mut frame = BytesMut::new();
-        put_append(&mut frame, &append(), TimeNote { wall_ms: 1, cluster_ms: 2 });
-        frame.to_vec()
-    }
-
-    #[test]
-    fn appends_come_back() {
-        let (request, time) = get_append(bytes().into()).unwrap();
-        assert_eq!(time, TimeNote { wall_ms: 1, cluster_ms: 2 });
-        assert_eq!(format!("{request:?}"), format!("{:?}", append()));
-    }
-
-    #[test]
-    fn malformed_messages_are_refused_without_harm() {
-        let good = bytes();
-        for end in 0..good.len() {
-            assert!(get_append(Bytes::copy_from_slice(&good[..end])).is_err(), "{end}");
-        }
-        // Every byte changed, and noise: nothing may panic or reserve what was not sent.
-        let mut noise = 1_u64;
-        for at in 0..good.len() {
-            let mut bad = good.clone();
-            noise = noise.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-            bad[at] ^= (noise >> 56) as u8 | 1;
-            drop(get_append(bad.clone().into()));
-            drop(codec::decode::<Ask>(&bad));
-            drop(codec::decode::<Reply>(&bad));
-            drop(codec::decode::<Ended>(&bad));
-            drop(get_forward(bad.into()));
-        }
-        assert!(get_forward(Bytes::from_static(&[0; 15])).is_err());
-    }
 }

@@ -69,7 +69,7 @@ pub(crate) async fn serve(node: Arc<Node>, mut listener: Box<dyn Listener>) {
 
 /// Refused callers, told of in the log one by one unless they come in crowds: whoever can connect could fill the disk.
 #[derive(Default)]
-struct Told {
+pub struct Told {
     last: Option<Instant>,
     words: VecDeque<(String, Instant)>,
     /// Not told of since.
@@ -86,7 +86,7 @@ impl Told {
         }
     }
 
-    fn is_news(&mut self, words: String, now: Instant) -> bool {
+    pub fn is_news(&mut self, words: String, now: Instant) -> bool {
         self.words.retain(|(_, at)| now - *at < REPEATED_EACH);
         if self.last.is_some_and(|last| now - last < TOLD_EACH) || self.words.iter().any(|(told, _)| *told == words) {
             return false;
@@ -294,14 +294,15 @@ async fn answer(node: &Arc<Node>, ask: Ask) -> Result<Reply, String> {
     match ask {
         Ask::Vote(request) => {
             node.may_take_part().await?;
-            raft.vote(request).await.map(Reply::Vote).map_err(|e| e.to_string())
+            raft.vote(request.into()).await.map(|response| Reply::Vote(response.into())).map_err(|e| e.to_string())
         }
         Ask::PreVote(request) => {
             node.may_take_part().await?;
-            raft.pre_vote(request).await.map(Reply::Vote).map_err(|e| e.to_string())
+            raft.pre_vote(request.into()).await.map(|response| Reply::Vote(response.into())).map_err(|e| e.to_string())
         }
         Ask::Heartbeat { vote, previous, committed, time } => {
             node.may_take_part().await?;
+            let (vote, previous, committed) = (vote.into(), previous.map(Into::into), committed.map(Into::into));
             node.heard_leader(&vote, time);
             let request =
                 AppendEntriesRequest { vote, prev_log_id: previous, entries: Vec::new(), leader_commit: committed };
@@ -310,7 +311,7 @@ async fn answer(node: &Arc<Node>, ask: Ask) -> Result<Reply, String> {
             if let (Ok(_), Some(committed)) = (&result, committed) {
                 node.standing.note(vote.leader_id.node_id, committed.index);
             }
-            Ok(Reply::Heartbeat { result, time: node.time.note() })
+            Ok(Reply::Heartbeat { result: result.into(), time: node.time.note() })
         }
         Ask::ReadIndex => match node.read_index_as_leader().await {
             Ok(index) => Ok(Reply::Index(index)),
@@ -318,7 +319,8 @@ async fn answer(node: &Arc<Node>, ask: Ask) -> Result<Reply, String> {
         },
         Ask::TransferLeader(request) => {
             node.may_take_part().await?;
-            raft.handle_transfer_leader(request).await.map(Reply::Transfer).map_err(|e| e.to_string())
+            let response = raft.handle_transfer_leader(request.into()).await.map_err(|e| e.to_string())?;
+            Ok(Reply::Transfer(response.into()))
         }
         Ask::Change(change) => match node.change_as_leader(change).await {
             Ok(Some(id)) => Ok(Reply::Changed(id)),
@@ -326,29 +328,12 @@ async fn answer(node: &Arc<Node>, ask: Ask) -> Result<Reply, String> {
             Err(error) => Err(error.to_string()),
         },
         Ask::Members => Ok(Reply::Members(node.members_as_known())),
-        Ask::LastLog => Ok(Reply::LastLog(node.last_log())),
+        Ask::LastLog => Ok(Reply::LastLog(node.last_log().map(Into::into))),
         Ask::Rules => Ok(Reply::Rules(node.options.rules_version)),
         Ask::Program(question) => {
             let answer = node.program.get().ok_or("this node's program answers nothing")?;
             Ok(Reply::Program(answer(&question)))
         }
         Ask::Join { .. } => Err("this node has already joined".to_owned()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn refused_callers_are_told_of_once_a_second_and_in_the_same_words_once_an_hour() {
-        let (mut told, began) = (Told::default(), Instant::now());
-        let mut is_news =
-            |words: &str, after_s: u64| told.is_news(words.to_owned(), began + Duration::from_secs(after_s));
-        assert!(is_news("no member", 0));
-        assert!(!is_news("no secret", 0), "a crowd");
-        assert!(is_news("no secret", 1));
-        assert!((2..3_600).step_by(7).all(|second| !is_news("no member", second)));
-        assert!(is_news("no member", 3_600));
     }
 }

@@ -19,6 +19,7 @@ use crate::peers::link::dial;
 use crate::peers::plausible;
 use crate::snapshot::{SnapshotFile, meta, offered, other};
 use crate::types::{Snapshot, Vote};
+use crate::wire;
 use crate::work::{Work, on_thread};
 
 /// Bytes of a snapshot in one frame.
@@ -31,11 +32,11 @@ const PROGRESS_WITHIN: Duration = Duration::from_secs(10);
 const INSTALL_WITHIN: Duration = Duration::from_mins(10);
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Offer {
-    pub(crate) vote: Vote,
+pub struct Offer {
+    pub vote: wire::Vote,
     /// Tells this very file from any other.
-    pub(crate) id: String,
-    pub(crate) bytes: u64,
+    pub id: String,
+    pub bytes: u64,
 }
 
 async fn say(io: &mut (impl AsyncWrite + Unpin), kind: u8, body: &[u8]) -> io::Result<()> {
@@ -82,11 +83,11 @@ pub(crate) async fn send(node: &Arc<Node>, to: u64, vote: Vote, snapshot: Snapsh
     let SnapshotFile(reader) = snapshot.snapshot;
     let (input, mut output) = tokio::io::split(dial(node, Purpose::Snapshot, to).await?);
     let mut frames = FrameReader::new(input, FRAME_BYTES_MAX);
-    let offer = Offer { vote, id: reader.id(), bytes: reader.len() };
+    let offer = Offer { vote: vote.into(), id: reader.id(), bytes: reader.len() };
     say(&mut output, kind::SNAPSHOT_OFFER, &codec::encode(&offer)).await?;
     let offset = match hear(&mut frames, PROGRESS_WITHIN).await? {
         (kind::SNAPSHOT_WANT, body) => codec::decode::<u64>(&body)?,
-        (kind::SNAPSHOT_DONE, body) => return Ok(codec::decode(&body)?),
+        (kind::SNAPSHOT_DONE, body) => return Ok(codec::decode_vote(&body)?),
         _ => return Err(broken("expected a response to the offer")),
     };
     let (sender, mut parts) = mpsc::channel(PARTS_WAITING);
@@ -95,7 +96,7 @@ pub(crate) async fn send(node: &Arc<Node>, to: u64, vote: Vote, snapshot: Snapsh
         say(&mut output, kind::SNAPSHOT_BYTES, &part?).await?;
     }
     match hear(&mut frames, INSTALL_WITHIN).await? {
-        (kind::SNAPSHOT_DONE, body) => Ok(codec::decode(&body)?),
+        (kind::SNAPSHOT_DONE, body) => Ok(codec::decode_vote(&body)?),
         _ => Err(broken("expected the end of the snapshot")),
     }
 }
@@ -128,12 +129,12 @@ pub(crate) async fn receive(node: &Arc<Node>, caller: u64, stream: Stream) -> io
         return Err(broken("expected an offer"));
     };
     let offer: Offer = codec::decode(&body)?;
-    plausible::offer(node, caller, &offer.vote)?;
+    plausible::offer(node, caller, offer.vote)?;
     // Two leaders may offer at a time; the file's parts have one place.
     let _one = node.receiving.lock().await;
     let vote = node.vote().ok_or_else(|| broken("this node is not ready"))?;
-    if vote > offer.vote {
-        return say(&mut output, kind::SNAPSHOT_DONE, &codec::encode(&vote)).await;
+    if vote > offer.vote.into() {
+        return say(&mut output, kind::SNAPSHOT_DONE, &codec::encode_vote(vote)).await;
     }
     let snapshots = core.snapshots.clone();
     let (id, bytes) = (offer.id, offer.bytes);
@@ -163,7 +164,7 @@ pub(crate) async fn receive(node: &Arc<Node>, caller: u64, stream: Stream) -> io
     tracing::info!(index = reader.header().last.index, "received a snapshot");
     count(&node.counters.snapshots_received);
     let last = meta(reader.header())?.last_log_id.ok_or_else(|| broken("the snapshot is empty"))?;
-    plausible::snapshot(node, last, &offer.vote)?;
-    let response = core.raft.install_full_snapshot(offer.vote, offered(reader)?).await.map_err(other)?;
-    say(&mut output, kind::SNAPSHOT_DONE, &codec::encode(&response.vote)).await
+    plausible::snapshot(node, last, offer.vote)?;
+    let response = core.raft.install_full_snapshot(offer.vote.into(), offered(reader)?).await.map_err(other)?;
+    say(&mut output, kind::SNAPSHOT_DONE, &codec::encode_vote(response.vote)).await
 }

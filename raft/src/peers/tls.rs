@@ -28,15 +28,15 @@ use crate::options::TlsFiles;
 
 /// What only the two ends of one connection know: its `tls-exporter` (RFC 9266). Whoever stands between two nodes has a
 /// connection with each, and so two of these.
-pub(crate) type Binding = [u8; 32];
+pub type Binding = [u8; 32];
 /// The binding of streams that nobody else can touch, which are not encrypted.
-pub(crate) const UNBOUND: Binding = [0; 32];
+pub const UNBOUND: Binding = [0; 32];
 /// The exporter's label, of the same RFC.
 const LABEL: &[u8] = b"EXPORTER-Channel-Binding";
 
 /// Both sides' settings.
 #[derive(Clone)]
-pub(crate) struct Tls {
+pub struct Tls {
     connector: TlsConnector,
     acceptor: TlsAcceptor,
     certified: bool,
@@ -55,7 +55,7 @@ type ForServer = ConfigBuilder<ServerConfig, WantsVerifier>;
 
 impl Tls {
     /// With certificates, or with a key that is drawn now.
-    pub(crate) fn new(files: Option<&TlsFiles>) -> Result<Self, Error> {
+    pub fn new(files: Option<&TlsFiles>) -> Result<Self, Error> {
         let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
         let cannot = |why: rustls::Error| Error::Io(format!("cannot set up TLS between nodes: {why}"));
         let client = ClientConfig::builder_with_provider(Arc::clone(&provider)).with_protocol_versions(&[&TLS13]);
@@ -73,7 +73,7 @@ impl Tls {
     }
 
     /// The caller's side. With certificates the peer's must name the host of its address.
-    pub(crate) async fn connect(&self, stream: Stream, address: &str) -> io::Result<(Stream, Binding)> {
+    pub async fn connect(&self, stream: Stream, address: &str) -> io::Result<(Stream, Binding)> {
         // Otherwise no name is looked at nor sent.
         let name = server_name(if self.certified { address } else { "usher" })?;
         let stream = self.connector.connect(name, stream).await.map_err(|error| no_tls(&error))?;
@@ -82,7 +82,7 @@ impl Tls {
     }
 
     /// The answerer's side, with the caller's certificate if there have to be any.
-    pub(crate) async fn accept(&self, stream: Stream) -> io::Result<(Stream, Binding, Option<CallerCertificate>)> {
+    pub async fn accept(&self, stream: Stream) -> io::Result<(Stream, Binding, Option<CallerCertificate>)> {
         let stream = self.acceptor.accept(stream).await.map_err(|error| no_tls(&error))?;
         let connection = stream.get_ref().1;
         let binding = connection.export_keying_material(UNBOUND, LABEL, None).map_err(io::Error::other)?;
@@ -197,7 +197,7 @@ fn server_name(address: &str) -> io::Result<ServerName<'static>> {
 }
 
 /// The certificate that a caller showed; its chain is verified.
-pub(crate) struct CallerCertificate(CertificateDer<'static>);
+pub struct CallerCertificate(CertificateDer<'static>);
 
 impl CallerCertificate {
     /// Whether it names the host of the address under which the membership knows the caller.
@@ -205,36 +205,5 @@ impl CallerCertificate {
         let Ok(name) = server_name(address) else { return false };
         ParsedCertificate::try_from(&self.0)
             .is_ok_and(|parsed| rustls::client::verify_server_name(&parsed, &name).is_ok())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use tokio::io::{AsyncReadExt, AsyncWriteExt};
-
-    use super::*;
-
-    async fn meet(caller: &Tls, answerer: &Tls) -> io::Result<((Stream, Binding), (Stream, Binding))> {
-        let (near, far) = tokio::io::duplex(1 << 16);
-        let connecting = caller.connect(Box::new(near), "some_host:7000");
-        let (caller, answerer) = tokio::join!(connecting, answerer.accept(Box::new(far)));
-        let (stream, binding, certificate) = answerer?;
-        assert!(certificate.is_none());
-        Ok((caller?, (stream, binding)))
-    }
-
-    #[tokio::test]
-    async fn each_connection_has_a_binding_that_both_ends_know() {
-        let (one, other) = (Tls::new(None).unwrap(), Tls::new(None).unwrap());
-        let ((mut near, first), (mut far, same)) = meet(&one, &other).await.unwrap();
-        assert_eq!(first, same);
-        let ((_, second), (_, same)) = meet(&one, &other).await.unwrap();
-        assert_eq!(second, same);
-        assert!(first != second && first != UNBOUND);
-        near.write_all(b"said").await.unwrap();
-        near.shutdown().await.unwrap();
-        let mut heard = Vec::new();
-        far.read_to_end(&mut heard).await.unwrap();
-        assert_eq!(heard, b"said");
     }
 }

@@ -13,11 +13,11 @@ use crate::sync::lock;
 /// A caller proves itself within this.
 const PROOF_WITHIN: Duration = Duration::from_secs(3);
 /// So many at a time. A peer needs some ms: to push it out, strangers have to open as many connections within them.
-const UNPROVEN_MAX: usize = 256;
+pub const UNPROVEN_MAX: usize = 256;
 
 /// See the module; clones share it.
 #[derive(Clone, Default)]
-pub(crate) struct Unproven(Arc<Mutex<Callers>>);
+pub struct Unproven(Arc<Mutex<Callers>>);
 
 #[derive(Default)]
 struct Callers {
@@ -27,7 +27,7 @@ struct Callers {
 }
 
 /// A caller's place.
-pub(crate) struct Place {
+pub struct Place {
     of: Unproven,
     number: u64,
     pushed_out: oneshot::Receiver<()>,
@@ -36,7 +36,7 @@ pub(crate) struct Place {
 impl Unproven {
     /// Takes a caller in. If there are too many, the one that has been here longest goes: a bound that made newcomers
     /// wait would let a few hundred silent connections keep all peers out.
-    pub(crate) fn enter(&self) -> Place {
+    pub fn enter(&self) -> Place {
         let (stays, pushed_out) = oneshot::channel();
         let mut callers = lock(&self.0);
         if callers.waiting.len() >= UNPROVEN_MAX {
@@ -47,11 +47,16 @@ impl Unproven {
         callers.waiting.push_back((number, stays));
         Place { of: self.clone(), number, pushed_out }
     }
+
+    /// Whether no caller has a place.
+    pub fn is_empty(&self) -> bool {
+        lock(&self.0).waiting.is_empty()
+    }
 }
 
 impl Place {
     /// Waits for the caller's proof, unless it takes too long or the place is needed.
-    pub(crate) async fn prove<T>(mut self, proof: impl Future<Output = io::Result<T>>) -> io::Result<T> {
+    pub async fn prove<T>(mut self, proof: impl Future<Output = io::Result<T>>) -> io::Result<T> {
         let late = || io::Error::new(io::ErrorKind::TimedOut, "the caller did not authenticate in time");
         let crowded = || io::Error::new(io::ErrorKind::ResourceBusy, "too many callers are still authenticating");
         tokio::select! {
@@ -65,25 +70,5 @@ impl Place {
 impl Drop for Place {
     fn drop(&mut self) {
         lock(&self.of.0).waiting.retain(|(number, _)| *number != self.number);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use futures_util::FutureExt;
-    use std::future::{pending, ready};
-
-    #[tokio::test]
-    async fn newcomers_push_out_the_oldest() {
-        let unproven = Unproven::default();
-        let silent = || Box::pin(unproven.enter().prove(pending::<io::Result<()>>()));
-        let mut callers: Vec<_> = (0..UNPROVEN_MAX).map(|_| silent()).collect();
-        assert!(callers.iter_mut().all(|caller| caller.now_or_never().is_none()));
-        assert!(unproven.enter().prove(ready(Ok(()))).await.is_ok(), "a full house keeps nobody out");
-        assert_eq!(callers[0].as_mut().await.unwrap_err().kind(), io::ErrorKind::ResourceBusy);
-        assert!(callers[1].as_mut().now_or_never().is_none(), "only one had to go");
-        drop(callers);
-        assert!(lock(&unproven.0).waiting.is_empty());
     }
 }

@@ -14,7 +14,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 pub(crate) const WALL_MS: u64 = 1_800_000_000_000;
-const PATIENCE: Duration = Duration::from_secs(20);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
 
 pub(crate) struct Harness {
     pub(crate) network: MemNetwork,
@@ -30,9 +30,13 @@ pub(crate) fn address(i: usize) -> SocketAddr {
 }
 
 pub(crate) async fn until<T>(what: &str, mut met: impl FnMut() -> Option<T>) -> T {
+    until_async(what, async move || met()).await
+}
+
+pub(crate) async fn until_async<T>(what: &str, mut met: impl AsyncFnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + PATIENCE;
     loop {
-        if let Some(value) = met() {
+        if let Some(value) = met().await {
             return value;
         }
         assert!(Instant::now() < deadline, "waited in vain: {what}");

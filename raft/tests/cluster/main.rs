@@ -9,6 +9,8 @@ mod files;
 #[cfg(test)]
 mod harness;
 #[cfg(test)]
+mod hostile;
+#[cfg(test)]
 mod members;
 #[cfg(test)]
 mod recovery;

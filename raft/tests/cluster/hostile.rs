@@ -1,38 +1,39 @@
-//! Tests: hostile peers on real sockets before real nodes. What they say is said with this crate's own encoders, so that
-//! it gets as far as it can; what strangers can do to whole processes is in `tests/cluster`.
+//! Hostile peers on real sockets before real nodes. They use this crate's own encoders, so that their messages get as
+//! far as they can. What strangers can do to whole processes is in the workspace's `tests/cluster`.
 
 use std::io;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 use booking::command::{Actor, Command, CreateOrganization, Idempotency, Request};
 use booking::ids::OrganizationId;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use futures_util::future::BoxFuture;
 use openraft::raft::{AppendEntriesRequest, TransferLeaderRequest, VoteRequest};
+use raft::internals::answer::Ended;
+use raft::internals::clock::TimeNote;
+use raft::internals::frame::{FRAME_BYTES_MAX, FrameReader, kind, put_frame};
+use raft::internals::handshake::{self, HELLO_BYTES, Hello, PROTOCOL, Party, Purpose};
+use raft::internals::message::{Ask, Reply, put_append, put_forward};
+use raft::internals::snapshot_stream::Offer;
+use raft::internals::sync::lock;
+use raft::internals::tls::UNBOUND;
+use raft::internals::types::{Entry, LeaderId, LogId, Payload, Vote};
+use raft::internals::wire::AppendResponse;
+use raft::internals::{self, codec};
+use raft::network::{Listener, Network, Stream, TcpNetwork};
+use raft::{Cluster, Options, Parts, Role, Secret, SystemClock, Threads, Timings};
 use storage::MemDisk;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
-use tokio::time::{Instant, timeout};
+use tokio::time::timeout;
 
-use crate::clock::TimeNote;
-use crate::codec;
-use crate::network::{Listener, Network, Stream, TcpNetwork};
-use crate::peers::frame::{FRAME_BYTES_MAX, FrameReader, kind, put_frame};
-use crate::peers::handshake::{self, HELLO_BYTES, Hello, PROTOCOL, Party, Purpose};
-use crate::peers::message::{Ask, Reply, put_append, put_forward};
-use crate::peers::snapshot_stream::Offer;
-use crate::peers::tls::UNBOUND;
-use crate::sync::lock;
-use crate::types::{Entry, LeaderId, LogId, Payload, Vote};
-use crate::{Cluster, Options, Parts, Role, Secret, SystemClock, Threads, Timings};
+use crate::harness::{PATIENCE, until_async};
 
 mod between;
 mod crowds;
 
 const SECRET: &[u8] = b"a secret of the tests";
-const PATIENCE: Duration = Duration::from_secs(20);
 /// These tests blame any new term on the hostile peer, so a stall of a busy machine must not cause an election.
 const STEADY: Timings = Timings { heartbeat_ms: 60, election_min_ms: 1_500, election_max_ms: 2_000 };
 
@@ -135,13 +136,13 @@ impl Rig {
         let rig = Self { nodes, addresses, recorder, next: 1 };
         for i in 1..n {
             let id = rig.nodes[0].add_learner(&rig.addresses[i].to_string()).await.unwrap();
-            until("a vote", async || rig.nodes[0].promote(id).await.ok()).await;
+            until_async("a vote", async || rig.nodes[0].promote(id).await.ok()).await;
         }
         rig
     }
 
     fn party(&self, i: usize) -> Party {
-        self.nodes[i].node().party()
+        internals::party(&self.nodes[i])
     }
 
     /// A stranger who has the secret.
@@ -159,12 +160,13 @@ impl Rig {
 
     /// Another member's part is played. Streams of the member itself make room, and come again by themselves.
     async fn pose(&self, as_node: usize, to: usize, purpose: Purpose) -> Stream {
-        until("a stream in a member's name", async || self.open(self.party(as_node), to, purpose).await.ok()).await
+        until_async("a stream in a member's name", async || self.open(self.party(as_node), to, purpose).await.ok())
+            .await
     }
 
     /// All nodes have applied the same and agree on everything.
     async fn standing(&self) -> Standing {
-        until("nodes that agree", async || {
+        until_async("nodes that agree", async || {
             let mut all = Vec::new();
             for node in &self.nodes {
                 let status = node.status();
@@ -207,17 +209,6 @@ impl Rig {
     }
 }
 
-async fn until<T>(what: &str, mut look: impl AsyncFnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + PATIENCE;
-    loop {
-        if let Some(seen) = look().await {
-            return seen;
-        }
-        assert!(Instant::now() < deadline, "waited in vain: {what}");
-        tokio::time::sleep(Duration::from_millis(10)).await;
-    }
-}
-
 /// The far end closes without having said anything but `allowed` bytes.
 async fn closes(stream: &mut (impl AsyncReadExt + Unpin), allowed: usize) {
     let mut said = Vec::new();
@@ -246,7 +237,8 @@ fn id(term: u64, node_id: u64, index: u64) -> LogId {
 }
 
 fn heartbeat(vote: Vote, previous: Option<LogId>, time: TimeNote) -> Ask {
-    Ask::Heartbeat { vote, previous, committed: previous, time }
+    let previous = previous.map(Into::into);
+    Ask::Heartbeat { vote: vote.into(), previous, committed: previous, time }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -285,8 +277,10 @@ async fn a_stranger_with_the_secret_is_refused_while_the_cluster_works() {
             closes(&mut stream, 200).await;
         }
     }
-    until("refusals that are counted", async || (rig.nodes[0].metrics().callers_refused >= refused + 10).then_some(()))
-        .await;
+    until_async("refusals that are counted", async || {
+        (rig.nodes[0].metrics().callers_refused >= refused + 10).then_some(())
+    })
+    .await;
     rig.unmoved_since(&before).await;
     rig.end().await;
 }
@@ -300,15 +294,12 @@ async fn a_removed_node_is_out_although_it_has_the_secret_and_its_disk() {
     rig.nodes[0].remove(removed.node_id).await.unwrap();
     for to in 0..2 {
         for purpose in [Purpose::Control, Purpose::Forward, Purpose::Append, Purpose::Snapshot] {
-            let refused = until("a refusal", async || rig.open(removed, to, purpose).await.err()).await;
+            let refused = until_async("a refusal", async || rig.open(removed, to, purpose).await.err()).await;
             assert!(refused.to_string().contains("not a member"), "{refused}");
         }
         // What it had open before is cut off, too.
-        let is_gone = async || {
-            let inbound = lock(&rig.nodes[to].node().inbound);
-            inbound.keys().all(|(id, _)| *id != removed.node_id).then_some(())
-        };
-        until("the end of its streams", is_gone).await;
+        let is_gone = async || (!internals::has_inbound_stream(&rig.nodes[to], removed.node_id)).then_some(());
+        until_async("the end of its streams", is_gone).await;
     }
     let out = rig.nodes.pop().unwrap();
     let before = rig.standing().await;
@@ -354,7 +345,8 @@ async fn nobody_speaks_in_another_nodes_name_nor_of_what_cannot_be() {
     let (term, index) = (before.term, before.index);
     let last = Some(id(term, leader, index));
     let absurd = term + (1 << 40);
-    let ask_for = |vote, last_log_id, leadership_transfer| VoteRequest { vote, last_log_id, leadership_transfer };
+    let ask_for =
+        |vote, last_log_id, leadership_transfer| VoteRequest { vote, last_log_id, leadership_transfer }.into();
     let asks = [
         // Makes its hearer a leader whom nobody elected, if it is believed.
         heartbeat(Vote::new_committed(term + 1, me), last, now()),
@@ -370,7 +362,7 @@ async fn nobody_speaks_in_another_nodes_name_nor_of_what_cannot_be() {
         heartbeat(Vote::new_committed(u64::MAX, other), last, now()),
         heartbeat(Vote::new_committed(term, other), Some(id(term, leader, u64::MAX)), now()),
         heartbeat(Vote::new_committed(term, other), last, TimeNote { cluster_ms: u64::MAX, ..now() }),
-        Ask::TransferLeader(TransferLeaderRequest::new(Vote::new_committed(term, leader), me, last)),
+        Ask::TransferLeader(TransferLeaderRequest::new(Vote::new_committed(term, leader), me, last).into()),
         Ask::Join { cluster_id: 9 },
     ];
     for ask in &asks {
@@ -380,16 +372,16 @@ async fn nobody_speaks_in_another_nodes_name_nor_of_what_cannot_be() {
         closes(&mut stream, 0).await;
     }
     // An old leader is answered, and has nothing to say of the time.
-    let time = rig.nodes[1].node().time.now_ms();
+    let time = rig.nodes[1].now_ms();
     let mut stream = rig.pose(2, 1, Purpose::Control).await;
     let old = heartbeat(Vote::new_committed(0, other), None, TimeNote { wall_ms: 0, cluster_ms: time + 86_400_000 });
     stream.write_all(&asked(&[old])).await.unwrap();
     let (kind, mut body) = FrameReader::new(stream, FRAME_BYTES_MAX).next().await.unwrap().unwrap();
     assert_eq!((kind, body.get_u64_le()), (kind::ANSWER, 0));
-    let Ok(Reply::Heartbeat { result: Err(_), .. }) = codec::decode::<Reply>(&body) else {
+    let Ok(Reply::Heartbeat { result: AppendResponse::Refused(_), .. }) = codec::decode::<Reply>(&body) else {
         panic!("an old leader was obeyed");
     };
-    assert!(rig.nodes[1].node().time.now_ms() < time + 3_600_000, "a deposed leader set the clock");
+    assert!(rig.nodes[1].now_ms() < time + 3_600_000, "a deposed leader set the clock");
     rig.unmoved_since(&before).await;
     rig.end().await;
 }
@@ -458,7 +450,7 @@ async fn a_request_that_nobody_can_read_does_not_reach_the_log() {
     for _ in newer {
         let (_, mut body) = answers.next().await.unwrap().unwrap();
         body.advance(8);
-        assert_eq!(codec::decode::<crate::answer::Ended>(&body), Ok(crate::answer::Ended::NotLogged));
+        assert_eq!(codec::decode::<Ended>(&body), Ok(Ended::NotLogged));
     }
     rig.unmoved_since(&before).await;
     rig.end().await;
@@ -493,6 +485,29 @@ async fn appends_that_cannot_be_end_the_stream() {
         stream.write_all(&frame).await.unwrap();
         closes(&mut stream, 0).await;
     }
+    rig.unmoved_since(&before).await;
+    rig.end().await;
+}
+
+/// openraft's replication task can pair its old vote and entries with the commit index of a later term, if its thread
+/// stalls while the node is deposed and elected again. A follower that accepted this would apply an uncommitted entry.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_append_with_a_commit_index_of_a_later_term_is_refused() {
+    let mut rig = Rig::start(3).await;
+    rig.sells().await;
+    let before = rig.standing().await;
+    let (sender, term, index) = (rig.party(2).node_id, before.term + 1, before.index + 1);
+    let append = AppendEntriesRequest {
+        vote: Vote::new_committed(term, sender),
+        prev_log_id: Some(id(before.term, rig.party(0).node_id, before.index)),
+        entries: vec![Entry { log_id: id(term, sender, index), payload: Payload::Blank }],
+        leader_commit: Some(id(term + 2, sender, index + 1)),
+    };
+    let mut frame = BytesMut::new();
+    put_frame(&mut frame, kind::APPEND, |out| put_append(out, &append, now()));
+    let mut stream = rig.pose(2, 1, Purpose::Append).await;
+    stream.write_all(&frame).await.unwrap();
+    closes(&mut stream, 0).await;
     rig.unmoved_since(&before).await;
     rig.end().await;
 }
@@ -534,11 +549,11 @@ async fn a_snapshot_that_is_none_is_refused() {
     // The cluster's own state, as a whole file.
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("backup");
-    crate::snapshot::write_backup(&rig.nodes[1].node().replica.held(), &file).unwrap();
+    rig.nodes[1].backup(&file).await.unwrap();
     let whole = std::fs::read(&file).unwrap();
     let leader = Vote::new_committed(before.term, rig.party(0).node_id);
     let theirs = Vote::new_committed(before.term, other);
-    let of = |vote, id: &str, bytes| Offer { vote, id: id.to_owned(), bytes };
+    let of = |vote: Vote, id: &str, bytes| Offer { vote: vote.into(), id: id.to_owned(), bytes };
     let mut damaged = whole.clone();
     damaged[whole.len() / 2] ^= 1;
     let len = whole.len() as u64;
@@ -556,7 +571,7 @@ async fn a_snapshot_that_is_none_is_refused() {
     ] {
         let said = offer(&rig, &offered, bytes).await;
         // An offer under a vote that is no better than its own a node may answer with that vote.
-        assert!(!is_installed(said) || offered.vote == theirs, "{}", offered.id);
+        assert!(!is_installed(said) || Vote::from(offered.vote) == theirs, "{}", offered.id);
     }
     rig.unmoved_since(&before).await;
     rig.end().await;

@@ -1,16 +1,16 @@
-//! Tests: somebody on the way between two nodes.
+//! Somebody on the way between two nodes.
 
 use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
+use raft::Secret;
+use raft::internals::handshake::{self, Hello, PROTOCOL, Party, Purpose};
+use raft::internals::tls::{Tls, UNBOUND};
+use raft::network::{Network, Stream, TcpNetwork};
 use tokio::net::{TcpListener, TcpStream};
 
 use super::{SECRET, free, start};
-use crate::Secret;
-use crate::network::{Network, Stream, TcpNetwork};
-use crate::peers::handshake::{self, Hello, PROTOCOL, Party, Purpose};
-use crate::peers::tls::{Tls, UNBOUND};
 
 /// Takes connections and hands on to a node what is said on them, encrypted for each side.
 async fn stand_between(ear: TcpListener, node: SocketAddr) -> io::Result<()> {

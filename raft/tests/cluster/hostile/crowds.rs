@@ -1,19 +1,28 @@
-//! Tests: many who connect and say nothing.
+//! Many who connect and say nothing.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use raft::internals;
+use raft::internals::handshake::{self, Hello, PROTOCOL, Purpose};
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
+use tokio::time::{Interval, MissedTickBehavior};
 
-use super::{Rig, closes, until};
-use crate::peers::handshake::{self, Hello, PROTOCOL, Purpose};
-use crate::sync::lock;
+use super::{Rig, closes};
+use crate::harness::until;
+
+/// Paces a load, without bursts after a stall of the machine.
+fn every(ms: u64) -> Interval {
+    let mut ticks = tokio::time::interval(Duration::from_millis(ms));
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    ticks
+}
 
 /// Opens connections for ever, a few hundred a second, and says nothing on most of them, a part of a hello on some.
 async fn crowd(address: SocketAddr, hello: &[u8]) {
-    let mut waiting = VecDeque::new();
+    let (mut waiting, mut pace) = (VecDeque::new(), every(3));
     for n in 0_usize.. {
         let mut stream = TcpStream::connect(address).await.unwrap();
         if n.is_multiple_of(3) {
@@ -24,7 +33,7 @@ async fn crowd(address: SocketAddr, hello: &[u8]) {
         if waiting.len() > 300 {
             waiting.pop_front();
         }
-        tokio::time::sleep(Duration::from_millis(2)).await;
+        pace.tick().await;
     }
 }
 
@@ -37,12 +46,12 @@ async fn crowds_that_say_nothing_keep_no_peer_out() {
     let hello = handshake::encode_hello(&hello, &[1; 32]);
     let address = rig.addresses[0];
     let working = async {
-        until("a crowd", async || (rig.nodes[0].metrics().callers_refused > 300).then_some(())).await;
+        until("a crowd", || (rig.nodes[0].metrics().callers_refused > 300).then_some(())).await;
         for _ in 0..3 {
             rig.sells().await;
             // All streams between the nodes break, and come again.
             for node in &rig.nodes {
-                lock(&node.node().inbound).clear();
+                internals::drop_inbound_streams(node);
             }
             rig.sells().await;
         }
@@ -55,11 +64,12 @@ async fn crowds_that_say_nothing_keep_no_peer_out() {
     let mut slow = TcpStream::connect(address).await.unwrap();
     let mut silent = TcpStream::connect(address).await.unwrap();
     let trickle = async {
+        let mut pace = every(100);
         for byte in &hello {
             if slow.write_all(&[*byte]).await.is_err() {
                 break;
             }
-            tokio::time::sleep(Duration::from_millis(100)).await;
+            pace.tick().await;
         }
     };
     tokio::join!(trickle, closes(&mut silent, 0));

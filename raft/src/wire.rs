@@ -1,0 +1,245 @@
+//! Usher's own forms of openraft's types, as they are sent between nodes and stored on disk.
+//!
+//! openraft is built without its `serde` feature, so an upgrade of it cannot change a byte: it can only break a
+//! conversion below. The order of fields and variants is the format, and `peers/protocol-1.txt` pins it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use openraft::raft::{self as rpc, StreamAppendError, StreamAppendResult, TransferLeaderError, TransferLeaderResponse};
+use serde::{Deserialize, Serialize};
+
+use crate::codec::Unreadable;
+use crate::types::{self, LeaderId, Peer, Types};
+
+/// A log entry's index, and the leader that created it.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct LogId {
+    pub term: u64,
+    pub node_id: u64,
+    pub index: u64,
+}
+
+impl From<types::LogId> for LogId {
+    fn from(id: types::LogId) -> Self {
+        Self { term: id.leader_id.term, node_id: id.leader_id.node_id, index: id.index }
+    }
+}
+
+impl From<LogId> for types::LogId {
+    fn from(LogId { term, node_id, index }: LogId) -> Self {
+        Self::new(LeaderId { term, node_id }, index)
+    }
+}
+
+/// A vote for a node in a term.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct Vote {
+    pub term: u64,
+    pub node_id: u64,
+    /// Whether a majority has granted it, which makes the node the leader.
+    pub committed: bool,
+}
+
+impl From<types::Vote> for Vote {
+    fn from(types::Vote { leader_id, committed }: types::Vote) -> Self {
+        Self { term: leader_id.term, node_id: leader_id.node_id, committed }
+    }
+}
+
+impl From<Vote> for types::Vote {
+    fn from(Vote { term, node_id, committed }: Vote) -> Self {
+        Self { leader_id: LeaderId { term, node_id }, committed }
+    }
+}
+
+/// The members of a cluster, as a log entry stores them.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Membership {
+    /// One set, or two while the membership is joint.
+    voters: Vec<BTreeSet<u64>>,
+    /// Voters and learners.
+    nodes: BTreeMap<u64, Peer>,
+}
+
+impl From<&types::Membership> for Membership {
+    fn from(membership: &types::Membership) -> Self {
+        let nodes = membership.nodes().map(|(id, peer)| (*id, peer.clone())).collect();
+        Self { voters: membership.get_joint_config().clone(), nodes }
+    }
+}
+
+impl TryFrom<Membership> for types::Membership {
+    type Error = Unreadable;
+
+    /// Fails for an empty set of voters and for a voter without an address. openraft never logs either.
+    fn try_from(Membership { voters, nodes }: Membership) -> Result<Self, Unreadable> {
+        Self::new(voters, nodes).map_err(|_| Unreadable::Malformed("membership"))
+    }
+}
+
+/// A membership and the entry that set it, as snapshots, backups and the copy in sled store them.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct StoredMembership {
+    log_id: Option<LogId>,
+    membership: Membership,
+}
+
+impl From<&types::StoredMembership> for StoredMembership {
+    fn from(stored: &types::StoredMembership) -> Self {
+        Self { log_id: stored.log_id().map(Into::into), membership: stored.membership().into() }
+    }
+}
+
+impl TryFrom<StoredMembership> for types::StoredMembership {
+    type Error = Unreadable;
+
+    fn try_from(StoredMembership { log_id, membership }: StoredMembership) -> Result<Self, Unreadable> {
+        Ok(Self::new(log_id.map(Into::into), membership.try_into()?))
+    }
+}
+
+/// A request for a vote or a pre-vote.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct VoteRequest {
+    pub vote: Vote,
+    pub last_log_id: Option<LogId>,
+    /// The leader told the candidate to take over, so voters do not wait for its lease to end.
+    pub leadership_transfer: bool,
+}
+
+impl From<rpc::VoteRequest<Types>> for VoteRequest {
+    fn from(rpc::VoteRequest { vote, last_log_id, leadership_transfer }: rpc::VoteRequest<Types>) -> Self {
+        Self { vote: vote.into(), last_log_id: last_log_id.map(Into::into), leadership_transfer }
+    }
+}
+
+impl From<VoteRequest> for rpc::VoteRequest<Types> {
+    fn from(VoteRequest { vote, last_log_id, leadership_transfer }: VoteRequest) -> Self {
+        Self { vote: vote.into(), last_log_id: last_log_id.map(Into::into), leadership_transfer }
+    }
+}
+
+/// The answer to a [`VoteRequest`], with the voter's own vote and last entry.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct VoteResponse {
+    vote: Vote,
+    vote_granted: bool,
+    last_log_id: Option<LogId>,
+}
+
+impl From<rpc::VoteResponse<Types>> for VoteResponse {
+    fn from(rpc::VoteResponse { vote, vote_granted, last_log_id }: rpc::VoteResponse<Types>) -> Self {
+        Self { vote: vote.into(), vote_granted, last_log_id: last_log_id.map(Into::into) }
+    }
+}
+
+impl From<VoteResponse> for rpc::VoteResponse<Types> {
+    fn from(VoteResponse { vote, vote_granted, last_log_id }: VoteResponse) -> Self {
+        Self { vote: vote.into(), vote_granted, last_log_id: last_log_id.map(Into::into) }
+    }
+}
+
+/// The answer to an append or a heartbeat.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub enum AppendResponse {
+    /// The follower's log matches the leader's up to this entry.
+    Accepted(Option<LogId>),
+    Refused(AppendRefusal),
+}
+
+/// Why a follower refused an append.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub enum AppendRefusal {
+    /// It does not have this entry, which the new ones follow.
+    Conflict(LogId),
+    /// It has this vote, which is higher than the leader's.
+    HigherVote(Vote),
+}
+
+impl From<StreamAppendResult<Types>> for AppendResponse {
+    fn from(result: StreamAppendResult<Types>) -> Self {
+        match result {
+            Ok(matching) => Self::Accepted(matching.map(Into::into)),
+            Err(StreamAppendError::Conflict(id)) => Self::Refused(AppendRefusal::Conflict(id.into())),
+            Err(StreamAppendError::HigherVote(vote)) => Self::Refused(AppendRefusal::HigherVote(vote.into())),
+        }
+    }
+}
+
+impl From<AppendResponse> for StreamAppendResult<Types> {
+    fn from(response: AppendResponse) -> Self {
+        match response {
+            AppendResponse::Accepted(matching) => Ok(matching.map(Into::into)),
+            AppendResponse::Refused(AppendRefusal::Conflict(id)) => Err(StreamAppendError::Conflict(id.into())),
+            AppendResponse::Refused(AppendRefusal::HigherVote(vote)) => Err(StreamAppendError::HigherVote(vote.into())),
+        }
+    }
+}
+
+/// A leader tells the voters which node is to take over.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct TransferRequest {
+    pub from_leader: Vote,
+    pub to_node_id: u64,
+    /// The successor needs the log up to this entry before it campaigns.
+    pub last_log_id: Option<LogId>,
+}
+
+impl From<rpc::TransferLeaderRequest<Types>> for TransferRequest {
+    fn from(request: rpc::TransferLeaderRequest<Types>) -> Self {
+        Self {
+            from_leader: (*request.from_leader()).into(),
+            to_node_id: *request.to_node_id(),
+            last_log_id: request.last_log_id().copied().map(Into::into),
+        }
+    }
+}
+
+impl From<TransferRequest> for rpc::TransferLeaderRequest<Types> {
+    fn from(TransferRequest { from_leader, to_node_id, last_log_id }: TransferRequest) -> Self {
+        Self::new(from_leader.into(), to_node_id, last_log_id.map(Into::into))
+    }
+}
+
+/// The answer to a [`TransferRequest`].
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub enum TransferResponse {
+    Accepted,
+    Refused(TransferRefusal),
+}
+
+/// Why a node does not take over.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub enum TransferRefusal {
+    VoteChanged { expected: Vote, actual: Vote },
+    LogNotFlushed { expected: Option<LogId>, actual: Option<LogId> },
+}
+
+impl From<TransferLeaderResponse<Types>> for TransferResponse {
+    fn from(response: TransferLeaderResponse<Types>) -> Self {
+        let Err(error) = response else { return Self::Accepted };
+        Self::Refused(match error {
+            TransferLeaderError::VoteChanged { expected, actual } => {
+                TransferRefusal::VoteChanged { expected: expected.into(), actual: actual.into() }
+            }
+            TransferLeaderError::LogNotFlushed { expected, actual } => {
+                TransferRefusal::LogNotFlushed { expected: expected.map(Into::into), actual: actual.map(Into::into) }
+            }
+        })
+    }
+}
+
+impl From<TransferResponse> for TransferLeaderResponse<Types> {
+    fn from(response: TransferResponse) -> Self {
+        let TransferResponse::Refused(refusal) = response else { return Ok(()) };
+        Err(match refusal {
+            TransferRefusal::VoteChanged { expected, actual } => {
+                TransferLeaderError::VoteChanged { expected: expected.into(), actual: actual.into() }
+            }
+            TransferRefusal::LogNotFlushed { expected, actual } => TransferLeaderError::LogNotFlushed {
+                expected: expected.map(Into::into),
+                actual: actual.map(Into::into),
+            },
+        })
+    }
+}

@@ -1,0 +1,37 @@
+//! Tests of single modules, through `raft::internals`. They are not beside their modules because cargo would then
+//! compile the whole crate, with all of openraft's generic code, a second time.
+
+#[cfg(test)]
+mod admission;
+#[cfg(test)]
+mod clock;
+#[cfg(test)]
+mod codec;
+#[cfg(test)]
+mod duties;
+#[cfg(test)]
+mod frame;
+#[cfg(test)]
+mod handshake;
+#[cfg(test)]
+mod message;
+#[cfg(test)]
+mod network;
+#[cfg(test)]
+mod plausible;
+#[cfg(test)]
+mod proposer;
+#[cfg(test)]
+mod protocol;
+#[cfg(test)]
+mod server;
+#[cfg(test)]
+mod start;
+#[cfg(test)]
+mod tls;
+#[cfg(test)]
+mod touched;
+#[cfg(test)]
+mod unproven;
+#[cfg(test)]
+mod write_behind;

@@ -1,0 +1,13 @@
+//! openraft's configuration.
+
+use openraft::Config;
+use raft::Timings;
+use raft::internals::start::{assert_safe, config};
+
+#[test]
+fn enable_leader_restore_is_asserted() {
+    let ours = config(Timings::default()).expect("valid");
+    assert_eq!(ours.enable_leader_restore, Some(false));
+    assert!(assert_safe(&Config::default()).is_err(), "the default forks replicas");
+    assert!(assert_safe(&Config { enable_leader_restore: Some(true), ..Config::default() }).is_err());
+}
