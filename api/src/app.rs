@@ -1,6 +1,7 @@
 //! What every request is answered with: the cluster's handle, configuration, keys, caches.
 //! Deliberately not here: routes (see `routes`), and what surrounds each request (see `edge`).
 
+use std::borrow::Borrow;
 use std::fmt;
 use std::net::IpAddr;
 use std::ops::Deref;
@@ -247,13 +248,16 @@ pub(crate) struct Inner {
 }
 
 /// What every request is answered with; cheap to clone.
+///
+/// The trait object halves the time to type-check this crate. Without it, the compiler proves again for every handler
+/// that each field, down to openraft's types, is `Send` and `Sync`.
 #[derive(Clone)]
-pub(crate) struct App(Arc<Inner>);
+pub(crate) struct App(Arc<dyn Borrow<Inner> + Send + Sync>);
 
 impl Deref for App {
     type Target = Inner;
     fn deref(&self) -> &Inner {
-        &self.0
+        (*self.0).borrow()
     }
 }
 
