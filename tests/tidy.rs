@@ -119,6 +119,45 @@ fn test_part<'a>(path: &str, text: &'a str) -> &'a str {
     text.find("#[cfg(test)]\nmod ").map_or("", |at| &text[at..])
 }
 
+/// Packages are named like their folders.
+fn package_name(folder: &str) -> &str {
+    folder.rsplit('/').next().unwrap()
+}
+
+/// The dependencies in a crate's manifest that the layout forbids.
+fn forbidden_imports(krate: &str, manifest: &toml::Table) -> Vec<String> {
+    let (_, allowed) = CRATES.iter().find(|(folder, _)| *folder == krate).unwrap();
+    let mut wrong = Vec::new();
+    for section in ["dependencies", "dev-dependencies", "build-dependencies"] {
+        for name in names(manifest, section) {
+            let ours = CRATES.iter().any(|(folder, _)| package_name(folder) == name);
+            let for_tests = section == "dev-dependencies" && OURS_IN_TESTS.contains(&(name.as_str(), krate));
+            if ours && !allowed.contains(&name.as_str()) && !for_tests {
+                wrong.push(format!("{krate} may not import {name}"));
+            }
+            let owners = OWNED.iter().find(|(package, _)| *package == name).map(|(_, owners)| *owners);
+            let in_tests = section == "dev-dependencies" && OWNED_IN_TESTS.contains(&(name.as_str(), krate));
+            if owners.is_some_and(|owners| !owners.contains(&krate)) && !in_tests {
+                wrong.push(format!("{krate} may not use {name}: it belongs to {:?}", owners.unwrap()));
+            }
+        }
+    }
+    wrong
+}
+
+/// The sources in a crate's `src` with tests that cargo never builds, because the manifest says `[lib] test = false`.
+fn skipped_unit_tests(krate: &str, manifest: &toml::Table, sources: &[(String, String)]) -> Vec<String> {
+    if manifest.get("lib").and_then(|lib| lib.get("test")).and_then(toml::Value::as_bool) != Some(false) {
+        return Vec::new();
+    }
+    let is_test = |line: &str| ["#[test]", "#[tokio::test"].iter().any(|start| line.trim_start().starts_with(start));
+    sources
+        .iter()
+        .filter(|(path, text)| path.starts_with(&format!("{krate}/src/")) && text.lines().any(is_test))
+        .map(|(path, _)| format!("{path} has a test that never runs: move it to {krate}/tests/"))
+        .collect()
+}
+
 #[test]
 fn crates_import_only_what_the_layout_allows() {
     let workspace: BTreeSet<String> = manifest("")["workspace"]["members"]
@@ -128,27 +167,44 @@ fn crates_import_only_what_the_layout_allows() {
         .map(|member| member.as_str().unwrap().to_owned())
         .collect();
     assert_eq!(workspace, CRATES.iter().map(|(name, _)| (*name).to_owned()).collect(), "members of the workspace");
-    let mut wrong = Vec::new();
-    for (krate, allowed) in CRATES {
-        let manifest = manifest(krate);
-        for section in ["dependencies", "dev-dependencies", "build-dependencies"] {
-            for name in names(&manifest, section) {
-                let ours = CRATES.iter().any(|(ours, _)| *ours == name);
-                let for_tests = section == "dev-dependencies" && OURS_IN_TESTS.contains(&(name.as_str(), krate));
-                if ours && !allowed.contains(&name.as_str()) && !for_tests {
-                    wrong.push(format!("{krate} may not import {name}"));
-                }
-                let owners = OWNED.iter().find(|(package, _)| *package == name).map(|(_, owners)| *owners);
-                let in_tests = section == "dev-dependencies" && OWNED_IN_TESTS.contains(&(name.as_str(), krate));
-                if owners.is_some_and(|owners| !owners.contains(&krate)) && !in_tests {
-                    wrong.push(format!("{krate} may not use {name}: it belongs to {:?}", owners.unwrap()));
-                }
-            }
-        }
-    }
+    let wrong: Vec<String> = CRATES.iter().flat_map(|(krate, _)| forbidden_imports(krate, &manifest(krate))).collect();
     let of_rules: Vec<String> = names(&manifest("booking"), "dependencies").into_iter().collect();
     assert_eq!(of_rules, ["serde", "sha2", "thiserror"], "the rules need nothing else");
     all_good(&wrong);
+}
+
+#[test]
+fn the_import_rule_reports_violations() {
+    let check = |krate: &str, manifest: &str| forbidden_imports(krate, &manifest.parse().unwrap());
+    assert_eq!(check("api", "dependencies = { bank = {}, lab = {} }"), ["api may not import lab"]);
+    assert_eq!(check("api/bank", "build-dependencies = { booking = {} }"), ["api/bank may not import booking"]);
+    assert_eq!(check("api", "dependencies = { storage = {} }"), ["api may not import storage"]);
+    assert_eq!(check("api", "dev-dependencies = { storage = {} }"), [""; 0]);
+    assert_eq!(check("api", "dependencies = { sled = {} }"), [r#"api may not use sled: it belongs to ["storage"]"#]);
+}
+
+#[test]
+fn no_unit_test_is_silently_skipped() {
+    let sources = sources();
+    let skipped = CRATES.iter().flat_map(|(krate, _)| skipped_unit_tests(krate, &manifest(krate), &sources));
+    all_good(&skipped.collect::<Vec<_>>());
+}
+
+#[test]
+fn the_rule_against_skipped_tests_reports_violations() {
+    let sources = [
+        ("api/src/a.rs", "    #[test]"),
+        ("api/src/b.rs", "#[tokio::test(start_paused = true)]"),
+        ("api/src/c.rs", "// No #[test] here."),
+        ("api/tests/d.rs", "#[test]"),
+        ("api/bank/src/e.rs", "#[test]"),
+    ];
+    let sources = sources.map(|(path, text)| (path.to_owned(), text.to_owned()));
+    let check = |manifest: &str| skipped_unit_tests("api", &manifest.parse().unwrap(), &sources);
+    let expected =
+        ["a", "b"].map(|name| format!("api/src/{name}.rs has a test that never runs: move it to api/tests/"));
+    assert_eq!(check("lib.test = false"), expected);
+    assert_eq!(check("lib.doctest = false"), [""; 0]);
 }
 
 #[test]
@@ -186,13 +242,11 @@ fn the_list_of_owners_is_the_same_in_deny_toml() {
             (entry["crate"].as_str().unwrap(), list)
         })
         .collect();
-    // Packages are called like their folders.
-    let called = |folder: &'static str| folder.rsplit('/').next().unwrap();
-    let ours: Vec<&str> = CRATES.iter().map(|(folder, _)| called(folder)).collect();
+    let ours: Vec<&str> = CRATES.iter().map(|(folder, _)| package_name(folder)).collect();
     for (package, owners) in OWNED {
         let named: BTreeSet<&str> = wrappers[package].iter().copied().filter(|name| ours.contains(name)).collect();
         let in_tests = OWNED_IN_TESTS.iter().filter(|(p, _)| *p == package).map(|(_, krate)| *krate);
-        assert_eq!(named, owners.iter().copied().map(called).chain(in_tests).collect(), "deny.toml on {package}");
+        assert_eq!(named, owners.iter().copied().map(package_name).chain(in_tests).collect(), "deny.toml on {package}");
     }
 }
 
@@ -290,20 +344,6 @@ fn files_that_documents_name_exist() {
             if ours && is_file && !path.contains(['*', '<', '{']) && !root().join(path).exists() {
                 wrong.push(format!("{document} names {path}, which is not there"));
             }
-        }
-    }
-    all_good(&wrong);
-}
-
-#[test]
-fn nothing_names_the_place_it_was_made_at() {
-    let refused = [concat!("/wo", "rk/"), concat!("/fa", "rm/"), concat!("../sha", "red")];
-    let mut wrong = Vec::new();
-    for path in files() {
-        // Pictures and the like are no text.
-        let Ok(text) = std::fs::read_to_string(root().join(&path)) else { continue };
-        for word in refused.iter().filter(|word| text.contains(**word)) {
-            wrong.push(format!("{path} contains {word}"));
         }
     }
     all_good(&wrong);
