@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
 import { house } from './odd-browsers.mjs';
-import { barriers, DESK, fillIn, inEach, live, openLarge, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { barriers, DESK, fillIn, live, openLarge, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
 
 export const access = (demo) => ({
   'a ticket is bought on a phone with text twice as large': async () => {
@@ -62,18 +63,17 @@ export const access = (demo) => ({
     }
   },
 
-  ...inEach('every page is without barriers', async (options) => {
+  'every page is without barriers': async () => {
     const { id, event } = await showtimeLike(demo, 'Theater am Ufer');
-    const page = await visitor(options);
+    const page = await visitor(SMALL_PHONE);
     for (const path of ['/', '/?q=zzzz', `/e/${event}`, `/s/${id}`, '/find', '/account', '/account#usl_x', '/help', '/accessibility', '/terms', '/privacy', '/nothing', '/e/evt_00000000000000000000000000', '/o/ord_00000000000000000000000000', '/c/hld_00000000000000000000000000']) {
       await page.goto(demo.url + path);
       await page.locator('h1').waitFor();
       if (path.startsWith('/s/')) await live(page);
-      assert.deepEqual(await barriers(page), [], path);
-      assert.equal(await tooWide(page), '', path);
+      await checkAllViews(page, path);
     }
     assert.deepEqual(page.complaints, []);
-  }),
+  },
 
   'a long run shows its next date after more than a hundred past ones': async () => {
     const past = Array.from({ length: 101 }, (_, day) => new Date(Date.UTC(2026, 0, 1 + day, 19)).toISOString());

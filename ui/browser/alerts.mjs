@@ -1,7 +1,8 @@
 //! Being told when tickets go on sale, and the way out of such e-mails.
 import assert from 'node:assert/strict';
 import { api, houseOf, letters, signIn, until } from './demo.mjs';
-import { barriers, DESK, inEach, PHONE, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { DESK, PHONE, visitor } from './visitor.mjs';
 
 const MINUTE = 60_000;
 
@@ -11,7 +12,7 @@ async function announced(demo, minutes) {
   const on_sale_from = new Date(Date.now() + minutes * MINUTE).toISOString();
   return api(demo, 'POST', `/api/v1/events/${event}/showtimes`, { plan, price_tiers, zone, starts_at: '2099-02-05T19:00:00Z', state: 'on_sale', on_sale_from });
 }
-const told = async (demo, email) => (await letters(demo)).filter((mail) => mail.to === email);
+const told = async (demo, email) => (await letters(demo, email)).filter((mail) => mail.to === email);
 async function ask(demo, page, showtime, email) {
   await page.goto(`${demo.url}/e/${showtime.event}`);
   await page.getByRole('button', { name: /^Notify me.* 5 February/ }).first().click();
@@ -65,14 +66,10 @@ export const alerts = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
-  ...inEach('sale alerts and unsubscribing are without barriers', async (options) => {
+  'sale alerts and unsubscribing are without barriers': async () => {
     const showtime = await announced(demo, 20);
-    const page = await visitor(options);
-    const look = async (what) => {
-      assert.deepEqual(await barriers(page), [], what);
-      assert.equal(await tooWide(page), '', what);
-      if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/alerts-${what}-${options.viewport.width}.png` });
-    };
+    const page = await visitor(SMALL_PHONE);
+    const look = (what) => checkAllViews(page, `alerts-${what}`);
     await page.goto(`${demo.url}/e/${showtime.event}`);
     const button = page.getByRole('button', { name: /^Notify me.* 5 February/ }).first();
     await button.scrollIntoViewIfNeeded();
@@ -80,7 +77,7 @@ export const alerts = (demo) => ({
     await button.click();
     await look('ask');
     // By keyboard alone.
-    const email = `grace-${options.viewport.width}@example.org`;
+    const email = 'grace-alerts@example.org';
     await page.getByRole('dialog').getByLabel('E-mail').focus();
     await page.keyboard.type(email);
     await page.keyboard.press('Enter');
@@ -98,5 +95,5 @@ export const alerts = (demo) => ({
     await page.locator('h1[data-subscribed=false]').waitFor();
     await look('unsubscribed');
     assert.deepEqual(page.complaints, []);
-  }),
+  },
 });

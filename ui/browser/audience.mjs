@@ -1,7 +1,8 @@
 //! Staff write to people with tickets: to whom, how it looks, once, and how far it is; and what people hear by themselves.
 import assert from 'node:assert/strict';
 import { api, houseOf, letters, signIn, until } from './demo.mjs';
-import { alone, barriers, DESK, inEach, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { alone, barriers, DESK, visitor } from './visitor.mjs';
 
 /** A house in which some have tickets: the first has two orders, the last one's ticket was scanned. */
 async function audience(demo) {
@@ -16,18 +17,11 @@ async function audience(demo) {
   await api(demo, 'POST', `/api/v1/showtimes/${showtime}/scans`, { ticket: tickets[0].id });
   return showtime;
 }
-const shot = async (page, what, options) => {
-  if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/audience-${what}-${options.viewport.width}-${options.colorScheme}.png`, fullPage: true });
-};
 
-async function write(demo, options) {
+async function write(demo) {
   const showtime = await audience(demo);
-  const page = await visitor(options);
-  const look = async (what) => {
-    assert.deepEqual(await barriers(page), [], what);
-    assert.equal(await tooWide(page), '', what);
-    await shot(page, what, options);
-  };
+  const page = await visitor(SMALL_PHONE);
+  const look = (what) => checkAllViews(page, `audience-${what}`);
   await signIn(demo, page);
   await page.goto(`${demo.url}/admin/house/${showtime}`);
   await page.getByRole('link', { name: 'E-mail ticket holders' }).click();
@@ -48,14 +42,14 @@ async function write(demo, options) {
   await page.locator('[data-message=sent]').getByText('2 of 2 sent').waitFor();
   await look('sent');
   const about = (mail) => mail.subject === 'The doors open late' && mail.to.includes(showtime.slice(-6));
-  const written = (await letters(demo)).filter(about);
+  const written = (await letters(demo, showtime.slice(-6))).filter(about);
   assert.deepEqual(written.map((mail) => mail.to.replace(/.{6}@.*/, '')).sort(), ['ada', 'grace']);
   assert.match(written[0].text, /We open at 7\.30 pm\.\n\nMore: https:\/\/house\.example\/late/);
   assert.deepEqual(page.complaints, []);
 }
 
 export const audiences = (demo) => ({
-  ...inEach('staff: whoever is not in yet is written to, after a look at what they read', (options) => write(demo, options)),
+  'staff: whoever is not in yet is written to, after a look at what they read': () => write(demo),
 
   'staff: a house says when people are reminded, and whether they are thanked': alone(async () => {
     const page = await visitor(DESK);
@@ -66,7 +60,7 @@ export const audiences = (demo) => ({
     await page.getByLabel(/^Doors open/).fill('45');
     await page.getByLabel('E-mail a thank-you the day after').check();
     assert.deepEqual(await barriers(page), []);
-    await shot(page, 'settings', DESK);
+    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/audience-settings.png`, fullPage: true });
     await page.locator('details').getByRole('button', { name: 'Save' }).click();
     await page.getByText('Saved.', { exact: true }).waitFor();
     const of = await page.getByLabel('Name', { exact: true }).inputValue();

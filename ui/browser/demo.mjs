@@ -107,11 +107,12 @@ export async function api(demo, method, path, body, headers = {}) {
   return text ? JSON.parse(text) : undefined;
 }
 
-/** All letters that were written, the oldest first. */
-export async function letters(demo) {
+/** All letters that were written, the oldest first. With `to`, the node only renders those whose address contains it. */
+export async function letters(demo, to = '') {
+  const filter = to && `&to=${encodeURIComponent(to)}`;
   const all = [];
   for (let next = ''; next !== undefined;) {
-    const { items, next_cursor: cursor } = await api(demo, 'GET', `/api/v1/mails?limit=100&consistency=linearizable${next}`);
+    const { items, next_cursor: cursor } = await api(demo, 'GET', `/api/v1/mails?limit=100&consistency=linearizable${filter}${next}`);
     all.push(...items);
     next = cursor ? `&cursor=${cursor}` : undefined;
   }
@@ -119,7 +120,7 @@ export async function letters(demo) {
 }
 /** Where the newest letter to an address leads. */
 export async function linkTo(demo, email) {
-  return /\/account\S*#usl_\S+/.exec((await letters(demo)).findLast((mail) => mail.to === email).text)[0];
+  return /\/account\S*#usl_\S+/.exec((await letters(demo, email)).findLast((mail) => mail.to === email).text)[0];
 }
 
 /** A showtime of the first organization, like one that is on sale, with what a scenario needs changed. */

@@ -47,7 +47,7 @@ export const extra = (demo) => ({
     await theirs.goto(`${demo.url}/w/${ada.id}#${ada.token}`);
     await theirs.getByRole('heading', { name: 'An extra date' }).waitFor();
     await look(theirs, 'waiting');
-    const mail = await until('the invitation is written', async () => (await letters(demo)).findLast((one) => one.to === ada.buyer.email && one.subject.startsWith('An extra date: ')));
+    const mail = await until('the invitation is written', async () => (await letters(demo, ada.buyer.email)).findLast((one) => one.to === ada.buyer.email && one.subject.startsWith('An extra date: ')));
     await theirs.goto(demo.url + /\/w\/wle_\w+#uwt_\S+/.exec(mail.text)[0]);
     await theirs.locator('h1[data-state=offered]').waitFor();
     await theirs.getByText('After that they’ll go on general sale.').waitFor();

@@ -1,7 +1,8 @@
 //! The page on which an organization writes its own words for its e-mails: by keyboard, on a phone, with mistakes, to the buyer.
 import assert from 'node:assert/strict';
 import { api, letters, showtimeLike, signIn, until } from './demo.mjs';
-import { alone, barriers, DESK, inEach, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { alone, barriers, DESK, visitor } from './visitor.mjs';
 
 async function owner(demo, path, options = DESK) {
   const page = await visitor(options);
@@ -20,7 +21,7 @@ async function sold(demo, name) {
   const hold = await api(demo, 'POST', `/api/v1/showtimes/${showtime.id}/holds`, { best_available: { quantity: 2 } });
   const buyer = { name, email: `buyer${Date.now()}@example.org`, language: 'en' };
   const order = await api(demo, 'POST', '/api/v1/orders', { holds: [hold.id], payment: { method: 'box_office', kind: 'cash' }, buyer });
-  const written = async () => (await letters(demo)).findLast((one) => one.to === buyer.email);
+  const written = async () => (await letters(demo, buyer.email)).findLast((one) => one.to === buyer.email);
   return { order, written };
 }
 
@@ -44,7 +45,7 @@ export const messages = (demo) => ({
     assert.match(await page.locator('[data-subject]').textContent(), /^See you soon at .+/);
     await page.getByRole('button', { name: 'Send me a test' }).click();
     await page.getByText(`A test is on its way to ${demo.clerk.email}.`).waitFor();
-    const test = await until('the test is written', async () => (await letters(demo)).findLast((one) => one.to === demo.clerk.email && one.subject.startsWith('Test: See you soon')));
+    const test = await until('the test is written', async () => (await letters(demo, demo.clerk.email)).findLast((one) => one.to === demo.clerk.email && one.subject.startsWith('Test: See you soon')));
     assert.match(test.text, /^Dear Juno Hazel,/);
     // Nobody gets a draft.
     const before = await sold(demo, 'Ben');
@@ -84,14 +85,13 @@ export const messages = (demo) => ({
     assert.deepEqual(page.complaints, []);
   }),
 
-  ...inEach('messages: the page fits and can be used by all', async (options) => {
-    const page = await owner(demo, '/admin/messages/cancelled', options);
+  'messages: the page fits and can be used by all': async () => {
+    const page = await owner(demo, '/admin/messages/cancelled', SMALL_PHONE);
     await mail(page).getByText('has been cancelled').waitFor();
-    assert.equal(await tooWide(page), '');
-    assert.deepEqual(await barriers(page), []);
+    await checkAllViews(page, 'messages');
     // The e-mail itself is as narrow as the narrowest phone.
     const frame = await (await page.locator('iframe:not(.coming)').elementHandle()).contentFrame();
     assert.ok(await frame.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     assert.deepEqual(page.complaints, []);
-  }),
+  },
 });

@@ -1,5 +1,6 @@
 //! Browsers that are not as we would have them: they keep nothing, translate the page, do not know a time zone, or are another
-//! one than was bought with; and dates, sums and links that are not as usual. Each on a phone and at a desk, in a house of its own.
+//! one than was bought with; and dates, sums and links that are not as usual. Each in a house of its own; on a phone,
+//! and also at a desk where the layout matters.
 import assert from 'node:assert/strict';
 import { api, letters, linkTo, until } from './demo.mjs';
 import { barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
@@ -49,8 +50,8 @@ const translate = (page) => page.evaluate(() => {
 });
 
 export const oddBrowsers = (demo) => ({
-  ...both('who blocks site data buys all the same', async (options) => {
-    const page = await visitor({ ...options, locale: 'de-DE', serviceWorkers: 'block' });
+  'who blocks site data buys all the same': async () => {
+    const page = await visitor({ ...PHONE, locale: 'de-DE', serviceWorkers: 'block' });
     await page.addInitScript(() => {
       for (const name of ['localStorage', 'sessionStorage', 'caches', 'indexedDB']) {
         Object.defineProperty(window, name, { get: () => { throw new DOMException('Access is denied for this document.', 'SecurityError'); } });
@@ -64,13 +65,13 @@ export const oddBrowsers = (demo) => ({
     await page.getByRole('button', { name: /^Zahlungspflichtig bestellen/ }).click();
     await pay(page);
     await page.getByRole('heading', { name: 'Ihre Zahlung ist eingegangen' }).waitFor();
-    const letter = await until('the tickets are sent', async () => (await letters(demo)).find((mail) => mail.to === who));
+    const letter = await until('the tickets are sent', async () => (await letters(demo, who)).find((mail) => mail.to === who));
     await page.goto(demo.url + /\/o\/ord_\w+#\S+/.exec(letter.text)[0]);
     await state(page, 'paid');
     await page.getByLabel('Sprache').selectOption('en');
     await page.getByRole('heading', { name: 'You’re booked!' }).waitFor();
     assert.deepEqual(page.complaints, []);
-  }),
+  },
 
   ...both('a translated page says what is true', async (options) => {
     const page = await visitor(options);
@@ -133,14 +134,14 @@ export const oddBrowsers = (demo) => ({
     assert.deepEqual(page.complaints, []);
   }),
 
-  ...both('a link whose # a mail filter has changed opens what it is for', async (options) => {
-    const page = await visitor(options);
+  'a link whose # a mail filter has changed opens what it is for': async () => {
+    const page = await visitor(PHONE);
     const who = email();
     await toPayment(page, (await house(demo)).url, who);
     await pay(page);
     await state(page, 'paid');
     const order = await until('the address has the token', async () => /\/o\/ord_\w+#uht_\S+/.exec(page.url())?.[0]);
-    const other = await visitor(options);
+    const other = await visitor(PHONE);
     const asked = [];
     other.on('request', (request) => asked.push(request.url() + JSON.stringify(request.headers().referer ?? '')));
     for (const hash of ['%23', '%2523']) {
@@ -159,7 +160,7 @@ export const oddBrowsers = (demo) => ({
     await other.goto(demo.url + link.replace('#', '%23'));
     await other.locator('#new').waitFor();
     assert.deepEqual(other.complaints, []);
-  }),
+  },
 
   ...both('who comes back from paying in another browser is told so, and gets the link again', async (options) => {
     const page = await visitor(options);
@@ -172,7 +173,7 @@ export const oddBrowsers = (demo) => ({
     const said = await other.locator('main').textContent();
     assert.ok(!said.includes(who) && !said.includes('nothing here'), said);
     assert.deepEqual(await barriers(other), []);
-    const theirs = async () => (await letters(demo)).filter((mail) => mail.to === who);
+    const theirs = async () => (await letters(demo, who)).filter((mail) => mail.to === who);
     await until('the tickets are sent', async () => (await theirs()).length === 1);
     await other.getByLabel('E-mail').fill(who);
     await other.getByRole('button', { name: 'E-mail my tickets' }).click();
@@ -184,8 +185,8 @@ export const oddBrowsers = (demo) => ({
     assert.deepEqual(other.complaints, []);
   }),
 
-  ...both('a time zone that the browser does not know costs no page', async (options) => {
-    const page = await visitor(options);
+  'a time zone that the browser does not know costs no page': async () => {
+    const page = await visitor(PHONE);
     await page.addInitScript(() => {
       const Known = Intl.DateTimeFormat;
       Intl.DateTimeFormat = function (locale, shown) {
@@ -201,10 +202,10 @@ export const oddBrowsers = (demo) => ({
     await page.goto(demo.url);
     await until('the programme is there', async () => (await page.locator('.event').count()) > 5);
     assert.deepEqual(page.complaints, []);
-  }),
+  },
 
-  ...both('a sum is the same on all pages, the payment company’s and the letter, whatever the currency', async (options) => {
-    const page = await visitor(options);
+  'a sum is the same on all pages, the payment company’s and the letter, whatever the currency': async () => {
+    const page = await visitor(PHONE);
     const who = email();
     const { event, url } = await house(demo, { currency: 'HUF', amount: 450_000 });
     await page.goto(`${demo.url}/e/${event}`);
@@ -214,15 +215,15 @@ export const oddBrowsers = (demo) => ({
     await pay(page);
     await state(page, 'paid');
     assert.equal(await page.locator('[data-total]').textContent(), 'HUF\u00a09,000.00');
-    const letter = await until('the tickets are sent', async () => (await letters(demo)).find((mail) => mail.to === who));
+    const letter = await until('the tickets are sent', async () => (await letters(demo, who)).find((mail) => mail.to === who));
     assert.match(letter.text, /HUF 9000\.00/);
-  }),
+  },
 
-  ...both('two dates at the same time of a day whose clocks go back can be told apart', async (options) => {
-    const page = await visitor(options);
+  'two dates at the same time of a day whose clocks go back can be told apart': async () => {
+    const page = await visitor(PHONE);
     const { event } = await house(demo, { starts: ['2099-10-25T00:30:00Z', '2099-10-25T01:30:00Z'] });
     await page.goto(`${demo.url}/e/${event}`);
     await page.locator('.when').nth(1).waitFor();
     assert.deepEqual(await page.locator('.when').allTextContents(), ['Sunday, 2:30 GMT+2', 'Sunday, 2:30 GMT+1']);
-  }),
+  },
 });

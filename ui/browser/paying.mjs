@@ -238,7 +238,7 @@ export const paying = (demo) => ({
     assert.deepEqual(await barriers(other), []);
     const order = new URL(page.url()).pathname;
     const link = await until('the letter is written', async () => {
-      const theirs = (await letters(demo)).filter((mail) => mail.to === email);
+      const theirs = (await letters(demo, email)).filter((mail) => mail.to === email);
       return theirs.length > 1 && new RegExp(`${order}#\\S+`).exec(theirs.at(-1).text)?.[0];
     });
     const { total } = await api(demo, 'GET', `/api/v1/orders/${order.slice('/o/'.length)}`);

@@ -21,7 +21,7 @@ async function announced(demo, settings) {
 /** So many others join. */
 const crowd = (demo, id, count) => Promise.all(Array.from({ length: count }, () => api(demo, 'POST', path(id, '/queue/tickets'), { visitor: crypto.randomUUID() })));
 /** Where the link that was e-mailed to somebody leads. */
-const linkFor = (demo, email) => until('the link is written', async () => /\/q\/\S+/.exec((await letters(demo)).find((mail) => mail.to === email).text)[0], 30_000);
+const linkFor = (demo, email) => until('the link is written', async () => /\/q\/\S+/.exec((await letters(demo, email)).find((mail) => mail.to === email).text)[0], 30_000);
 
 export const queues = (demo) => ({
   'queue: an early buyer is drawn, keeps the place in any tab or device, checks the draw and buys': async () => {

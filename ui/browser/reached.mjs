@@ -1,10 +1,11 @@
 //! Being told otherwise than by e-mail: text messages asked for at checkout and on the waitlist, and notifications in the browser.
 import assert from 'node:assert/strict';
 import { api, letters, showtimeLike, until } from './demo.mjs';
-import { barriers, DESK, inEach, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { barriers, DESK, pay, PHONE, state, visitor } from './visitor.mjs';
 import { soldOut } from './waitlist.mjs';
 
-const to = async (demo, address) => (await letters(demo)).filter((mail) => mail.to === address);
+const to = async (demo, address) => (await letters(demo, address)).filter((mail) => mail.to === address);
 
 /** A browser with a push service that answers: the real ones are not to be had here. The keys are those of RFC 8291. */
 function withPushService() {
@@ -67,25 +68,24 @@ export const reached = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
-  ...inEach('who waits is notified where they clicked for it', async (options) => {
-    const { page, entry, last } = await waits(demo, options);
+  'who waits is notified where they clicked for it': async () => {
+    const { page, entry, last } = await waits(demo, SMALL_PHONE);
     const on = page.getByRole('button', { name: 'Turn on notifications' });
     await on.waitFor();
     assert.equal(await page.evaluate(() => window.askedForNotifications), 0, 'nobody is asked before they click');
-    assert.deepEqual(await barriers(page), []);
-    assert.equal(await tooWide(page), '');
+    await checkAllViews(page, 'notifications');
     await on.click();
     await page.getByText('Notifications are on for this device.').waitFor();
     await page.getByLabel('Get an offer by text message too').fill('0660 7654321');
     await page.getByRole('button', { name: 'Text me' }).click();
     await page.getByText('+436607654321').waitFor();
-    assert.equal(await tooWide(page), '');
+    await checkAllViews(page, 'notifications-on');
     await api(demo, 'DELETE', `/api/v1/holds/${last.id}`);
     // Without a push service and a gateway both are in the letter box.
     const ways = async () => (await letters(demo)).filter((mail) => mail.text.includes(`/w/${entry.id}`) && /offer|come up|for you/i.test(mail.subject)).map((mail) => mail.way).sort();
     await until('the offer by each way', async () => (await ways()).join() === 'email,push,sms');
     assert.deepEqual(page.complaints, []);
-  }),
+  },
 
   'notifications are turned off again, in each language': async () => {
     for (const [locale, turnOn, turnOff] of [['de-AT', 'Benachrichtigungen einschalten', 'Ausschalten'], ['tr-TR', 'Bildirimleri aç', 'Kapat']]) {

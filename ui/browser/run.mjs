@@ -1,52 +1,23 @@
 //! Runs the scenarios on one demo: `npm run scenarios`, or `npm run scenarios -- WORDS` for those whose name has the words, or
 //! others behind a `|`. Several run side by side, since each has visitors of its own and mostly waits. Those that need the house,
 //! its looks or its nodes for themselves come after, one by one; those that kill nodes last.
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
-import { access } from './access.mjs';
-import { account } from './account.mjs';
-import { alerts } from './alerts.mjs';
-import { audiences } from './audience.mjs';
-import { bank } from './bank.mjs';
-import { books } from './books.mjs';
-import { buying } from './buying.mjs';
-import { contention } from './contention.mjs';
-import { dates } from './dates.mjs';
+//! `npm run scenarios -- --list` prints each one's file, whether it is a smoke test, and its name.
 import { startDemo } from './demo.mjs';
-import { desk } from './desk.mjs';
-import { door } from './door.mjs';
-import { evening } from './evening.mjs';
-import { events } from './event.mjs';
-import { extra } from './extra.mjs';
-import { first } from './first.mjs';
-import { gifts } from './gifts.mjs';
-import { looks } from './looks.mjs';
-import { messages } from './messages.mjs';
-import { moving } from './moving.mjs';
-import { oddBrowsers } from './odd-browsers.mjs';
-import { paying } from './paying.mjs';
-import { programme } from './programme.mjs';
-import { plans } from './plan.mjs';
-import { people } from './people.mjs';
-import { queues } from './queue.mjs';
-import { reached } from './reached.mjs';
-import { sales } from './sales.mjs';
-import { season } from './season.mjs';
-import { staff } from './staff.mjs';
-import { stripeAccounts } from './stripe.mjs';
-import { transfer } from './transfer.mjs';
-import { venues } from './venues.mjs';
-import { close, open, scene } from './visitor.mjs';
-import { waitlist } from './waitlist.mjs';
-import { wallets } from './wallets.mjs';
-import { webhooks } from './webhooks.mjs';
-import { widget } from './widget.mjs';
+import { allScenarios } from './scenarios.mjs';
+import { close, open, saveProcessorTime, scene } from './visitor.mjs';
 
 const ONE_MS = 180_000;
 const BESIDE = Number(process.env.USHER_UI_BESIDE ?? 3);
 const wanted = process.argv.slice(2).join(' ').split('|');
+const isWanted = ({ name }) => wanted.some((words) => name.includes(words.trim()));
+const listed = await allScenarios({});
+if (process.argv[2] === '--list') {
+  const lines = listed.map(({ file, name, isSmokeTest }) => `${file}\t${isSmokeTest ? 'smoke' : '-'}\t${name}\n`);
+  await new Promise((written) => process.stdout.write(lines.join(''), written));
+  process.exit(0);
+}
+if (!listed.some(isWanted)) throw new Error(`no scenario has these words in its name: ${wanted.join('|')}`);
 const demo = await startDemo();
-const types = { 'the types are those of the interface': () => promisify(execFile)(process.execPath, ['build/types.mjs', '--check', demo.url]) };
 let [good, bad] = [0, []];
 
 /** Plays one scenario to its end; what its visitors have open is closed then. */
@@ -79,9 +50,9 @@ async function each(scenarios, beside) {
 }
 
 try {
+  saveProcessorTime();
   await open();
-  const scenarios = Object.entries({ ...types, ...buying(demo), ...paying(demo), ...stripeAccounts(), ...transfer(demo), ...gifts(demo), ...waitlist(demo), ...queues(demo), ...reached(demo), ...extra(demo), ...alerts(demo), ...access(demo), ...looks(demo), ...oddBrowsers(demo), ...account(demo), ...staff(demo), ...programme(demo), ...sales(demo), ...desk(demo), ...evening(demo), ...books(demo), ...bank(demo), ...messages(demo), ...audiences(demo), ...events(demo), ...dates(demo), ...venues(demo), ...plans(demo), ...people(demo), ...webhooks(demo), ...wallets(demo), ...first(demo), ...moving(demo), ...season(demo), ...door(demo), ...widget(demo), ...contention(demo) });
-  const chosen = scenarios.filter(([name]) => wanted.some((words) => name.includes(words.trim())));
+  const chosen = (await allScenarios(demo)).filter(isWanted).map(({ name, run }) => [name, run]);
   await each(chosen.filter(([, run]) => !run.alone), BESIDE);
   await each(chosen.filter(([, run]) => run.alone), 1);
 } finally {

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { api, linkTo, showtimeLike, signIn, until } from './demo.mjs';
-import { alone, barriers, DESK, fillIn, inEach, live, openList, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { alone, barriers, DESK, fillIn, live, openList, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
 
 /** Somebody of staff: the demo's clerk. */
 async function clerk(demo, path, options = DESK) {
@@ -530,18 +531,17 @@ export const staff = (demo) => ({
     good(page);
   },
 
-  ...inEach('staff: every page is without barriers', async (options) => {
+  'staff: every page is without barriers': async () => {
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     const order = await sold(demo, id, 2);
-    const page = await clerk(demo, '/admin', options);
+    const page = await clerk(demo, '/admin', SMALL_PHONE);
     for (const [path, ready] of [['', '.ticket'], [`/house/${id}`, '[role=grid]'], [`/waitlist/${id}`, 'fieldset'], [`/sale/${id}`, '[data-cell]'], ['/orders', 'tr[data-order]'], [`/order/${order.id}`, 'h1[data-state]'], ['/bank', '.empty, [data-credit]'], ['/bank/settings', 'form'], ['/door', 'main li a'], [`/door/${id}`, '.verdict'], ['/cluster', '[data-node]'], ['/nothing', 'h1']]) {
       await page.goto(`${demo.url}/admin${path}`);
       await page.locator(ready).first().waitFor();
-      assert.deepEqual(await barriers(page), [], path);
-      assert.equal(await tooWide(page), '', path);
+      await checkAllViews(page, `/admin${path}`);
     }
     good(page);
-  }),
+  },
 
   'staff: leadership moves after a question, and the page tells it': alone(async () => {
     const page = await clerk(demo, '/admin/cluster');

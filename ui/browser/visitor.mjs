@@ -6,10 +6,10 @@ import { chromium } from 'playwright-core';
 export const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, colorScheme: 'dark', locale: 'en-GB', timezoneId: 'Europe/Vienna' };
 export const DESK = { viewport: { width: 1280, height: 860 }, colorScheme: 'light', locale: 'en-GB', timezoneId: 'Europe/Vienna' };
 
-/** The same scenario in each of these: wide and light, narrow and dark, as narrow as they get. */
-export const inEach = (name, run) => Object.fromEntries(Object.entries({ 'at a desk': DESK, 'on a phone in the dark': PHONE, 'on the smallest phone': { ...PHONE, viewport: { width: 320, height: 640 }, colorScheme: 'light' } }).map(([where, options]) => [`${name}, ${where}`, () => run(options)]));
-
-const launch = (...more) => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox', '--disable-dev-shm-usage', ...more] });
+const flags = ['--no-sandbox', '--disable-dev-shm-usage'];
+/** Pages in scenarios live too briefly for the optimising compilers to pay off. Not for benchmarks. */
+export const saveProcessorTime = () => flags.push('--js-flags=--max-opt=1', '--disable-gpu');
+const launch = (...more) => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: [...flags, ...more] });
 let browser;
 export const open = async () => (browser ??= await launch());
 /** The browser of somebody who has set text to be twice as large. */

@@ -1,7 +1,8 @@
 //! The waitlist of a sold-out date: joined, confirmed, changed, left; seats that come back are bought or turned down.
 import assert from 'node:assert/strict';
 import { api, houseOf, letters, signIn, until } from './demo.mjs';
-import { barriers, DESK, inEach, openLarge, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { barriers, DESK, openLarge, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
 
 /** A house that is sold out on two evenings, and who took all of the first. */
 export async function soldOut(demo) {
@@ -167,7 +168,7 @@ export const waitlist = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
-  ...inEach('the waitlist is without barriers in every state', (options) => everyState(demo, options)),
+  'the waitlist is without barriers in every state': () => everyState(demo, SMALL_PHONE),
   'the waitlist is without barriers with text twice as large': async () => {
     const large = await openLarge();
     try {
@@ -182,9 +183,10 @@ async function everyState(demo, options, browser) {
   const { showtimes: [showtime], last } = await soldOut(demo);
   const page = await visitor(options, browser);
   const look = async (what) => {
+    if (!browser) return checkAllViews(page, `waitlist-${what}`);
     assert.deepEqual(await barriers(page), [], what);
     assert.equal(await tooWide(page), '', what);
-    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/waitlist-${what}-${options.viewport.width}-${options.colorScheme}${browser ? '-large' : ''}.png`, fullPage: true });
+    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/waitlist-${what}-large.png`, fullPage: true });
   };
   /** Somebody whom staff put on the list: their page. */
   const another = async (email) => {

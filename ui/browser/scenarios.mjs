@@ -1,0 +1,65 @@
+//! The list of all scenarios. `cargo xtask test --changed` selects from it by the words in file names and titles.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+
+/** Each file of scenarios with the function that returns them, in the order in which they run. */
+const FILES = {
+  'buying.mjs': 'buying',
+  'paying.mjs': 'paying',
+  'stripe.mjs': 'stripeAccounts',
+  'transfer.mjs': 'transfer',
+  'gifts.mjs': 'gifts',
+  'waitlist.mjs': 'waitlist',
+  'queue.mjs': 'queues',
+  'reached.mjs': 'reached',
+  'extra.mjs': 'extra',
+  'alerts.mjs': 'alerts',
+  'access.mjs': 'access',
+  'looks.mjs': 'looks',
+  'odd-browsers.mjs': 'oddBrowsers',
+  'account.mjs': 'account',
+  'staff.mjs': 'staff',
+  'programme.mjs': 'programme',
+  'sales.mjs': 'sales',
+  'desk.mjs': 'desk',
+  'evening.mjs': 'evening',
+  'books.mjs': 'books',
+  'bank.mjs': 'bank',
+  'messages.mjs': 'messages',
+  'audience.mjs': 'audiences',
+  'event.mjs': 'events',
+  'dates.mjs': 'dates',
+  'venues.mjs': 'venues',
+  'plan.mjs': 'plans',
+  'people.mjs': 'people',
+  'webhooks.mjs': 'webhooks',
+  'wallets.mjs': 'wallets',
+  'first.mjs': 'first',
+  'moving.mjs': 'moving',
+  'season.mjs': 'season',
+  'door.mjs': 'door',
+  'widget.mjs': 'widget',
+  'contention.mjs': 'contention',
+};
+
+const TYPES = 'the types are those of the interface';
+/** These run after every change to the product, whatever it is about. */
+const SMOKE_TESTS = [
+  TYPES,
+  'a phone buys two seats on the map and ends with a code that can be read',
+  'staff: whoever comes to their pages signs in first, works for one house at a time, and signs out',
+];
+
+/** Every scenario as `{ file, name, run, isSmokeTest }`. Only `run` uses the demo. */
+export async function allScenarios(demo) {
+  const compareTypes = () => promisify(execFile)(process.execPath, ['build/types.mjs', '--check', demo.url]);
+  const scenarios = [{ file: 'scenarios.mjs', name: TYPES, run: compareTypes }];
+  for (const [file, exported] of Object.entries(FILES)) {
+    const module = await import(`./${file}`);
+    scenarios.push(...Object.entries(module[exported](demo)).map(([name, run]) => ({ file, name, run })));
+  }
+  const names = new Set(scenarios.map(({ name }) => name));
+  for (const name of SMOKE_TESTS) assert.ok(names.has(name), `SMOKE_TESTS names no scenario: ${name}`);
+  return scenarios.map((scenario) => ({ ...scenario, isSmokeTest: SMOKE_TESTS.includes(scenario.name) }));
+}
