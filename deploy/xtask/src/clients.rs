@@ -20,7 +20,7 @@ struct Script {
 }
 
 /// Those that run with every change.
-const SCRIPTS: [Script; 10] = [
+const SCRIPTS: [Script; 11] = [
     Script { file: "tests/clients/books.py", imports: "openpyxl, pypdf" },
     Script { file: "tests/clients/changes.py", imports: "aiosmtpd, cryptography, standardwebhooks" },
     Script { file: "tests/clients/draw.py", imports: "altcha" },
@@ -37,37 +37,55 @@ const SCRIPTS: [Script; 10] = [
     Script { file: "tests/clients/oidc.py", imports: "authlib, jwt, requests" },
     Script { file: "tests/clients/letters.py", imports: "aiosmtpd, cryptography, icalendar" },
     Script { file: "tests/clients/messages.py", imports: "aiosmtpd, cryptography" },
+    Script { file: "tests/clients/top.py", imports: "termios" },
 ];
 
-/// Runs each script with its own copy of one demo, which the first of them fills.
+/// Generated clients. The generator for TypeScript is among the UI's packages.
+const GENERATED: Script = Script { file: "tests/clients/generated.py", imports: "mypy, openapi_python_client" };
+/// The metrics, alerts and dashboard in Prometheus.
+const MONITORING: Script = Script { file: "tests/clients/monitoring.py", imports: "json" };
+
+/// The scripts of the step `clients`.
+pub(crate) fn files() -> impl Iterator<Item = &'static str> {
+    SCRIPTS.into_iter().chain([GENERATED, MONITORING]).map(|script| script.file)
+}
+
+/// Runs all of them.
 pub(crate) fn check(lane: &Lane<'_>) -> Result<()> {
+    run_only(lane, &files().collect::<Vec<_>>())
+}
+
+/// Runs each of these scripts with its own copy of one demo, which the first of them fills.
+pub(crate) fn run_only(lane: &Lane<'_>, files: &[&str]) -> Result<()> {
     let template = step::target().join("demo-template");
     if template.exists() {
         std::fs::remove_dir_all(&template)?;
     }
-    SCRIPTS.iter().try_for_each(|script| run(lane, script, Some(&template)))?;
-    generated(lane, &template)?;
-    monitoring(lane, &template)
+    for script in SCRIPTS.iter().filter(|script| files.contains(&script.file)) {
+        run(lane, script, Some(&template))?;
+    }
+    if files.contains(&GENERATED.file) {
+        generated(lane, &template)?;
+    }
+    if files.contains(&MONITORING.file) {
+        monitoring(lane, &template)?;
+    }
+    Ok(())
 }
 
-/// Generated clients. The generator for TypeScript is among the UI's packages.
 fn generated(lane: &Lane<'_>, template: &Path) -> Result<()> {
-    let script = Script { file: "tests/clients/generated.py", imports: "mypy, openapi_python_client" };
     if step::tool("npm").is_none() {
-        return suite::missing("Node", script.file);
+        return suite::missing("Node", GENERATED.file);
     }
     ui::install(lane)?;
-    run(lane, &script, Some(template))
+    run(lane, &GENERATED, Some(template))
 }
 
-/// What operators watch: `usher top`, and the metrics, alerts and dashboard in Prometheus.
 fn monitoring(lane: &Lane<'_>, template: &Path) -> Result<()> {
-    run(lane, &Script { file: "tests/clients/top.py", imports: "termios" }, Some(template))?;
-    let script = Script { file: "tests/clients/monitoring.py", imports: "json" };
     let Some(tools) = step::tool("promtool").zip(step::tool("prometheus")) else {
-        return suite::missing("Prometheus", script.file);
+        return suite::missing("Prometheus", MONITORING.file);
     };
-    run_with(lane, &script, &<[PathBuf; 2]>::from(tools), Some(template))
+    run_with(lane, &MONITORING, &<[PathBuf; 2]>::from(tools), Some(template))
 }
 
 /// Payments through a stand-in for Stripe that fails calls at random, so it runs at night.

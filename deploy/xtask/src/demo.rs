@@ -1,4 +1,4 @@
-//! `cargo xtask demo`: builds the web UI and the program, says how far it is, and becomes it.
+//! `cargo xtask demo`: builds the web UI and the program, shows how far that is, and then becomes `usher demo`.
 
 use std::os::unix::process::CommandExt;
 use std::process::Command;
@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Result, bail};
 
-use crate::lane::Run;
+use crate::lane::{Place, Run};
 use crate::{programs, step, ui};
 
 const BUILD_LIMIT: Duration = Duration::from_hours(1);
@@ -15,15 +15,17 @@ const BUILD_LIMIT: Duration = Duration::from_hours(1);
 pub(crate) fn run(args: &[String]) -> Result<()> {
     let program = programs::usher();
     if !program.exists() {
-        println!(
-            "The first start builds everything: the web UI (1 of 2, half a minute), then the program (2 of 2, about 15 minutes \
-             on two slow cores, for some 400 crates). Later starts take seconds."
-        );
+        println!("The first start builds everything, in 10 to 20 minutes on two cores. Later starts take seconds.");
     }
     let run = Run::new();
-    ui::build(&run.front())?;
+    let lane = run.lane(Place::Progress);
+    ui::build(&lane)?;
     // As the tests are built, not as a package is: that would take three times as long.
-    run.front().run("build usher", step::cargo().args(["build", "--package", "node"]), BUILD_LIMIT)?;
+    let mut build = step::cargo();
+    build.args(["build", "--package", "node"]);
+    // Cargo only draws its progress bar into a file when told to.
+    build.env("CARGO_TERM_PROGRESS_WHEN", "always").env("CARGO_TERM_PROGRESS_WIDTH", "100");
+    lane.run("build usher", build.env("CARGO_TERM_COLOR", "never"), BUILD_LIMIT)?;
     let error = Command::new(&program).arg("demo").args(args).exec();
     bail!("cannot start {}: {error}", program.display())
 }

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, anyhow, bail};
 
 use crate::programs::Program;
+use crate::progress::{self, Progress};
 use crate::step;
 
 /// The most that is shown of a step behind that failed; all of it is in its file.
@@ -99,6 +100,8 @@ pub(crate) enum Place {
     Beside,
     /// The same, and steps get the processor only when nobody else wants it.
     Behind,
+    /// Steps show a line of progress, and their output only if they fail.
+    Progress,
 }
 
 impl Lane<'_> {
@@ -112,6 +115,7 @@ impl Lane<'_> {
             Place::Front => aloud(name, command, limit, &mut busy),
             Place::Beside => quietly(name, command, limit, &mut busy),
             Place::Behind => quietly(name, &mut step::when_idle(command), limit, &mut busy),
+            Place::Progress => with_progress(name, command, limit, &mut busy),
         };
         let done = Done {
             name: name.to_owned(),
@@ -122,11 +126,6 @@ impl Lane<'_> {
         };
         self.of.done.lock().unwrap_or_else(PoisonError::into_inner).push(done);
         result
-    }
-
-    /// Whether a step of this name was good already.
-    pub(crate) fn has_done(&self, name: &str) -> bool {
-        self.of.done.lock().unwrap_or_else(PoisonError::into_inner).iter().any(|step| step.name == name)
     }
 
     /// The test programs, which are built when somebody asks for the first time.
@@ -184,6 +183,19 @@ fn quietly(name: &str, command: &mut Command, limit: Duration, busy: &mut Durati
         println!("\n=== {name}, which ran beside the others, said:\n{}", last_of(&file, SHOWN_BYTES));
     }
     result.map_err(|error| with_last_words(&error, &file))
+}
+
+fn with_progress(name: &str, command: &mut Command, limit: Duration, busy: &mut Duration) -> Result<()> {
+    let (file, output) = output_of(name)?;
+    let (began, mut progress) = (step::now(), Progress::new(name));
+    let child = start(command.stdout(output.try_clone()?).stderr(output))?;
+    let status = watch(child, limit, busy, || progress.update(began.elapsed(), || last_of(&file, SHOWN_BYTES)))?;
+    let result = ended(name, status, began);
+    progress.finish(began.elapsed(), result.is_ok());
+    result.map_err(|error| {
+        println!("\n{}", progress::without_progress(&last_of(&file, usize::MAX)));
+        anyhow!("{error:#}. Its output is in {}", file.display())
+    })
 }
 
 /// What a step said last is said again below the table: the lines above it may be out of sight, or cut out.

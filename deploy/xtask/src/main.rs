@@ -3,11 +3,13 @@
 //! `demo`, `fuzz`, `simulate`, `torture`, `nightly`: each its command. `suite`: which checks there are; `schema`: the one against
 //! the OpenAPI document; `clients`: those that use libraries of others; `ui`: the web UI. `programs`: building what they run;
 //! `lane`: running it, one thing beside another; `step`: a program within a limit.
+//! `changed/`: only the checks for changed files; `progress`: how far a build is.
 //! `package/`: the packages for operators.
 //! Deliberately not here: installing what a machine lacks (`.ci/run` does), and anything the product itself needs.
 
 #![expect(clippy::print_stdout, clippy::print_stderr, reason = "it speaks to whoever runs it")]
 
+mod changed;
 mod clients;
 mod demo;
 mod fuzz;
@@ -15,6 +17,7 @@ mod lane;
 mod nightly;
 mod package;
 mod programs;
+mod progress;
 mod schema;
 mod simulate;
 mod step;
@@ -26,8 +29,10 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
-cargo xtask test [STEP…]   every check and test, or only: fmt deny python ui unit cluster schema clients
+cargo xtask test [STEP…]   every check and test, or only: fmt deny python lint ui unit cluster schema clients
                            browser pods raft rules types clippy
+cargo xtask test --changed only the checks for files that differ from main; --changed=REV: from that commit;
+                           --dry-run: print the selection without running it
 cargo xtask nightly [STEP…] what is random or takes long, or only: seeds commands schema torture upgrade packages
 cargo xtask package        a Debian package, an archive and an image definition in target/package;
                            --arch amd64|arm64: for that processor; --program FILE: of a static program that is already built
@@ -43,6 +48,7 @@ fn main() -> ExitCode {
     let rest = args.get(1..).unwrap_or_default();
     let result = match args.first().map(String::as_str) {
         Some("demo") => demo::run(rest),
+        Some("test") if rest.iter().any(|arg| arg.starts_with("--changed")) => changed::test(rest),
         Some("test") => suite::test(rest),
         Some("nightly") => nightly::run(rest),
         Some("package") => package::run(rest),

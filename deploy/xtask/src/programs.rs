@@ -9,8 +9,14 @@ use anyhow::{Context, Result, bail};
 
 use crate::lane::Lane;
 use crate::step;
+use crate::suite::{CLUSTER, UPGRADE};
 
 const BUILD_LIMIT: Duration = Duration::from_mins(40);
+/// Selects the test programs with `test = false`. Cargo ignores these arguments beside `--tests`.
+pub(crate) const NAMED_TESTS: &[&str] = &["--test", CLUSTER, "--test", UPGRADE];
+/// Not `--lib`, which would compile a library a second time for unit tests even if it says `test = false`.
+const BUILDS: [(&str, &[&str]); 2] =
+    [("build all tests", &["--tests"]), ("build tests that are asked for by name", NAMED_TESTS)];
 
 /// A built test program.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,6 +29,12 @@ pub(crate) struct Program {
 }
 
 impl Program {
+    /// The name of the step that runs it.
+    pub(crate) fn title(&self) -> String {
+        let package = self.folder.strip_prefix(step::root()).unwrap_or(&self.folder);
+        format!("tests {} of {}", self.name, package.display())
+    }
+
     /// Runs its tests, with what cargo would tell it.
     pub(crate) fn command(&self) -> Command {
         let mut command = Command::new(&self.file);
@@ -47,18 +59,21 @@ pub(crate) fn together(command: &str) -> Command {
 
 /// Builds all test programs, and `usher` with them.
 pub(crate) fn build(lane: &Lane<'_>) -> Result<Vec<Program>> {
-    let tests = || {
-        let mut tests = together("test");
-        // By pattern, which finds those too that `cargo test` leaves out. No examples: lints look at them.
-        tests.args(["--lib", "--bins", "--test", "*", "--no-run"]);
-        tests
-    };
-    lane.run("build all tests", tests().arg("--timings"), BUILD_LIMIT)?;
-    // Asked again, now that nothing is left to build, cargo names them at once.
-    let list = tests().args(["--quiet", "--message-format", "json"]).output()?;
-    let found: Vec<Program> = String::from_utf8_lossy(&list.stdout).lines().filter_map(program).collect();
-    if found.is_empty() {
-        bail!("cargo named no test program: {}", String::from_utf8_lossy(&list.stderr));
+    let mut found = Vec::new();
+    for (name, targets) in BUILDS {
+        let tests = || {
+            let mut tests = together("test");
+            tests.args(targets).arg("--no-run");
+            tests
+        };
+        lane.run(name, tests().arg("--timings"), BUILD_LIMIT)?;
+        // Asked again, now that nothing is left to build, cargo names them at once.
+        let list = step::stdout_of(tests().args(["--quiet", "--message-format", "json"]))?;
+        let before = found.len();
+        found.extend(list.lines().filter_map(program));
+        if found.len() == before {
+            bail!("cargo named no test program in the step \"{name}\"");
+        }
     }
     Ok(found)
 }

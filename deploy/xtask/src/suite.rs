@@ -7,15 +7,15 @@ use std::time::Duration;
 use anyhow::{Result, anyhow, bail};
 
 use crate::lane::{Lane, Place, Run};
-use crate::programs::{Program, named};
+use crate::programs::{NAMED_TESTS, Program, named};
 use crate::{clients, schema, step, ui};
 
 const MINUTE: Duration = Duration::from_mins(1);
 
 /// A named check.
-struct Step {
-    name: &'static str,
-    run: fn(&Lane<'_>) -> Result<()>,
+pub(crate) struct Step {
+    pub(crate) name: &'static str,
+    pub(crate) run: fn(&Lane<'_>) -> Result<()>,
 }
 
 const fn step(name: &'static str, run: fn(&Lane<'_>) -> Result<()>) -> Step {
@@ -23,7 +23,8 @@ const fn step(name: &'static str, run: fn(&Lane<'_>) -> Result<()>) -> Step {
 }
 
 /// What is over in a minute and fails most often: before anything is built.
-const QUICK: &[Step] = &[step("fmt", fmt), step("deny", deny), step("python", python), step("ui", ui::check)];
+pub(crate) const QUICK: &[Step] =
+    &[step("fmt", fmt), step("deny", deny), step("python", python), step("lint", ui::lint), step("ui", ui::check)];
 /// What waits for clocks and networks half of the time, so that two go side by side. But for those with real clusters, which measure
 /// how long sales are interrupted.
 const ROUNDS: [[&[Step]; 2]; 3] = [
@@ -32,18 +33,20 @@ const ROUNDS: [[&[Step]; 2]; 3] = [
     [&[step("browser", ui::browser)], &[step("schema", schema::check), step("clients", clients::check)]],
 ];
 /// What only computes: it takes what the rounds leave of the processor. Last comes what keeps all cores busy to its end.
-const COMPUTING: &[Step] = &[step("clippy", clippy), step("types", ui::types), step("rules", rules)];
+pub(crate) const COMPUTING: &[Step] = &[step("clippy", clippy), step("types", ui::types), step("rules", rules)];
 
 fn steps() -> impl Iterator<Item = &'static Step> {
     QUICK.iter().chain(ROUNDS.into_iter().flatten().flatten()).chain(COMPUTING)
 }
 
 /// Test programs that look at no clock: they are the step `rules`.
-const RULES: [&str; 4] = ["rules", "replay", "seeds", "defects"];
+const RULES: [&str; 4] = ["rules", "replay", "seeds", DEFECTS];
+/// The test program that builds the simulation again with planted mistakes.
+pub(crate) const DEFECTS: &str = "defects";
 /// The step `raft`: they wait for elections most of the time. What is in none of these lists is the step `unit`.
 const RAFT: [&str; 2] = ["cluster", "raft"];
 /// The test program that is the step `cluster`.
-const CLUSTER: &str = "processes";
+pub(crate) const CLUSTER: &str = "processes";
 /// The one that needs a released program besides, and runs at night.
 pub(crate) const UPGRADE: &str = "upgrade";
 
@@ -91,7 +94,7 @@ fn all(run: &Run) -> Result<()> {
 }
 
 /// Both at the same time; fails as the first does, else as the second.
-fn side_by_side(one: impl FnOnce() -> Result<()>, other: impl FnOnce() -> Result<()> + Send) -> Result<()> {
+pub(crate) fn side_by_side(one: impl FnOnce() -> Result<()>, other: impl FnOnce() -> Result<()> + Send) -> Result<()> {
     std::thread::scope(|scope| {
         let other = scope.spawn(other);
         let one = one();
@@ -126,9 +129,9 @@ fn clippy(lane: &Lane<'_>) -> Result<()> {
         // At idle priority this may have to wait for the processor until all other checks have ended.
         lane.run(name, &mut command, 75 * MINUTE)
     };
-    lint("lints", &["--all-targets"])?;
-    // `--all-targets` leaves out what `cargo test` leaves out.
-    lint("lints of tests that are asked for by name", &["--test", CLUSTER, "--test", UPGRADE])
+    // Not `--all-targets`, which checks every library a second time as a benchmark, even with `test = false`.
+    lint("lints", &["--lib", "--bins", "--tests", "--examples", "--bench", "*"])?;
+    lint("lints of tests that are asked for by name", NAMED_TESTS)
 }
 
 /// Licences, sources, and who may use which package. Advisories need the network and change by themselves: they warn.
@@ -170,8 +173,7 @@ fn raft(lane: &Lane<'_>) -> Result<()> {
 }
 
 fn tests_of(lane: &Lane<'_>, program: &Program, limit: Duration) -> Result<()> {
-    let package = program.folder.strip_prefix(step::root()).unwrap_or(&program.folder);
-    lane.run(&format!("tests {} of {}", program.name, package.display()), &mut program.command(), limit)
+    lane.run(&program.title(), &mut program.command(), limit)
 }
 
 /// Real processes.

@@ -188,6 +188,7 @@ async fn set_up(
     cluster.join_others(&memory.key, STARTED_WITHIN).await.context("joining the nodes")?;
     memory.nodes = args.nodes;
     if !memory.filled {
+        output.say("adding venues, events and orders …");
         let first = cluster.nodes.first().context("no node")?;
         let filled = fill::fill(&first.address(), &memory.key, memory.founded_at_s).await;
         memory.others = filled.context("demo content")?;
