@@ -12,8 +12,8 @@ use tests::readback::orders;
 use tests::waiting::until;
 
 use crate::proxy::{Kind, Proxy};
-use crate::visitors::{Tally, Visitors, new_features};
-use crate::{old, replace_program};
+use crate::visitors::{Tally, Visitors};
+use crate::{newest_rules, old, replace_program};
 
 /// Visits between two steps. They take a little over the two seconds that the manual says to wait.
 const BETWEEN: usize = 80;
@@ -33,6 +33,7 @@ async fn upgrade_behind(kind: Kind) {
     let mut provider = Provider::prepare();
     let setup = Setup::nodes(3).program(&old()).with("http", "trusted_proxies", vec!["127.0.0.1"]).alone();
     let mut cluster = Cluster::start(provider.told(setup)).await;
+    newest_rules(&cluster).await;
     let proxy = Proxy::start(kind, &cluster).await;
     provider.start(&[proxy.address]).await;
     let sale = Sale::open(&mut cluster, SEATS).await;
@@ -56,13 +57,8 @@ async fn upgrade_behind(kind: Kind) {
         }
         visitors.visit(BETWEEN).await;
     }
-    for feature in new_features(&cluster) {
-        until("the new features work", PATIENCE, async || {
-            let answer = call(proxy.address, &feature).await.ok()?;
-            (answer.status == 200).then_some(())
-        })
-        .await;
-    }
+    newest_rules(&cluster).await;
+    visitors.visit(BETWEEN).await;
     // The manual's last step, new settings, restarts every node again. On an idle machine this is over before nginx has
     // gone back to the first one.
     for number in 1..=3 {
@@ -99,7 +95,7 @@ async fn caught_up(cluster: &mut Cluster, number: usize) {
 }
 
 /// The scripts and styles of the first upgraded node's page, once the proxy has shown that page to somebody. The other nodes
-/// do not have them.
+/// do not have those that have changed.
 async fn new_assets(cluster: &Cluster, number: usize, proxy: &Proxy) -> Vec<String> {
     let home = Call::get("/").header("accept", "text/html");
     let page = String::from_utf8(cluster.call(number, &home).await.unwrap().body).unwrap();

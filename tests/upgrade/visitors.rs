@@ -1,4 +1,4 @@
-//! People who send each request once, to one address: buyers, and a colleague who tries new features too early.
+//! People who send each request once, to one address: buyers, and a colleague who changes settings and reads reports.
 //! Any answer but the expected one is recorded as a failure. The buyers who try again are `tests::buyers`.
 
 use std::collections::BTreeMap;
@@ -48,16 +48,16 @@ pub(crate) struct Visitors {
     tasks: JoinSet<()>,
 }
 
-/// A write and a read that need newer rules than the released ones.
-pub(crate) fn new_features(cluster: &Cluster) -> [Call; 2] {
+/// What the colleague does again and again, also at the moment when the new rules take effect.
+fn staff_calls(cluster: &Cluster, sale: &Sale) -> [Call; 3] {
     let retention = format!("/api/v1/organizations/{}/retention", cluster.organization);
-    [Call::new("PUT", &retention).json(&json!({ "months": 120 })), Call::get("/api/v1/reports")]
-        .map(|call| call.bearer(&cluster.key))
-}
-
-/// Whether a request was refused because the upgrade is not complete.
-fn is_too_early(answer: &Answer) -> bool {
-    answer.status == 409 && answer.json()["reason"] == "upgrade-in-progress"
+    let briefing = format!("/api/v1/showtimes/{}/briefing", sale.showtime);
+    [
+        Call::new("PUT", &retention).json(&json!({ "months": 120 })),
+        Call::new("PUT", &briefing).json(&json!({ "text": "Doors open at seven." })),
+        Call::get("/api/v1/reports"),
+    ]
+    .map(|call| call.bearer(&cluster.key))
 }
 
 impl Visitors {
@@ -71,15 +71,15 @@ impl Visitors {
             tally: Mutex::default(),
         });
         let mut tasks = JoinSet::new();
-        for features in std::iter::repeat_n(None, BUYERS).chain([Some(new_features(cluster))]) {
+        for calls in std::iter::repeat_n(None, BUYERS).chain([Some(staff_calls(cluster, sale))]) {
             let mut visitor = Visitor { client: Client::new(at), shared: Arc::clone(&shared) };
             tasks.spawn(async move {
                 let mut pace = interval(PACE);
                 pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
                 while !visitor.shared.stop.load(Ordering::SeqCst) {
                     pace.tick().await;
-                    match &features {
-                        Some(features) => visitor.try_out(features).await,
+                    match &calls {
+                        Some(calls) => visitor.work(calls).await,
                         None => drop(visitor.buy().await),
                     }
                 }
@@ -155,12 +155,9 @@ impl Visitor {
         self.ask(Call::get(&format!("/api/v1/orders/{id}")).bearer(&token), ok).await.map(drop)
     }
 
-    /// An old node does not know these addresses, and an upgraded one refuses until all are upgraded.
-    async fn try_out(&mut self, features: &[Call]) {
-        for call in features {
-            let expected =
-                |answer: &Answer| answer.status == 200 || answer.code() == "not-found" || is_too_early(answer);
-            self.ask(call.clone().once(&draw_key()), expected).await;
+    async fn work(&mut self, calls: &[Call]) {
+        for call in calls {
+            self.ask(call.clone().once(&draw_key()), |answer| answer.status == 200).await;
         }
     }
 }

@@ -16,8 +16,6 @@ const MINUTE: Duration = Duration::from_mins(1);
 /// Simulated clusters with seeds that nobody has tried, and the seconds of faults in each.
 const FRESH_SEEDS: u64 = 200;
 const FRESH_SECONDS: u64 = 30;
-/// The version that people come from: the newest one in the table of `deploy/upgrade.md`.
-const RELEASED: &str = "f0b5a46";
 /// Real processes under all faults, for so long.
 const TORTURE_SECONDS: &str = "90";
 
@@ -84,26 +82,33 @@ fn packages(lane: &Lane<'_>) -> Result<()> {
 fn upgrade(lane: &Lane<'_>) -> Result<()> {
     // Buyers load the new pages' scripts while some nodes do not have them yet.
     ui::build(lane)?;
+    let commit = newest_release()?;
     let old = match std::env::var_os("USHER_OLD") {
         Some(old) => PathBuf::from(old),
-        None => released(lane)?,
+        None => released(lane, commit)?,
     };
     for tests in named(&lane.programs()?, &[suite::UPGRADE])? {
-        let name = format!("upgrade from {RELEASED}");
+        let name = format!("upgrade from {commit}");
         lane.run(&name, tests.command().arg("--nocapture").env("USHER_OLD", &old), 15 * MINUTE)?;
     }
     Ok(())
 }
 
+/// The commit of the version that people come from: the first in the manual's table of releases.
+fn newest_release() -> Result<&'static str> {
+    let mut rows = include_str!("../../upgrade.md").lines().skip_while(|line| !line.starts_with("| release |"));
+    rows.find_map(|row| row.split('`').nth(1)).context("deploy/upgrade.md has no table of releases")
+}
+
 /// Builds the program of the released version from its own sources, without its web UI, unless that was done before.
-fn released(lane: &Lane<'_>) -> Result<PathBuf> {
-    let folder = step::target().join("released").join(RELEASED);
+fn released(lane: &Lane<'_>, commit: &str) -> Result<PathBuf> {
+    let folder = step::target().join("released").join(commit);
     let (sources, built) = (folder.join("sources"), folder.join("target"));
     if !sources.exists() {
         let archive = folder.join("sources.tar");
         std::fs::create_dir_all(&sources)?;
         let mut git = Command::new("git");
-        git.current_dir(step::root()).args(["archive", RELEASED, "--output"]).arg(&archive);
+        git.current_dir(step::root()).args(["archive", commit, "--output"]).arg(&archive);
         let mut tar = Command::new("tar");
         tar.arg("xf").arg(&archive).arg("-C").arg(&sources);
         let taken = lane
@@ -117,6 +122,6 @@ fn released(lane: &Lane<'_>) -> Result<PathBuf> {
     let mut cargo = step::cargo();
     cargo.current_dir(&sources).env("CARGO_TARGET_DIR", &built);
     cargo.args(["build", "--package", "node", "--config", "profile.dev.lto=\"off\""]);
-    lane.run(&format!("build usher of {RELEASED}"), &mut cargo, 60 * MINUTE)?;
+    lane.run(&format!("build usher of {commit}"), &mut cargo, 60 * MINUTE)?;
     Ok(built.join("debug/usher"))
 }
