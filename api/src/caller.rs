@@ -32,8 +32,8 @@ const HOLD_TOKEN: HeaderName = HeaderName::from_static("x-hold-token");
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Caller {
     staff: Option<Staff>,
-    /// Whether the route requires a scope and the caller has it.
-    has_route_scope: bool,
+    /// The scopes of the route's row, once the caller is known to have one of them.
+    route_scopes: &'static [Scope],
     signed_in: Option<SignedIn>,
     /// Whether the user who is signed in runs the cluster, with or without working for an organization.
     is_operator: bool,
@@ -249,9 +249,9 @@ impl Caller {
     }
 
     /// Checks the scopes in the route's row, one of which the caller must have.
-    pub(crate) fn authorize(&mut self, scopes: &[Scope]) -> Result<(), Problem> {
+    pub(crate) fn authorize(&mut self, scopes: &'static [Scope]) -> Result<(), Problem> {
         self.must_have(scopes)?;
-        self.has_route_scope = true;
+        self.route_scopes = scopes;
         Ok(())
     }
 
@@ -259,7 +259,7 @@ impl Caller {
     /// scope, or lets in an operator without an organization, this is a bug and fails with 500 instead of granting
     /// access.
     pub(crate) fn authorized(&self) -> Result<&Staff, Problem> {
-        self.staff.as_ref().filter(|_| self.has_route_scope).ok_or_else(|| Kind::Internal.problem())
+        self.staff.as_ref().filter(|_| !self.route_scopes.is_empty()).ok_or_else(|| Kind::Internal.problem())
     }
 
     /// Checks a scope that only some requests to a route need. The route's own scope is in the route table.

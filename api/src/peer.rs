@@ -78,6 +78,7 @@ impl Peer {
     }
 
     /// Who sends a request with these headers over a connection with this one.
+    #[must_use]
     pub fn behind(self, config: &Config, headers: &HeaderMap) -> Self {
         if !self.is_proxy {
             return self;

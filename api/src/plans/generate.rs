@@ -156,7 +156,7 @@ pub(crate) struct AreaBody {
 #[schema(as = GeneratedPlan)]
 pub struct HallBody {
     #[schema(min_length = 1, max_length = 200)]
-    name: String,
+    pub(crate) name: String,
     #[serde(default)]
     pub(crate) sections: Vec<BlockBody>,
     #[serde(default)]

@@ -44,7 +44,7 @@ const RULES: [&str; 4] = ["rules", "replay", "seeds", DEFECTS];
 /// The test program that builds the simulation again with planted mistakes.
 pub(crate) const DEFECTS: &str = "defects";
 /// The step `raft`: they wait for elections most of the time. What is in none of these lists is the step `unit`.
-const RAFT: [&str; 2] = ["cluster", "raft"];
+const RAFT: [&str; 1] = ["cluster"];
 /// The test program that is the step `cluster`.
 pub(crate) const CLUSTER: &str = "processes";
 /// The one that needs a released program besides, and runs at night.

@@ -111,9 +111,9 @@ pub(crate) fn embedded(lane: &Lane<'_>) -> Result<()> {
     if step::tool("npm").is_none() {
         return suite::missing("Node", "the UI within the program");
     }
-    for program in named(&lane.programs()?, &["api"])? {
+    for program in named(&lane.programs()?, &["http"])? {
         let mut tests = program.command();
-        tests.arg("ui::").env("USHER_UI", "required");
+        tests.arg("unit::ui::").env("USHER_UI", "required");
         lane.run("the UI within the program", &mut tests, CHECK_LIMIT)?;
     }
     Ok(())
