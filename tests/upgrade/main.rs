@@ -111,6 +111,7 @@ async fn node_by_node_while_sales_go_on() {
     lead(&mut cluster, &mut buyers, &[2, 3, 1]).await;
     records.clear(&cluster, 2).await;
     records.write(&cluster, 1).await;
+    assert_eq!(records.set_postcode(&cluster, 2).await.expect(409)["reason"], "upgrade-in-progress");
     send_away(&mut cluster, &mut buyers, 3, 1).await;
     records.assert_unchanged(&cluster).await;
     for number in 1..=3 {
@@ -129,6 +130,7 @@ async fn node_by_node_while_sales_go_on() {
     }
     records.clear(&cluster, 3).await;
     records.write(&cluster, 2).await;
+    assert_eq!(records.set_postcode(&cluster, 2).await.expect(200)["postcode"], "SE1 9PX");
     // The new rules' form of the records survives a snapshot.
     send_away(&mut cluster, &mut buyers, 2, 1).await;
     records.assert_unchanged(&cluster).await;

@@ -107,6 +107,15 @@ impl Records {
         self.assert_unchanged(cluster).await;
     }
 
+    /// Sets the venue's postcode, a field that 0.2.0 lacks, through one node. Then compares all nodes.
+    pub(crate) async fn set_postcode(&mut self, cluster: &Cluster, through: usize) -> Answer {
+        let venue = format!("/api/v1/venues/{}", self.venue);
+        let answer = self.staff(cluster, through, Call::patch(&venue, &json!({ "postcode": "SE1 9PX" }))).await;
+        self.expected = self.answers(cluster, oldest(cluster)).await;
+        self.assert_unchanged(cluster).await;
+        answer
+    }
+
     /// Every node answers what was answered after the last write, and all have the same digest.
     pub(crate) async fn assert_unchanged(&self, cluster: &Cluster) {
         let mut wrong = Vec::new();
