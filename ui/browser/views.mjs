@@ -9,7 +9,10 @@ export const SMALL_PHONE = { ...DESK, viewport: { width: 320, height: 640 } };
 /** The scenario continues in the last one. */
 const VIEWS = { desktop: DESK, 'dark phone': PHONE, 'small phone': { ...SMALL_PHONE, hasTouch: true } };
 
-/** The emulation of touch lasts as long as the session that asked for it. */
+/**
+ * The emulation of touch lasts as long as the session that asked for it. With touch turned off, Chromium reports no
+ * pointer at all, so styles for `(pointer: fine)` or `(hover: hover)` would not apply in the desktop view.
+ */
 const sessions = new WeakMap();
 
 async function switchTo(page, { viewport, colorScheme, hasTouch = false }) {
