@@ -7,6 +7,7 @@ use std::sync::mpsc::channel;
 
 use booking::command::CreateOrganization;
 use booking::ids::OrganizationId;
+use booking::rules_version::ADDED_FIELDS;
 use booking::{Command, Request};
 use raft::internals::codec;
 use raft::internals::replica::Replica;
@@ -56,4 +57,17 @@ fn a_rush_is_copied_when_it_is_over() {
     };
     copier.store.scan(&mut load).unwrap();
     assert_eq!(loader.finish().unwrap().digest(), replica.read().digest());
+}
+
+/// Otherwise side records would stay in sled beside the fields that have replaced them.
+#[test]
+fn the_copy_is_rebuilt_when_records_change_their_form() {
+    let replica = Replica::new(true);
+    let rebuilds_after = |index, rules| {
+        let raise = Request::of_node(Command::RaiseRulesVersion(rules));
+        replica.apply(from_storage(storage::LogId { term: 1, node: 1, index }), 0, vec![raise]);
+        replica.count_touched(false).1
+    };
+    assert!(!rebuilds_after(1, ADDED_FIELDS - 1));
+    assert!(rebuilds_after(2, ADDED_FIELDS));
 }
