@@ -27,6 +27,11 @@ macro_rules! commands {
             $($(#[$doc])* $name $(($payload))? = $number,)*
         }
 
+        $(const _: () = assert!(
+            !$crate::legacy::commands::has_number($number),
+            concat!("the number of ", stringify!($name), " belongs to an old command: take the next free one"),
+        );)*
+
         const _: () = {
             use serde::de::{self, EnumAccess, VariantAccess as _};
             use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -46,8 +51,7 @@ macro_rules! commands {
 
             #[expect(unused_variables, reason = "most cells of the table do not look at the payload")]
             impl Command {
-                /// The number of every command.
-                pub const NUMBERS: &[u32] = &[$($number),*];
+                pub const NAMES: &[&str] = &[$(stringify!($name)),*];
 
                 /// The rules version that brought it. Its [`Added`](crate::Added) fields may need a later one.
                 pub fn since(&self) -> u32 {

@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use super::Priority::{InProgress, New, Tick};
 use super::define::commands;
-#[expect(clippy::wildcard_imports, reason = "the table names every payload")]
+#[cfg_attr(not(test), expect(clippy::wildcard_imports, reason = "the table names every payload"))]
 use super::{ENTRY_WEIGHT_MAX as ALONE, *};
 use crate::admission::Scanned;
 use crate::audit::drafts::{self, account_entry, entry};

@@ -14,6 +14,17 @@ const PLACE_STAFF_HOLD: u32 = 106;
 const REFUND_TO_GIFT: u32 = 124;
 const PLACE_QUEUED_HOLD: u32 = 130;
 
+pub(crate) const fn has_number(number: u32) -> bool {
+    matches!(
+        number,
+        CREATE_EVENT_WITH_INTERVALS
+            | UPDATE_EVENT_WITH_INTERVALS
+            | PLACE_STAFF_HOLD
+            | REFUND_TO_GIFT
+            | PLACE_QUEUED_HOLD
+    )
+}
+
 /// A command in its old form. It is only ever written: reading its bytes gives today's [`Command`].
 #[derive(Debug)]
 pub enum Twin {

@@ -490,10 +490,7 @@ impl Pinned {
     fn has_every<T: DeserializeOwned + std::fmt::Debug>(&self, kind: &str) {
         let refusal = bincode::deserialize::<T>(&u32::MAX.to_le_bytes()).unwrap_err().to_string();
         let variants: usize = refusal.rsplit_once("i < ").unwrap().1.parse().unwrap();
-        self.has(kind, variants);
-    }
 
-    fn has(&self, kind: &str, variants: usize) {
         let pinned = self.seen.iter().filter(|name| name.split("::").next() == Some(kind)).count();
         assert_eq!(pinned, variants, "every {kind} needs a sample");
     }
@@ -543,7 +540,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(waitlist_commands()).chain(contact_commands()).chain(image_commands());
     let more = more.chain(extra_commands()).chain(round_commands()).chain(privacy_commands()).chain(example_commands());
     let more = more.chain(moving_commands()).chain(book_commands()).chain(bank_commands()).chain(notice_commands());
-    let more = more.chain(wallet_commands());
+    let more = more.chain(wallet_commands()).chain(added_fields::commands());
     for command in commands().into_iter().chain(more).chain(merchant_commands()).chain(queue_commands()) {
         pinned.pin_command(&command);
     }
@@ -583,7 +580,9 @@ fn bytes_that_reach_the_disk_never_change() {
     }
     frozen::compare(&pinned.text);
     added_fields::assert_every_field_is_filled(&pinned.samples);
-    pinned.has("Command", Command::NUMBERS.len());
+    for name in Command::NAMES {
+        assert!(pinned.seen.contains(&format!("Command::{name}")), "the command {name} needs a sample");
+    }
     pinned.has_every::<Rejection>("Rejection");
     pinned.has_every::<Thing>("Thing");
     pinned.has_every::<Reply>("Reply");

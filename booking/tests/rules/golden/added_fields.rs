@@ -1,20 +1,20 @@
-//! Samples of records with `Added` fields. Each such field needs a sample in which it is filled.
+//! Samples of records and commands with `Added` fields. Each such field needs a sample in which it is filled.
 
 use std::sync::Arc;
 
 use booking::catalogue::{Event, Showtime, Venue, VenueDetails};
+use booking::command::CreateVenue;
 use booking::images::Image;
 use booking::orders::Order;
-use booking::{Added, Record};
+use booking::{Added, Command, Record};
 
 use super::extra::{notes, views};
 use super::images::LOOK;
-use super::{event, image, order, showtime, venue};
+use super::{ORG, VENUE, event, image, order, showtime, venue};
 
 pub(super) fn records() -> Vec<Record> {
-    let details = VenueDetails { postcode: Added(Some("p".into())), ..venue().details };
     vec![
-        Record::Venue(Arc::new(Venue { details, ..venue() })),
+        Record::Venue(Arc::new(Venue { details: with_postcode(), ..venue() })),
         Record::Venue(Arc::new(Venue { notes: Added(Some(notes())), views: Added(Some(views())), ..venue() })),
         Record::Event(Arc::new(Event { intervals: Added(Some(1)), ..event() })),
         Record::Showtime(Arc::new(Showtime { briefing: Added(Some("b".into())), ..showtime() })),
@@ -23,15 +23,52 @@ pub(super) fn records() -> Vec<Record> {
     ]
 }
 
+/// The commands that have an old form stand with the other samples of their feature.
+pub(super) fn commands() -> Vec<Command> {
+    vec![Command::CreateVenue(CreateVenue { id: VENUE, organization: ORG, details: with_postcode() })]
+}
+
+fn with_postcode() -> VenueDetails {
+    VenueDetails { postcode: Added(Some("p".into())), ..venue().details }
+}
+
 /// Fails if the sources declare an added field that none of the samples fills. `samples` is their `Debug` output.
 pub(super) fn assert_every_field_is_filled(samples: &str) {
     let mut declared = 0;
     for (file, source) in crate::sources::all() {
-        let fields = source.lines().filter_map(|line| line.trim().strip_prefix("pub ")?.split_once(": Added<"));
-        for (field, _) in fields {
-            assert!(samples.contains(&format!(" {field}: Added(Some(")), "`{field}` in {file} needs a golden sample");
-            declared += 1;
+        let mut owner = "";
+        for line in source.lines().filter(|line| !line.trim().starts_with("//")) {
+            if let Some(head) = line.strip_suffix(" {") {
+                owner = last_word(head);
+            } else if let Some((head, _)) = line.split_once(": Added<") {
+                let field = last_word(head);
+                assert!(is_filled(samples, owner, field), "`{owner}.{field}` in {file} needs a sample that fills it");
+                declared += 1;
+            }
         }
     }
     assert!(declared > 0, "no added field was found in the sources");
+}
+
+fn last_word(text: &str) -> &str {
+    text.rsplit(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default()
+}
+
+/// Whether `Debug` output shows the field filled in this very struct, and not just in another with a field of that name.
+fn is_filled(samples: &str, owner: &str, field: &str) -> bool {
+    samples.match_indices(&format!(" {field}: Added(Some(")).any(|(at, _)| {
+        let mut depth = 0;
+        let opening = samples[..at].rfind(|c| {
+            depth += i32::from(c == '}') - i32::from(c == '{');
+            depth < 0
+        });
+        opening.is_some_and(|opening| last_word(samples[..opening].trim_end()) == owner)
+    })
+}
+
+#[test]
+fn a_field_of_the_same_name_in_another_struct_is_no_sample() {
+    let samples = "Order { tickets: [Ticket { notes: Added(None) }], notes: Added(Some(1)) }";
+    assert!(is_filled(samples, "Order", "notes"));
+    assert!(!is_filled(samples, "Ticket", "notes"));
 }

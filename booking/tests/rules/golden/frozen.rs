@@ -1,5 +1,5 @@
-//! What was pinned before: compared with what today's program writes, and read by today's types. Lines that were written
-//! once stay as they are; new ones are added behind them. Not the samples (`golden`).
+//! Compares the pinned bytes with what today's program writes, and reads them with today's types. The lines of a
+//! release never change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,8 +23,7 @@ const RELEASED_RULES: u32 = 8;
 const UNRELEASED: &str = include_str!("unreleased.txt");
 
 const WHAT_TO_DO: &str = "Data in the old form is in use, and released nodes read and write it. Take the change back.
-A new field must have the type `Added<T, N>`, where N is a rules version that has not been released.
-A line of unreleased.txt may be deleted by hand, and pinned anew.";
+A new field must have the type `Added<T, N>`, where N is a rules version that has not been released.";
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter(|line| !line.starts_with('#'))
@@ -50,22 +49,46 @@ fn added<'a>(pinned: &[&str], today: &'a str) -> Result<Vec<&'a str>, String> {
     if wrong.is_empty() { Ok(new) } else { Err(format!("{}\n{WHAT_TO_DO}", wrong.join("\n"))) }
 }
 
-/// Compares today's lines with all that were pinned. `BOOKING_BLESS=1` adds what is new.
-#[expect(clippy::disallowed_methods, reason = "adding to the file is the developer's tool, not the rules'")]
+/// Compares today's lines with all that were pinned. `BOOKING_BLESS=1` writes `unreleased.txt` anew.
+#[expect(clippy::disallowed_methods, reason = "writing the file is the developer's tool, not the rules'")]
 pub(super) fn compare(today: &str) {
-    let pinned: Vec<&str> = RELEASED.iter().map(|(_, text, _)| *text).chain([UNRELEASED]).collect();
-    let new = added(&pinned, today).unwrap_or_else(|wrong| panic!("{wrong}"));
-    if new.is_empty() {
-        return;
-    }
+    let released = RELEASED.map(|(_, text, _)| text);
+    let new = added(&released, today).unwrap_or_else(|wrong| panic!("{wrong}"));
     for line in &new {
         let layout = layout(&bytes(line));
-        assert!(layout == 0 || layout > RELEASED_RULES, "rules {layout} are released: {line}\n{WHAT_TO_DO}");
+        assert!(
+            layout == 0 || layout > RELEASED_RULES,
+            "{} has a new field of the released rules {layout}",
+            name(line)
+        );
+        if name(line).starts_with("Command::")
+            && !released.into_iter().flat_map(lines).any(|old| name(old) == name(line))
+        {
+            let since = decode::<Command>(&bytes(line)).unwrap().since();
+            assert!(since > RELEASED_RULES, "{} is new, so its `since` must be above {RELEASED_RULES}", name(line));
+        }
     }
-    let more = new.join("\n");
-    assert!(std::env::var_os("BOOKING_BLESS").is_some(), "not pinned yet, BOOKING_BLESS=1 adds them:\n{more}");
+    let (pinned, now): (BTreeSet<&str>, BTreeSet<&str>) = (lines(UNRELEASED).collect(), new.iter().copied().collect());
+    if pinned == now {
+        return;
+    }
+    let changed: BTreeSet<&str> = pinned.symmetric_difference(&now).map(|line| name(line)).collect();
+    let is_blessed = std::env::var_os("BOOKING_BLESS").is_some();
+    assert!(is_blessed, "unreleased samples are new or have changed; BOOKING_BLESS=1 pins them: {changed:?}");
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules/golden/unreleased.txt");
-    std::fs::write(path, format!("{UNRELEASED}{more}\n")).unwrap();
+    std::fs::write(
+        path,
+        format!(
+            "# Pinned since the last release. BOOKING_BLESS=1 writes this file.
+{}
+",
+            new.join(
+                "
+"
+            )
+        ),
+    )
+    .unwrap();
 }
 
 fn bytes(line: &str) -> Vec<u8> {
@@ -119,7 +142,6 @@ fn what_released_versions_wrote_is_read() {
         );
         lines(text).for_each(open);
     }
-    lines(UNRELEASED).for_each(open);
 }
 
 #[test]
