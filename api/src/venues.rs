@@ -41,7 +41,7 @@ pub(crate) struct VenueBody {
     address: Box<str>,
     #[serde(default)]
     city: Box<str>,
-    /// Absent if there is none.
+    /// Postal or ZIP code. Absent if there is none; an empty text clears it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 64)]
     postcode: Option<Box<str>>,

@@ -8294,7 +8294,7 @@ export interface components {
             name: string;
             notes?: components["schemas"]["VenueNotes"] | null;
             organization: string;
-            /** @description Absent if there is none. */
+            /** @description Postal or ZIP code. Absent if there is none; an empty text clears it. */
             postcode?: string | null;
             /**
              * @description IANA time zone.
@@ -8310,7 +8310,7 @@ export interface components {
             country?: string;
             geo?: components["schemas"]["Geo"] | null;
             name: string;
-            /** @description Absent if there is none. */
+            /** @description Postal or ZIP code. Absent if there is none; an empty text clears it. */
             postcode?: string | null;
             /**
              * @description IANA time zone.

@@ -9,6 +9,7 @@
   import { waitingFor } from '../api/waitlist';
   import { date, day, dayKey, languageName, money, time, yourTime } from '../i18n/format';
   import { language, say } from '../i18n/words.svelte';
+  import { addressLine } from '../parts/address';
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
@@ -155,7 +156,7 @@
       {#if event.accessibility}<section><h2>{say('access')}</h2><p>{event.accessibility}</p></section>{/if}
       {#each houses as venue (venue.id)}
         <section><h2>{venue.name}</h2>
-          <p>{[venue.address, venue.city].filter(Boolean).join(', ')}<br /><a href={directions(venue)} rel="noreferrer">{say('map.link')}</a></p></section>
+          <p>{addressLine(venue)}<br /><a href={directions(venue)} rel="noreferrer">{say('map.link')}</a></p></section>
       {/each}
       {#if houses.some((venue) => venue.notes)}
         {#await import('../parts/GettingThere.svelte') then { default: GettingThere }}<GettingThere venues={houses} />{/await}

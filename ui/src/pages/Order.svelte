@@ -2,6 +2,7 @@
      a network. The same page shows a single ticket, for the door, and the order for a gift voucher, which has no tickets. -->
 <script lang="ts">
   import { asAddress, codeOf } from '../api/pictures';
+  import { addressLine } from '../parts/address';
   import { brand, wear } from '../parts/brand.svelte';
   import { copy } from '../parts/copy';
   import { save } from '../parts/download';
@@ -276,7 +277,7 @@
 
 {#snippet visit()}
   {#each valid.length ? Object.values(venues) : [] as venue (venue.id)}
-    <p><strong>{venue.name}</strong><br />{[venue.address, venue.city].filter(Boolean).join(', ')}<br /><a class="no-print" href={directions(venue)} rel="noreferrer">{say('map.link')}</a></p>
+    <p><strong>{venue.name}</strong><br />{addressLine(venue)}<br /><a class="no-print" href={directions(venue)} rel="noreferrer">{say('map.link')}</a></p>
   {/each}
   {#if valid.length && Object.values(venues).some((venue) => venue.notes)}
     {#await import('../parts/GettingThere.svelte') then { default: GettingThere }}<GettingThere venues={Object.values(venues)} />{/await}

@@ -4,6 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { every } from '../../api/every';
   import { date } from '../../i18n/format';
+  import { addressLine } from '../../parts/address';
   import { download, save } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
@@ -86,7 +87,7 @@
       <section class="card" aria-labelledby={venue.id} data-venue={venue.id}>
         <header>
           <h2 id={venue.id}>{venue.name}</h2><Mark id={venue.id} />
-          <span class="dim">{[venue.address, venue.city].filter(Boolean).join(', ')}</span>
+          <span class="dim">{addressLine(venue)}</span>
           <span class="acts push"><a href="/admin/venues/{venue.id}" aria-label={about('venues.change', venue.name)}>{word('venues.change')}</a><a href="/admin/venue/{venue.id}" aria-label={about('venues.notes', venue.name)}>{word('venues.notes')}</a></span>
         </header>
         {#if !plans[venue.id]}
