@@ -51,6 +51,8 @@ const OURS_IN_TESTS: [(&str, &str); 1] = [("storage", "api")];
 const CONFINED: [(&str, &str); 1] = [("bincode", "raft/src/codec.rs")];
 
 const LINES_MAX: usize = 600;
+/// It has a row for every command, and splitting it would spread one list over several places again.
+const COMMAND_TABLE: &str = "booking/src/command/table.rs";
 const NAMES_REFUSED: [&str; 5] = ["utils", "util", "helpers", "common", "manager"];
 
 /// Where a test may sleep, and why. Everything else waits for a condition: these are how it waits.
@@ -258,7 +260,7 @@ fn every_source_says_what_it_is_and_is_short() {
             wrong.push(format!("{path} does not begin with //! and what it is"));
         }
         let lines = text.lines().count();
-        if lines > LINES_MAX {
+        if lines > LINES_MAX && path != COMMAND_TABLE {
             wrong.push(format!("{path} has {lines} lines, more than {LINES_MAX}: make it a folder"));
         }
         let stem = Path::new(&path).with_extension("");

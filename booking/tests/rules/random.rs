@@ -11,8 +11,7 @@ use booking::command::{
 };
 use booking::ids::{BlockId, EventId, HoldId, KeyId, OrderId, OrganizationId, PlanId, ShowtimeId, VenueId};
 use booking::inventory::PlaceState;
-use booking::orders::{OrderState, TicketPlace};
-use booking::payments::{Online, OnlineState};
+use booking::orders::TicketPlace;
 use booking::plan::{Plan, attribute};
 use booking::{
     Actor, Added, Applied, Change, Command, Idempotency, Loader, Position, Proposal, Record, RecordKey, Rejection,
@@ -31,7 +30,10 @@ mod paying;
 mod rounds;
 mod seed;
 mod showtimes;
+mod tally;
 mod waitlist;
+
+use tally::Tally;
 
 use super::house::{AreaOf, CURTAIN_MS, MIDNIGHT_MS, RowOf, SHOP, plan, showtime_details, venue_details};
 
@@ -470,54 +472,6 @@ fn furnish(state: &mut State, observer: &mut Observer) -> u64 {
         observer.see(state, &proposal.request, &applied);
     }
     index
-}
-
-/// What became of the requests, so that the test can say that it tested something.
-#[derive(Default, Debug)]
-struct Tally {
-    holds: u32,
-    orders: u32,
-    expired: u32,
-    refused: u32,
-    replayed: u32,
-    blocks: u32,
-    vouchers: u32,
-    from_blocks: u32,
-    reseated: u32,
-    waited: u32,
-    offered: u32,
-    invited: u32,
-    paid: BTreeMap<(OrderState, Option<OnlineState>), u32>,
-    why: BTreeMap<String, u32>,
-}
-
-impl Tally {
-    fn add(&mut self, applied: &Applied) {
-        self.replayed += u32::from(applied.replayed);
-        let sold = |c: &Change| matches!(c, Change::SeatsChanged { seats, .. } if seats.iter().all(|(_, now)| *now == PlaceState::Sold));
-        self.reseated += u32::from(applied.reply == Ok(Reply::Done) && applied.changes.iter().any(sold));
-        let offers = applied.changes.iter().filter(|c| matches!(c, Change::HoldPlaced(_))).count();
-        self.offered += (offers - usize::from(matches!(applied.reply, Ok(Reply::Hold(_))) && offers > 0)) as u32;
-        self.expired += applied.changes.iter().filter(|c| matches!(c, Change::HoldExpired(_))).count() as u32;
-        match &applied.reply {
-            Ok(Reply::Hold(hold)) => {
-                self.holds += 1;
-                self.vouchers += u32::from(hold.places.voucher().is_some());
-                self.from_blocks += u32::from(hold.from_block.is_some());
-            }
-            Ok(Reply::Order(order)) => {
-                self.orders += 1;
-                *self.paid.entry((order.state, order.online().map(Online::state))).or_default() += 1;
-            }
-            Ok(Reply::Block(_)) => self.blocks += 1,
-            Ok(Reply::Entry(_)) => self.waited += 1,
-            Ok(_) => {}
-            Err(why) => {
-                self.refused += 1;
-                *self.why.entry(format!("{why:?}").chars().take(60).collect()).or_default() += 1;
-            }
-        }
-    }
 }
 
 fn run(seed: u64, crowd: bool) -> Tally {

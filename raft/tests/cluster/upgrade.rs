@@ -116,10 +116,10 @@ async fn a_log_in_a_newer_format_is_refused_with_the_format_that_it_needs() {
     let options = LogOptions::new(identity, Box::new(|error| panic!("{error}")));
     let (log, mut writer, _) = Log::open(disk, options).unwrap();
     let last = log.last_id().unwrap();
-    let entry = Entry { id: LogId { index: last.index + 1, ..last }, body: vec![2, 1, 0].into() };
+    let entry = Entry { id: LogId { index: last.index + 1, ..last }, body: vec![3, 1, 0].into() };
     log.append(vec![entry], Box::new(|done| done.unwrap()));
     while writer.step() > 0 {}
     drop((log, writer));
     let refused = Cluster::start(h.options(0), h.parts(0)).await.err().unwrap().to_string();
-    assert!(refused.contains("in format 2") && refused.contains("upgrade this node"), "{refused}");
+    assert!(refused.contains("in format 3") && refused.contains("upgrade this node"), "{refused}");
 }

@@ -1,0 +1,56 @@
+//! Counts what random commands led to.
+
+use std::collections::BTreeMap;
+
+use booking::inventory::PlaceState;
+use booking::orders::OrderState;
+use booking::payments::{Online, OnlineState};
+use booking::{Applied, Change, Reply};
+
+/// What became of the requests, so that the test can say that it tested something.
+#[derive(Default, Debug)]
+pub(super) struct Tally {
+    pub(super) holds: u32,
+    pub(super) orders: u32,
+    pub(super) expired: u32,
+    pub(super) refused: u32,
+    pub(super) replayed: u32,
+    pub(super) blocks: u32,
+    pub(super) vouchers: u32,
+    pub(super) from_blocks: u32,
+    pub(super) reseated: u32,
+    pub(super) waited: u32,
+    pub(super) offered: u32,
+    pub(super) invited: u32,
+    pub(super) paid: BTreeMap<(OrderState, Option<OnlineState>), u32>,
+    pub(super) why: BTreeMap<String, u32>,
+}
+
+impl Tally {
+    pub(super) fn add(&mut self, applied: &Applied) {
+        self.replayed += u32::from(applied.replayed);
+        let sold = |c: &Change| matches!(c, Change::SeatsChanged { seats, .. } if seats.iter().all(|(_, now)| *now == PlaceState::Sold));
+        self.reseated += u32::from(applied.reply == Ok(Reply::Done) && applied.changes.iter().any(sold));
+        let offers = applied.changes.iter().filter(|c| matches!(c, Change::HoldPlaced(_))).count();
+        self.offered += (offers - usize::from(matches!(applied.reply, Ok(Reply::Hold(_))) && offers > 0)) as u32;
+        self.expired += applied.changes.iter().filter(|c| matches!(c, Change::HoldExpired(_))).count() as u32;
+        match &applied.reply {
+            Ok(Reply::Hold(hold)) => {
+                self.holds += 1;
+                self.vouchers += u32::from(hold.places.voucher().is_some());
+                self.from_blocks += u32::from(hold.from_block.is_some());
+            }
+            Ok(Reply::Order(order)) => {
+                self.orders += 1;
+                *self.paid.entry((order.state, order.online().map(Online::state))).or_default() += 1;
+            }
+            Ok(Reply::Block(_)) => self.blocks += 1,
+            Ok(Reply::Entry(_)) => self.waited += 1,
+            Ok(_) => {}
+            Err(why) => {
+                self.refused += 1;
+                *self.why.entry(format!("{why:?}").chars().take(60).collect()).or_default() += 1;
+            }
+        }
+    }
+}
