@@ -1,5 +1,6 @@
 <!-- What visitors read about the venues that the event is played at, with the way to where it is written. -->
 <script lang="ts">
+  import { addressLine } from '../../parts/address';
   import { client, given, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import { word } from './words';
@@ -21,9 +22,9 @@
   <section class="card">
     <header><h2>{word('event.venue')}</h2><span class="dim">{word('event.venue.hint')}</span></header>
     <ul class="plain">
-      {#each venues as { id, name, address, city, notes } (id)}
+      {#each venues as { id, name, notes, ...venue } (id)}
         <li class="in">
-          <div class="row"><strong>{name}</strong><span class="dim">{[address, city].filter(Boolean).join(', ')}</span><a class="push" href="/admin/venue/{id}">{word('event.venue.change')}<span class="vh">: {name}</span></a></div>
+          <div class="row"><strong>{name}</strong><span class="dim">{addressLine(venue)}</span><a class="push" href="/admin/venue/{id}">{word('event.venue.change')}<span class="vh">: {name}</span></a></div>
           {#if notes}<dl class="pairs">{#each NOTES.filter((one) => notes[one]) as one (one)}<dt>{say(`visit.${one}`)}</dt><dd>{notes[one]}</dd>{/each}</dl>
           {:else}<p class="dim">{word('event.venue.none')}</p>{/if}
         </li>
