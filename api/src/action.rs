@@ -10,7 +10,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use booking::Payload;
 use booking::audit::Origin;
-use booking::command::{Actor, Idempotency, Request as Asked};
+use booking::command::{Actor, Idempotency};
 use futures_util::StreamExt;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -121,9 +121,9 @@ impl Action {
     }
 
     /// What to propose for whoever calls. From where is told of those whose deeds the audit log has, and of nobody else.
-    pub(crate) fn request<C>(&self, mark: Idempotency, command: C) -> Asked<C> {
+    pub(crate) fn request<C>(&self, mark: Idempotency, command: C) -> booking::Request<C> {
         let origin = self.caller.is_audited().then(|| Box::new(self.origin()));
-        Asked { actor: self.caller.actor(), idempotency: Some(mark), command, origin }
+        booking::Request { actor: self.caller.actor(), idempotency: Some(mark), command, origin }
     }
 
     /// From where it came.

@@ -385,7 +385,7 @@ impl App {
         self.propose_marked(marked, lane.into())
     }
 
-    /// Apart from `propose`, so that it is compiled once for each type of reply and not for each command.
+    /// Separate from `propose`, so that it is compiled once for each type of reply and not for each command.
     async fn propose_marked<R: ReplyType>(
         &self,
         marked: Result<Marked<R>, Problem>,

@@ -216,11 +216,11 @@ async fn of_door(app: &App, caller: &Caller, id: ShowtimeId) -> Result<Organizat
     Ok(organization)
 }
 
-/// In which right a caller transfers a ticket.
+/// Who is transferring a ticket.
 enum Transferrer {
     /// The order's buyer, or staff of this organization.
     Owner(Option<OrganizationId>),
-    /// Whoever this generation of the ticket was transferred to.
+    /// The recipient of an earlier transfer, with the ticket generation in their token.
     Holder(u16),
 }
 

@@ -93,7 +93,7 @@ impl Cluster {
         self.propose_for_reply(lane.into(), request.untyped())
     }
 
-    /// Apart from `propose`, so that it is compiled once for each type of reply and not for each command.
+    /// Separate from `propose`, so that it is compiled once for each type of reply and not for each command.
     async fn propose_for_reply<R: ReplyType>(
         &self,
         lane: Option<OrganizationId>,

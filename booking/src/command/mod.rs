@@ -357,7 +357,7 @@ impl PlaceHold {
         Self { access: Added(Some(Box::new(access))), ..self }
     }
 
-    /// Whoever has waited in a queue is not turned away again.
+    /// A buyer admitted from the queue has already waited, so a busy cluster does not refuse their hold first.
     fn priority(&self) -> Priority {
         if matches!(self.access.as_deref(), Some(Access::Queue(_))) { Priority::InProgress } else { Priority::New }
     }

@@ -165,7 +165,7 @@ pub(crate) fn strip_reply(reply: &mut Reply) {
 
 /// What has to be added to the digest of the records in memory to get the digest of their old form.
 ///
-/// Keeping the difference apart means that nothing has to be hashed again when rules 9 take effect: it is just dropped.
+/// It is tracked separately so that nothing has to be rehashed when rules 9 take effect: the offset is just dropped.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct DigestOffset(u128);
 
