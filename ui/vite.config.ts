@@ -25,15 +25,18 @@ export default defineConfig({
         // Few files: a browser asks for six at a time, and each time takes a round trip.
         codeSplitting: {
           groups: [
-            { name: 'base', test: /node_modules|src\/(router|pages\/browse\/when|show\/(directions|letters)|seats\/(alike|cart|tiers)|(api|i18n|parts)\/(?!Answered|Month|Prose|weeks).*\.(ts|svelte)$)/, minShareCount: 2 },
-            { name: 'seating', test: /src\/(live|seats)\/(?!SeatList|Sight)/ },
+            { name: 'base', test: /node_modules|src\/(router|pages\/browse\/when|show\/(directions|letters)|seats\/(alike|tiers)|(api|i18n|parts)\/(?!Answered|Month|Prose|[Qq]uestions|SaleTerms|SendLinks|weeks).*\.(ts|svelte)$)/, minShareCount: 2 },
+            { name: 'seating', test: /src\/(live|seats)\/(?!SeatList|best|cart|party)/ },
+            // A group takes all that it imports, unless an earlier group has it. Other pages need the store without the picker.
+            { name: 'store', test: /src\/basket\/store/ },
+            { name: 'picker', test: /src\/pages\/Seats/ },
           ],
         },
       },
     },
   },
   // For `npm run dev`: everything else comes from a demo.
-  server: { proxy: Object.fromEntries(['/api', '/images', '/events/', '/docs', '/readyz'].map((path) => [path, { target: demo, ws: true, changeOrigin: true, headers: { origin: demo } }])) },
+  server: { proxy: Object.fromEntries(['/api', '/images', '/docs', '/readyz'].map((path) => [path, { target: demo, ws: true, changeOrigin: true, headers: { origin: demo } }])) },
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
   // Vitest would leave one core idle, which is half of a small machine. In this pool each file gets a fresh context instead of a
   // fresh process, which would spend most of its time loading happy-dom. Threads will not do: tests set the time zone.

@@ -29,6 +29,8 @@ pub enum Change {
         free: u32,
     },
     HoldPlaced(HoldId),
+    /// The places or ticket types of an active hold changed.
+    HoldChanged(HoldId),
     HoldExtended(HoldId),
     HoldReleased(HoldId),
     HoldExpired(HoldId),

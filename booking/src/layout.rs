@@ -1,7 +1,7 @@
 //! The geometry that the seat search needs: the runs of seats by distance from the focal point, and the order of the
 //! rows. Derived from the plan and never stored.
 
-use crate::plan::{Plan, Run};
+use crate::plan::{Plan, Run, attribute};
 
 /// The runs of a plan, indexed by distance and by row.
 #[derive(Debug)]
@@ -12,6 +12,8 @@ pub(crate) struct Layout {
     /// The rank of each run, ascending. Consecutive row objects with the same section and label form one physical row
     /// and share a rank; the next row has the next rank.
     ranks: Vec<u32>,
+    /// The numbers of the wheelchair spaces and companion seats.
+    pub(crate) accessible_seats: Vec<u32>,
 }
 
 impl Layout {
@@ -34,7 +36,10 @@ impl Layout {
             rank
         });
         let ranks = ranks.collect();
-        Self { by_distance, ranks }
+        let seats = (0_u32..).zip(&plan.seats);
+        let accessible =
+            seats.filter(|(_, seat)| seat.attributes & (attribute::WHEELCHAIR | attribute::COMPANION) != 0);
+        Self { by_distance, ranks, accessible_seats: accessible.map(|(number, _)| number).collect() }
     }
 
     /// The runs of adjacent seats, nearest to the focal point first, each with the squared distance of its nearest

@@ -15,6 +15,8 @@ pub const LABEL_CHARS_MAX: usize = 64;
 pub const NAME_CHARS_MAX: usize = 200;
 /// Characters of a longer text (description, reason).
 pub const TEXT_CHARS_MAX: usize = 20_000;
+/// The further text of a legal notice.
+pub const LEGAL_NOTICE_CHARS_MAX: usize = 5_000;
 /// Venues, events, plans and API keys per organization. Each kind is counted separately.
 pub const CATALOGUE_MAX: usize = 10_000;
 /// Characters in the HTML of an e-mail template. Mail clients truncate longer e-mails.
@@ -407,6 +409,8 @@ pub const GIFTS_PER_ORDER_MAX: usize = 5;
 pub const GIFT_STEPS_MAX: usize = 100;
 /// How often in a row a gift voucher can be replaced.
 pub const GIFT_REPLACEMENTS_MAX: usize = 20;
+/// Days after the delivery of a gift voucher in which its buyer may withdraw from the purchase.
+pub const WITHDRAWAL_DAYS: u64 = 14;
 /// Amounts that a gift shop suggests.
 pub const GIFT_AMOUNTS_MAX: usize = 6;
 /// Days to pay by bank transfer.

@@ -9,7 +9,7 @@ use crate::change::Change;
 use crate::command::{CreateOrganization, RotateTicketKey, UpdateOrganization};
 use crate::ids::OrganizationId;
 use crate::images::{self, EventImage};
-use crate::rejection::{Conflict, Rejection, Resource};
+use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
 use crate::{limits, text};
@@ -41,6 +41,58 @@ pub struct Brand {
     pub texts: Texts,
     /// A picture above the programme.
     pub poster: Option<EventImage>,
+    pub seller: Added<Box<Seller>, 10>,
+}
+
+/// Who sells the tickets, for the legal notice. The e-mail address is that of the [`Brand`]. Only the name and the
+/// address are required.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
+pub struct Seller {
+    /// The legal name, with the legal form.
+    pub name: Box<str>,
+    /// A postal address, which may have several lines.
+    pub address: Box<str>,
+    pub represented_by: Box<str>,
+    /// The register and the number in it.
+    pub register: Box<str>,
+    pub vat_id: Box<str>,
+    pub phone: Box<str>,
+    /// Anything else that the legal notice must say, in the form of [`Texts`].
+    pub text: Box<str>,
+}
+
+impl Seller {
+    /// The name and the address, separated by commas.
+    pub fn one_line(&self) -> String {
+        let parts = std::iter::once(&*self.name).chain(self.address.lines()).map(str::trim);
+        parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
+    }
+
+    fn check(&self) -> Result<(), Rejection> {
+        text::name("seller.name", &self.name)?;
+        if self.address.trim().is_empty() {
+            return Err(Violation::Empty { member: "seller.address".into() }.into());
+        }
+        text::count("address lines", self.address.lines().count(), 1, limits::ADDRESS_LINES_MAX)?;
+        for (field, value, max) in [
+            ("seller.address", &self.address, limits::ADDRESS_CHARS_MAX),
+            ("seller.represented_by", &self.represented_by, limits::NAME_CHARS_MAX),
+            ("seller.register", &self.register, limits::NAME_CHARS_MAX),
+            ("seller.vat_id", &self.vat_id, limits::LABEL_CHARS_MAX),
+            ("seller.phone", &self.phone, limits::LABEL_CHARS_MAX),
+            ("seller.text", &self.text, limits::LEGAL_NOTICE_CHARS_MAX),
+        ] {
+            text::at_most(field, value, max)?;
+        }
+        Ok(())
+    }
+}
+
+impl Organization {
+    /// `None` until staff have entered the seller's details.
+    pub fn seller(&self) -> Option<&Seller> {
+        self.brand.seller.as_deref()
+    }
 }
 
 impl Brand {
@@ -102,6 +154,9 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization
         ("texts.privacy", &texts.privacy),
     ] {
         text::at_most(field, text, limits::TEXT_CHARS_MAX)?;
+    }
+    if let Some(seller) = c.brand.seller.as_deref() {
+        seller.check()?;
     }
     let [was, now] = [&before.brand, &c.brand].map(|brand| brand.images().cloned().collect::<Vec<_>>());
     images::check(state, c.id, &now)?;

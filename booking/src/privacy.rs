@@ -1,14 +1,15 @@
 //! Buyers' personal data: erasing one buyer on request, and anonymizing all orders some months after their last
 //! showtime. Tickets, scans and amounts stay, so the ledger still balances.
 //!
-//! Messages and finished waitlist entries expire by themselves after 30 days. Accounts are deleted by their users (see
-//! `accounts`).
+//! Messages and finished waitlist entries also expire by themselves after 30 days. Accounts are deleted by their users
+//! (see `accounts`).
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention};
+use crate::contacts::{self, ContactId};
 use crate::ids::{EntryId, OrderId, OrganizationId, ShowtimeId};
 use crate::mailings::timetable::ShowtimeStart;
 use crate::orders::Order;
@@ -17,8 +18,8 @@ use crate::rejection::{Rejection, Resource, Violation};
 use crate::reply::Erased;
 use crate::state::{Context, State};
 use crate::store::table::{Stored, Table, owner};
-use crate::waitlist::{Waitlist, joining};
-use crate::{alerts, limits, reservations, rules_version, text};
+use crate::waitlist::{Entry, Waitlist, joining};
+use crate::{alerts, limits, messages, reservations, rules_version, text};
 
 /// 30 days.
 const MONTH_MS: u64 = 2_592_000_000;
@@ -96,9 +97,39 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
     if batch.len() == limits::ORDERS_SEARCHED_MAX {
         return Ok(Erased { upto: batch.last().copied() });
     }
+    if state.follows(rules_version::OUTBOX_ERASURE) {
+        erase_entries_and_messages(state, cx, c)?;
+    }
     leave_lists(state, cx, c)?;
     reservations::erase(state, cx, c.organization, &c.email);
     Ok(Erased { upto: None })
+}
+
+/// Erases the person from all their waitlist entries, including finished ones, and removes every message to them.
+fn erase_entries_and_messages(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<(), Rejection> {
+    let entries: Vec<EntryId> = Entry::scan(state)
+        .filter(|(_, entry)| {
+            entry.organization == c.organization && text::is_same_address(&entry.buyer.email, &c.email)
+        })
+        .map(|(_, entry)| entry.id)
+        .collect();
+    for id in &entries {
+        leave_anonymously(state, cx, c.organization, *id)?;
+        contacts::updates::remove(state, cx, ContactId::Entry(*id));
+    }
+    messages::erase_address(state, cx, c.organization, &c.email, &entries);
+    Ok(())
+}
+
+fn leave_anonymously(
+    state: &mut State,
+    cx: &mut Context,
+    organization: OrganizationId,
+    id: EntryId,
+) -> Result<(), Rejection> {
+    joining::leave(state, cx, &LeaveWaitlist { id, organization: Some(organization) })?;
+    joining::change(state, cx, id, |entry| entry.buyer = editing::anonymous_buyer(&entry.buyer));
+    Ok(())
 }
 
 /// Removes the erased buyer from the organization's waitlists and on-sale alerts.
@@ -109,8 +140,7 @@ fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<()
     let entries: Vec<EntryId> =
         lists.filter_map(|showtime| state.waitlists.of_address(showtime, &c.email)).map(|entry| entry.id).collect();
     for id in entries {
-        joining::leave(state, cx, &LeaveWaitlist { id, organization: Some(c.organization) })?;
-        joining::change(state, cx, id, |entry| entry.buyer = editing::anonymous_buyer(&entry.buyer));
+        leave_anonymously(state, cx, c.organization, id)?;
     }
     alerts::remove_for_address(state, cx, &c.email, Some(c.organization));
     Ok(())

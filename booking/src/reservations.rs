@@ -10,6 +10,7 @@ use crate::change::Change;
 use crate::command::{Actor, Reserve};
 use crate::holds::{self, HoldState};
 use crate::ids::{HoldId, OrganizationId, ShowtimeId};
+use crate::messages::showtime::{ScheduleChange, schedule_change};
 use crate::messages::{self, MessageKind};
 use crate::orders::{Buyer, placing};
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
@@ -17,7 +18,7 @@ use crate::reply::Reserved;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
-use crate::{limits, text};
+use crate::{limits, rules_version, text};
 
 /// When a reservation ends. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -62,6 +63,10 @@ pub enum ReservationMessageKind {
     Ending,
     /// The showtime is cancelled, and the reservation with it.
     Cancelled,
+    /// The showtime has a new start time. The value is the previous one, in ms.
+    Moved(u64),
+    /// The showtime is postponed and has no new date yet.
+    Postponed,
 }
 
 /// An e-mail about a reservation, with the data needed to render it after the reservation has been removed.
@@ -147,6 +152,7 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
     state.reservations.all.insert(&mut cx.journal, c.hold, Arc::new(reservation));
     if needs_confirmation {
         set_deadline(state, cx, c.hold, ends_at_ms);
+        notify(state, cx, c.hold, ReservationMessageKind::Confirmed);
     }
     let (reservation, hold) = (state.reservation(c.hold).cloned(), state.hold(c.hold).cloned());
     reservation
@@ -155,7 +161,7 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         .ok_or(Rejection::NotFound(Resource::Hold))
 }
 
-/// Sets the deadline and the reminder, and e-mails the buyer.
+/// Sets the deadline and the reminder.
 fn set_deadline(state: &mut State, cx: &mut Context, id: HoldId, ends_at_ms: u64) {
     let Some(hold) = state.hold(id).cloned() else { return };
     holds::fix_deadline(state, cx, &hold, ends_at_ms);
@@ -163,7 +169,6 @@ fn set_deadline(state: &mut State, cx: &mut Context, id: HoldId, ends_at_ms: u64
     let lead_ms = ((ends_at_ms - cx.now_ms) / 2).min(limits::RESERVATION_REMINDER_MS);
     let remind_at_ms = (lead_ms >= limits::RESERVATION_REMINDER_MIN_MS).then(|| ends_at_ms - lead_ms);
     state.reservations.all.update(&mut cx.journal, id, |reservation| reservation.remind_at_ms = remind_at_ms);
-    notify(state, cx, id, ReservationMessageKind::Confirmed);
 }
 
 fn notify(state: &mut State, cx: &mut Context, hold: HoldId, kind: ReservationMessageKind) {
@@ -173,28 +178,31 @@ fn notify(state: &mut State, cx: &mut Context, hold: HoldId, kind: ReservationMe
     messages::enqueue(state, cx, &reservation.buyer.email, MessageKind::Reservation(Box::new(message)));
 }
 
-/// Updates a showtime's reservations after it has changed: ends them if it is cancelled, and recalculates their
-/// deadlines if it was moved.
+/// Updates a showtime's reservations after it has changed, and e-mails their buyers: ends them if it is cancelled, and
+/// recalculates their deadlines if it was moved.
 pub(crate) fn showtime_changed(state: &mut State, cx: &mut Context, before: &Showtime) {
     let Some(showtime) = state.showtime(before.id).cloned() else { return };
     let is_cancelled = showtime.details.state == ShowtimeState::Cancelled;
-    if !is_cancelled && showtime.details.starts_at_ms == before.details.starts_at_ms {
-        return;
-    }
+    let has_new_start = showtime.details.starts_at_ms != before.details.starts_at_ms;
+    let change = schedule_change(before, &showtime.details, cx.now_ms);
+    let kind = match change.filter(|_| state.follows(rules_version::SCHEDULE_NOTICES)) {
+        _ if is_cancelled => ReservationMessageKind::Cancelled,
+        Some(ScheduleChange::Moved(from_ms)) => ReservationMessageKind::Moved(from_ms),
+        Some(ScheduleChange::Postponed) => ReservationMessageKind::Postponed,
+        Some(ScheduleChange::Cancelled) | None if has_new_start => ReservationMessageKind::Confirmed,
+        Some(ScheduleChange::Cancelled) | None => return,
+    };
     let all: Vec<Arc<Reservation>> = state.reservations_at(showtime.id, HoldId(0)).cloned().collect();
     for reservation in all {
+        if has_new_start && !is_cancelled {
+            let last_ms = showtime.details.starts_at_ms.saturating_add(limits::SHOWTIME_OVER_AFTER_MS);
+            let ends_at_ms = reservation.until.resolve_ms(&showtime).min(last_ms).max(cx.now_ms + limits::HOLD_TTL_MS);
+            set_deadline(state, cx, reservation.hold, ends_at_ms);
+        }
+        notify(state, cx, reservation.hold, kind);
         if is_cancelled {
-            notify(state, cx, reservation.hold, ReservationMessageKind::Cancelled);
             holds::end(state, cx, reservation.hold, HoldState::Released);
             cx.changes.push(Change::HoldReleased(reservation.hold));
-        } else {
-            let last_ms = showtime.details.starts_at_ms.saturating_add(limits::SHOWTIME_OVER_AFTER_MS);
-            set_deadline(
-                state,
-                cx,
-                reservation.hold,
-                reservation.until.resolve_ms(&showtime).min(last_ms).max(cx.now_ms + limits::HOLD_TTL_MS),
-            );
         }
     }
 }

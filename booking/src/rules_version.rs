@@ -5,7 +5,7 @@
 //! member supports it.
 
 /// The newest rules version that this binary supports.
-pub const RULES_VERSION: u32 = 9;
+pub const RULES_VERSION: u32 = 10;
 /// Every log starts under this version, whichever binary reads it.
 pub const FIRST_RULES_VERSION: u32 = 1;
 
@@ -50,3 +50,13 @@ pub const CERTIFICATES: u32 = 9;
 pub const JOIN_TOKENS: u32 = 9;
 /// An operator can save a mail server.
 pub const MAIL_SERVER: u32 = 9;
+/// No two orders have the same booking reference.
+pub const BOOKING_REFERENCES: u32 = 10;
+/// Buyers can withdraw from the purchase of a gift voucher.
+pub const WITHDRAWALS: u32 = 10;
+/// Buyers who have not paid yet, and people with a reservation, are told of a new date or a postponement.
+pub const SCHEDULE_NOTICES: u32 = 10;
+/// Erasing an address also removes every message to it, and its finished waitlist entries.
+pub const OUTBOX_ERASURE: u32 = 10;
+/// The places of a hold can be changed in one command.
+pub const HOLD_CHANGES: u32 = 10;

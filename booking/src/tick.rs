@@ -3,6 +3,7 @@
 use crate::bank::{credits, reminders};
 use crate::books::{balance, order_postings, schedule};
 use crate::issuer::signing;
+use crate::orders::booking_reference;
 use crate::reply::Ticked;
 use crate::state::{Context, State};
 use crate::waitlist::{inviting, joining};
@@ -27,6 +28,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         example::removal::tick(state, cx);
         reservations::tick(state, cx);
         order_postings::continue_backfill(state, cx);
+        booking_reference::tick(state, cx);
         balance::tick(state, cx);
         schedule::tick(state, cx);
         reminders::tick(state, cx);
@@ -37,6 +39,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         let more = joining::tick(state, cx)
             || state.extra_dates.next_in_progress().is_some()
             || order_postings::is_backfilling(state)
+            || booking_reference::next_duplicate(state).is_some()
             || balance::is_due(state)
             || queues::purging::is_due(state)
             || time::repair::is_due(state);

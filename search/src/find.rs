@@ -20,8 +20,6 @@ use crate::query::{Cursor, Point, Query, Sort};
 const FACET_VALUES: usize = 20;
 /// How many of the earliest months are returned.
 const FACET_MONTHS: usize = 24;
-/// Maximum number of showtimes listed for one event.
-const SHOWTIMES_LISTED_MAX: usize = 10;
 /// Low bits of a score that are ignored for ranking, so that small changes elsewhere in the index do not reorder pages.
 const SCORE_BITS_DROPPED: u32 = 13;
 
@@ -53,10 +51,8 @@ pub struct FacetCount {
 pub struct Hit {
     /// The event with all its showtimes, including those that do not match.
     pub entry: Arc<IndexedEvent>,
-    /// Indexes of the event's matching showtimes, earliest first; at most ten.
+    /// Indexes of the event's matching showtimes, earliest first.
     pub showtime_indexes: Vec<usize>,
-    /// The number of matching showtimes, including those beyond the ten listed.
-    pub showtime_count: usize,
     /// The lowest price of the matching showtimes, in minor units, in the currency of the first that has a price.
     pub price: Option<(i64, booking::money::Currency)>,
     /// The distance from the query's point to the nearest matching showtime.
@@ -377,8 +373,7 @@ impl<'a> SearchContext<'a> {
             });
         Hit {
             entry: candidate.entry.clone(),
-            showtime_indexes: candidate.showtime_indexes.iter().copied().take(SHOWTIMES_LISTED_MAX).collect(),
-            showtime_count: candidate.showtime_indexes.len(),
+            showtime_indexes: candidate.showtime_indexes.clone(),
             price,
             distance_m: showtimes().filter_map(|s| self.distance(s)).min(),
             title: highlight::full_text(analyzer, &d.title, terms),
@@ -391,7 +386,8 @@ impl ResultPage {
     /// The approximate size in memory, excluding shared records.
     pub(crate) fn size_bytes(&self) -> usize {
         let pieces = |pieces: &[TextFragment]| pieces.iter().map(|p| p.text.len() + 40).sum::<usize>();
-        let hits: usize = self.hits.iter().map(|h| 300 + pieces(&h.title) + pieces(&h.snippet)).sum();
+        let hit = |h: &Hit| 300 + size_of_val(h.showtime_indexes.as_slice()) + pieces(&h.title) + pieces(&h.snippet);
+        let hits: usize = self.hits.iter().map(hit).sum();
         let values = self.facets.iter().flatten().chain(&self.months).map(|v| v.text.len() + 40).sum::<usize>();
         hits + values + 400
     }

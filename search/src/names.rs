@@ -83,6 +83,30 @@ fn folded_spellings(text: &str) -> Vec<String> {
     spellings
 }
 
+/// How `ä`, `ö` and `ü` are written in ASCII.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Umlauts {
+    /// `ae`, `oe` and `ue`, as in German.
+    AddE,
+    /// `a`, `o` and `u`, as in Turkish.
+    DropDots,
+}
+
+const SLUG_BYTES_MAX: usize = 60;
+
+/// A name as part of a URL: its first words in lower-case ASCII, joined by hyphens. Other scripts are left out.
+pub fn slug(name: &str, umlauts: Umlauts) -> String {
+    let spellings = folded_spellings(&name.replace(['\'', '’'], ""));
+    let spelling = if umlauts == Umlauts::AddE { spellings.last() } else { spellings.first() };
+    let words = spelling.into_iter().flat_map(|text| text.split(|c: char| !c.is_ascii_alphanumeric()));
+    let mut slug = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
+    if let Some(beginning) = slug.get(..=SLUG_BYTES_MAX) {
+        let end = beginning.rfind('-').unwrap_or(SLUG_BYTES_MAX);
+        slug.truncate(end);
+    }
+    slug
+}
+
 /// The key by which names are compared. It ignores case, extra whitespace and the Unicode form (`é` as one character or
 /// two), but not accents.
 ///

@@ -42,7 +42,8 @@ impl PendingChanges {
             Change::SeatsChanged { .. }
             | Change::AreaChanged { .. }
             | Change::HoldPlaced(_)
-            | Change::HoldExtended(_)
+            | Change::HoldChanged(_)
+| Change::HoldExtended(_)
             | Change::HoldReleased(_)
             | Change::HoldExpired(_)
             | Change::OrderPaid(_)

@@ -177,7 +177,8 @@ def unpaid_and_corrected(house):
     due = ".".join(reversed(first.json["due_at"][:10].split("-")))
     printed = ["IBAN: DE02 1001 0010 0006 8201 01", first.json["payment_reference"][:4], f"Zu zahlen bis {due}"]
     printed += ["Ihre Bestellnummer: PO-4711", "USt-IdNr. DE 123", "05.02.2099, 18:30", "(brutto)", "(netto)"]
-    printed += ["Berlin Deutschland", "Wien Österreich"]
+    printed += ["Berlin Deutschland", "Wien Österreich", f"Buchungsnummer: {order['booking_reference']}"]
+    values |= {"SellerOrderReferencedDocument/IssuerAssignedID": order["booking_reference"]}
     first.has(values, [*printed, "USt. 13% auf 3.424,78 445,22", "Gesamtbetrag brutto (EUR) 3.870,00"])
     house.bank_account("DE02120300000000202051")
     expect(True, first.pdf == house.file(first.json, "application/pdf"), "the same file after a change of bank")

@@ -22,16 +22,18 @@ from post import PASSWORD, PostOffice, restarted
 
 
 class Links(html.parser.HTMLParser):
-    """Where a page leads to."""
+    """Where a page leads to, and where its pictures come from."""
 
     def __init__(self, text):
         super().__init__()
-        self.found = []
+        self.found, self.pictures = [], []
         self.feed(text)
 
     def handle_starttag(self, tag, attributes):
         self.found += [value for name, value in attributes if tag == "a" and name == "href"]
-        if tag in ("img", "script", "link"):
+        if tag == "img":
+            self.pictures.append(dict(attributes)["src"])
+        if tag in ("script", "link"):
             sys.exit("the letter fetches something")
 
 
@@ -76,19 +78,23 @@ class Run:
         letter = until("the tickets", lambda: self.post.to("zoe@example.org"))[0]
         event = self.demo.staff("GET", f"/api/v1/showtimes/{showtime}")["event"]
         title = self.demo.staff("GET", f"/api/v1/events/{event}")["title"]
-        expect(f"Ihre Tickets: {title}", letter["subject"], "the subject")
         expect("auto-generated", letter["auto-submitted"], "who wrote it")
         plain, page = texts(letter)
         paid = opened(plain)
         expect((order, "paid"), (paid["id"], paid["state"]), "the order behind the link")
+        expect(f"Ihre Tickets: {title} ({paid['booking_reference']})", letter["subject"], "the subject")
         link = re.search(r"http\S+/o/\S+", plain).group()
-        expect([link], Links(page).found, "the links of the page")
-        total = f"{paid['total']['currency']} {paid['total']['amount'] // 100},{paid['total']['amount'] % 100:02}"
+        expect(link, Links(page).found[0], "the first link of the page")
+        embedded = [f"cid:{part['content-id'].strip('<>')}" for part in letter.walk() if part["content-id"]]
+        expect(sorted(embedded), sorted(Links(page).pictures), "the pictures of the page")
+        expect(2, sum(name.startswith("cid:code-") for name in embedded), "QR codes")
+        total = f"{paid['total']['amount'] // 100},{paid['total']['amount'] % 100:02}\u00a0€"
         seats = [re.sub(r" (\w+)-(\w+)$", r", Reihe \1, Platz \2", ticket["label"]) for ticket in paid["tickets"]]
         for wanted in [title, total, *seats]:
             if wanted not in plain:
                 sys.exit(f"{wanted!r} is not in the letter: {plain}")
-        calendar = next(part for part in letter.iter_attachments())
+        pdf, calendar = letter.iter_attachments()
+        expect(b"%PDF", pdf.get_content()[:4], "the attached tickets")
         expect("text/calendar", calendar.get_content_type(), "what is attached")
         entries = Calendar.from_ical(calendar.get_content()).walk("VEVENT")
         expect([title], [str(entry["summary"]) for entry in entries], "the calendar")

@@ -237,7 +237,9 @@ class Story:
             ("ben", [tickets, refund]),
             ("cleo", [f"You’re on the waitlist: {title}", f"Seats for you: {title}", tickets, moved]),
         ]:
-            expect(sorted(subjects), sorted(letter["subject"] for letter in self.post.to(f"{name}@example.org")), f"e-mails to {name}")
+            # The subject of the tickets ends with the booking reference.
+            got = [letter["subject"].split(" (")[0] for letter in self.post.to(f"{name}@example.org")]
+            expect(sorted(subjects), sorted(got), f"e-mails to {name}")
         names = Counter(letter["message-id"] for _, letter in self.post.letters)
         names.update(message["client-ref"] for message in self.gateway.taken)
         names.update(headers["topic"] for headers, _ in self.push.taken)

@@ -87,7 +87,7 @@ def check_door_list(demo, showtime, tickets, keys):
     signed, long_ago = body.decode(), datetime(2000, 1, 1, tzinfo=timezone.utc)
     listed = door_list(signed, keys, showtime, long_ago)
     for ticket in tickets:
-        expected = {"ticket": ticket["id"], "label": ticket["label"], "generation": 0, "inside": False}
+        expected = {"ticket": ticket["id"], "number": ticket["number"], "label": ticket["label"], "generation": 0, "inside": False}
         expect(expected, listed.get(ticket["id"]), "a ticket of the list")
     header, says, signature = signed.split(".")
     forged = base64.urlsafe_b64decode(says + "==").replace(b'"inside":false', b'"inside":true ', 1)

@@ -229,6 +229,7 @@ def google_passes_follow(sale: Sale) -> None:
     stored, first = google.stored, saved_by(sale.link("google"))
     showtime = stored[first]["classId"]
     expect(("ACTIVE", sale.code()), (stored[first]["state"], stored[first]["barcode"]["value"]), "the object")
+    expect(sale.tickets[0]["number"], stored[first]["ticketNumber"], "the ticket number")
     expect({"language": "de", "value": sale.title}, stored[showtime]["eventName"]["defaultValue"], "the event")
     expect("2099-03-02T19:30:00+03:00", stored[showtime]["dateTime"]["start"], "the date")
     expect(sale.tickets[0].get("entrance"), stored[first]["seatInfo"].get("gate", {}).get("defaultValue", {}).get("value"), "the entrance")

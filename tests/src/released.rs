@@ -165,6 +165,23 @@ impl ReleaseFixture {
         assert!(differences.is_empty(), "answers are not what {} gave:\n{}", self.commit, differences.join("\n"));
     }
 
+    /// Checks that each stored order, and no other, is found by its booking reference and by a ticket's number.
+    pub async fn assert_orders_are_found_by_reference(&self, cluster: &Cluster, number: usize) {
+        let list = async |query: &str| {
+            let call = Call::get(&format!("/api/v1/orders?{query}")).bearer(&self.key);
+            cluster.call(number, &call).await.unwrap().expect(200)["items"].as_array().unwrap().clone()
+        };
+        let orders = list("limit=100").await;
+        assert!(!orders.is_empty());
+        for order in &orders {
+            let numbers = order["tickets"].as_array().unwrap().iter().take(1).map(|ticket| text(ticket, "number"));
+            for typed in numbers.chain([text(order, "booking_reference")]) {
+                let found = list(&format!("booking_reference={typed}")).await;
+                assert_eq!(found.iter().map(|found| &found["id"]).collect::<Vec<_>>(), [&order["id"]], "{typed}");
+            }
+        }
+    }
+
     /// Sells a place at the box office, and checks that its ticket is admitted exactly once.
     pub async fn assert_can_sell(&self, cluster: &Cluster, number: usize) {
         let send = async |call: Call, status: u16| {

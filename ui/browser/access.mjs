@@ -80,7 +80,7 @@ export const access = (demo) => ({
     const { event, showtimes } = await house(demo, { starts: [...past, '2099-01-01T19:00:00Z'] });
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/e/${event}`);
-    await page.locator(`#showtimes a[href="/s/${showtimes.at(-1)}"]`).waitFor();
+    await page.locator(`.showtime a[href="/s/${showtimes.at(-1)}"]`).waitFor();
     assert.equal(await page.locator('.showtime').count(), 1);
   },
 

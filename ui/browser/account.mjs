@@ -32,7 +32,7 @@ export const account = (demo) => ({
     const page = await visitor(PHONE);
     await register(page, demo.url + await linkTo(demo, email), ['Ada Lovelace', password]);
 
-    await page.getByRole('button', { name: 'Set up a second factor' }).click();
+    await page.getByRole('button', { name: 'Set up two-step verification' }).click();
     await page.getByAltText('Code for your app').waitFor();
     assert.deepEqual(await barriers(page), []);
     const secret = await page.locator('code.key').textContent();
@@ -63,7 +63,7 @@ export const account = (demo) => ({
     await page.getByRole('button', { name: 'More', exact: true }).click();
     await page.getByRole('link', { name: 'Log', exact: true }).click();
     await page.getByText('Ada Lovelace signed in').first().waitFor();
-    await page.getByText('Ada Lovelace turned on a second factor').waitFor();
+    await page.getByText('Ada Lovelace turned on two-step verification').waitFor();
     assert.deepEqual(await barriers(page), []);
   },
 

@@ -59,7 +59,7 @@ async function load() {
     [paints, lists, jumps].forEach((of, i) => of.push(seen[i]));
     await page.context().close();
     const other = await slowPhone();
-    await noteSeen(other, '.map .status[data-status=live]');
+    await noteSeen(other, '.pick[data-status=live]');
     await other.goto(`${demo.url}/s/${id}`);
     await other.waitForFunction(() => window.seen);
     maps.push(await other.evaluate(() => window.seen));
@@ -74,7 +74,7 @@ async function house(seats) {
   let heap = 0;
   for (let i = 0; i < LOADS; i++) {
     const page = await visitor(DESK);
-    await noteSeen(page, '.map .status[data-status=live]');
+    await noteSeen(page, '.pick[data-status=live]');
     await page.goto(`${demo.url}/s/${showtime}`);
     await page.waitForFunction(() => window.seen);
     // The plan is often there before the page runs, whose first question is whether the cluster sells.

@@ -6,7 +6,7 @@ import { api, letters, showtimeLike, until } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 import { house } from './odd-browsers.mjs';
-import { alone, barriers, buy, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, alone, barriers, buy, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, setParty, showPlan, state, takeBest, visitor } from './visitor.mjs';
 
 const sums = (page) => page.locator('[data-total]').first().textContent();
 
@@ -21,7 +21,7 @@ async function keyTo(page, name, ...keys) {
 async function payByKeys(page) {
   await page.getByLabel('Name', { exact: true }).waitFor();
   await until('the heading has the focus', async () => (await page.evaluate(() => document.activeElement?.tagName)) === 'H1');
-  for (let i = 0; i < 20 && (await page.evaluate(() => document.activeElement?.id)) !== 'email'; i++) await page.keyboard.press('Tab');
+  for (let i = 0; i < 30 && (await page.evaluate(() => document.activeElement?.id)) !== 'email'; i++) await page.keyboard.press('Tab');
   await page.keyboard.type('grace@example.org');
   await page.keyboard.press('Tab');
   await page.keyboard.type('Grace Hopper');
@@ -74,12 +74,12 @@ export const buying = (demo) => ({
     const page = await visitor(PHONE);
     for (const isFirst of [true, false]) {
       await page.goto(`${demo.url}/s/${showtime}`);
-      await page.getByRole('button', { name: 'More' }).tap();
-      await page.getByRole('button', { name: 'Checkout' }).tap();
+      await setParty(page, 1);
+      await addToBasket(page);
       if (isFirst) {
         await fillIn(page);
-        await page.getByLabel('Remember this on this device').check();
-      }
+        await page.getByLabel('Remember my details on this device').check();
+      } else await page.getByRole('button', { name: 'Change my details' }).waitFor();
       await page.getByRole('button', { name: /^Pay/ }).tap();
       await pay(page);
       await state(page, 'paid');
@@ -109,7 +109,7 @@ export const buying = (demo) => ({
     await page.getByRole('link', { name: 'Macbeth' }).tap();
     await page.locator('[data-similar]').getByRole('link', { name: 'Othello' }).tap();
     await page.getByRole('heading', { name: 'Othello', level: 1 }).waitFor();
-    await page.locator('.hero .facts').getByText('1 interval').waitFor();
+    await page.locator('.hero-facts').getByText('1 interval').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 
@@ -134,21 +134,22 @@ export const buying = (demo) => ({
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     await page.goto(`${demo.url}/s/${id}`);
     await live(page);
-    // The plan begins so near that a tap means a seat; there may be an aisle in the middle.
+    await showPlan(page);
+    // The first tap zooms in, and only later ones choose; there may be an aisle in the middle.
     let taps = 0;
     await until('a seat is chosen by tapping', async () => {
-      if (await page.locator('.cart .lines li').count()) return true;
+      if (await page.locator('[data-chosen] li').count()) return true;
       const box = await page.locator('[data-map]').boundingBox();
       await page.touchscreen.tap(box.x + box.width / 2 + 12 * (taps++ % 6), box.y + box.height / 2);
       await page.evaluate(() => new Promise((drawn) => setTimeout(drawn, 400)));
       return false;
     });
-    assert.equal(await page.locator('.cart .lines li').count(), 1);
+    assert.equal(await page.locator('[data-chosen] li').count(), 1);
     // What was tapped is told beside it, as a pointer is told that rests on it.
-    assert.equal(await page.locator('.map .tip strong').textContent(), await page.locator('.cart .lines strong').textContent());
+    assert.ok((await page.locator('[data-places]').textContent()).endsWith(await page.locator('.map .tip strong').textContent()));
     await chooseFromList(page, 1);
     const total = await sums(page);
-    await page.getByRole('complementary').getByRole('button', { name: 'Checkout' }).tap();
+    await addToBasket(page);
     await fillIn(page);
     assert.equal(await sums(page), total);
     await page.getByRole('button', { name: `Pay ${total}` }).tap();
@@ -196,7 +197,7 @@ export const buying = (demo) => ({
     await page.getByRole('gridcell').first().waitFor();
     await keyTo(page, /^gridcell$/, 'f', ' ', 'f', 'Enter');
     assert.equal(await page.getByRole('gridcell', { selected: true }).count(), 2);
-    await keyTo(page, /^Checkout$/, 'Enter');
+    await keyTo(page, /^Add to basket$/, 'Enter');
     await payByKeys(page);
   },
 
@@ -204,15 +205,16 @@ export const buying = (demo) => ({
     const page = await visitor(DESK);
     await page.goto((await house(demo)).url);
     await live(page);
-    await keyTo(page, /Wheelchair spaces$/, 'Enter');
+    await keyTo(page, /^\+$/, 'Enter');
+    await keyTo(page, /^Wheelchair spaces/, 'Enter');
     await keyTo(page, /^List$/, 'Enter');
     await page.getByRole('gridcell', { name: /wheelchair space/ }).first().waitFor();
     await keyTo(page, /^gridcell$/, ' ', 'f', ' ');
-    await keyTo(page, /Wheelchair spaces$/, 'Enter');
+    await keyTo(page, /^Wheelchair spaces/, 'Enter');
     await keyTo(page, /^gridcell$/, 'f', ' ');
     const chosen = await page.getByRole('gridcell', { selected: true }).evaluateAll((cells) => cells.map((cell) => /wheelchair space|companion seat/.exec(cell.ariaLabel)?.[0] ?? ''));
     assert.deepEqual(chosen, ['wheelchair space', 'companion seat', '']);
-    await keyTo(page, /^Checkout$/, 'Enter');
+    await keyTo(page, /^Add to basket$/, 'Enter');
     await payByKeys(page);
     assert.equal(await page.locator('.pass').count(), 3);
     assert.deepEqual(page.complaints, []);
@@ -225,7 +227,7 @@ export const buying = (demo) => ({
     await openList(page, 'Liste');
     const grid = page.getByRole('grid', { name: 'Aus der Liste wählen' });
     for (let i = 0; i < 2; i++) await grid.getByRole('gridcell', { name: /^Reihe .+, Platz .+ frei/, selected: false }).first().click();
-    await page.getByRole('complementary', { name: 'Ihre Karten' }).getByRole('button', { name: 'Zur Kasse' }).click();
+    await addToBasket(page, 'In den Warenkorb');
     await page.getByLabel('Name', { exact: true }).fill('Käthe');
     await page.getByLabel('E-Mail').fill('kaethe@example.org');
     await page.getByRole('button', { name: /^Zahlungspflichtig bestellen/ }).click();
@@ -243,11 +245,10 @@ export const buying = (demo) => ({
     assert.deepEqual(await barriers(page), []);
     await page.goto(`${demo.url}/s/${id}`);
     await chooseFromList(page, 3);
-    await page.getByRole('button', { name: 'Ticket details' }).tap();
-    await page.locator('.once', { hasText: '€3.50' }).waitFor();
+    await page.getByText('€3.50 fees per order').waitFor();
     const sum = await sums(page);
     assert.deepEqual(await barriers(page), []);
-    await page.locator('aside').getByRole('button', { name: 'Checkout' }).tap();
+    await addToBasket(page);
     await page.getByRole('heading', { name: 'Checkout' }).waitFor();
     assert.equal(await sums(page), sum);
     await fillIn(page);
@@ -300,10 +301,8 @@ export const buying = (demo) => ({
     const found = await api(demo, 'GET', '/api/v1/search?limit=100');
     const of = found.items.flatMap((e) => e.showtimes).find((s) => s.venue_name === 'Kesselhaus' && s.state === 'on_sale' && Date.parse(s.starts_at) > Date.now() + 86_400_000);
     await page.goto(`${demo.url}/s/${of.id}`);
-    const more = page.locator('.area').first().getByRole('button', { name: 'More' });
-    await more.tap();
-    await more.tap();
-    await page.getByRole('complementary').getByRole('button', { name: 'Checkout' }).tap();
+    await showPlan(page);
+    await addToBasket(page);
     await fillIn(page);
     await page.getByRole('button', { name: /^Pay/ }).tap();
     await pay(page);
@@ -320,10 +319,11 @@ export const buying = (demo) => ({
     await page.goto(`${demo.url}/s/${id}`);
     await live(page);
     // The second seat of a row: the first would be alone.
+    await setParty(page, 1);
     await openList(page);
     await page.locator(`#section`).selectOption({ index: geometry.rows[name(1).row].section });
     await page.locator(`[data-seat="${first + 1}"]`).click();
-    await page.getByRole('complementary').getByRole('button', { name: 'Checkout' }).click();
+    await addToBasket(page);
     await page.getByText('Please don’t leave a single empty seat').waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Take these instead' }).click();
@@ -335,9 +335,11 @@ export const buying = (demo) => ({
     const { id } = await showtimeLike(demo, 'Theater am Ufer', { max_places_per_order: 2 });
     await page.goto(`${demo.url}/s/${id}`);
     await live(page);
-    await chooseFromList(page, 3);
-    await page.getByRole('heading', { name: 'You can book up to 2 tickets.' }).waitFor();
-    assert.equal(await page.locator('.cart .lines li').count(), 2);
+    await chooseFromList(page, 2);
+    await page.getByRole('gridcell', { name: /available/ }).first().click();
+    await page.locator('[data-said]').getByText('You can book up to 2 tickets.').waitFor();
+    assert.ok(await page.getByRole('button', { name: 'More' }).first().isDisabled());
+    assert.equal(await page.locator('[data-chosen] li').count(), 2);
   },
 
   'a voucher that is none is refused, a good one changes the price before it is paid': async () => {
@@ -347,13 +349,15 @@ export const buying = (demo) => ({
     await page.goto(`${demo.url}/s/${id}`);
     await takeBest(page);
     await fillIn(page);
-    await page.getByText('Have a promo code?').click();
     await page.getByLabel('Promo code').fill('NONSENSE');
-    await page.getByRole('button', { name: /^Pay/ }).click();
-    await page.getByText('This promo code isn’t valid here').waitFor();
+    await page.getByRole('button', { name: 'Apply' }).click();
+    await page.getByText('This code isn’t valid for these tickets').waitFor();
     await page.getByLabel('Promo code').fill(`TEN-${id.slice(-6).toUpperCase()}`);
+    await page.getByText('This code isn’t valid for these tickets').waitFor({ state: 'detached' });
+    // A code that was left in the field is applied, and the new total is shown before anything is ordered.
     await page.getByRole('button', { name: /^Pay/ }).click();
-    await page.getByRole('heading', { name: /^With your promo code/ }).waitFor();
+    await page.getByText(/applied: you save/).waitFor();
+    assert.deepEqual((await api(demo, 'GET', `/api/v1/orders?showtime=${id}`)).items, []);
     await page.getByRole('button', { name: /^Pay/ }).click();
     await pay(page);
     await state(page, 'paid');
@@ -372,8 +376,6 @@ export const buying = (demo) => ({
     const code = `FRIENDS-${id.slice(-6).toUpperCase()}`;
     await api(demo, 'POST', '/api/v1/vouchers', { code, block: block.id });
     await states('3,3');
-    const details = page.getByRole('button', { name: 'Ticket details' });
-    await details.tap();
     await page.getByText('Have a promo code?').click();
     await page.getByLabel('Promo code').fill('NONSENSE');
     await page.getByRole('button', { name: 'Apply' }).click();
@@ -383,10 +385,9 @@ export const buying = (demo) => ({
     await page.getByText('more tickets are now available to you').waitFor();
     await states('0,0');
     assert.deepEqual(await barriers(page), []);
-    await details.tap();
     await openList(page);
     for (const seat of seats) await page.locator(`[data-seat="${seat}"]`).click();
-    await page.getByRole('complementary').getByRole('button', { name: 'Checkout' }).click();
+    await addToBasket(page);
     await fillIn(page);
     await page.getByRole('button', { name: /^Pay/ }).click();
     await pay(page);
@@ -438,27 +439,26 @@ export const buying = (demo) => ({
     await page.goto(`${demo.url}/s/${id}`);
     await live(page);
     await chooseFromList(page, 2);
-    const lines = page.locator('.cart .lines strong');
+    const lines = page.locator('[data-chosen] strong');
     const held = await lines.allTextContents();
-    const goOn = page.locator('.cart').getByRole('button', { name: 'Checkout' });
-    await goOn.click();
+    await addToBasket(page);
     const [checkout] = [await page.getByRole('heading', { name: 'Checkout' }).waitFor().then(() => page.url())];
-    await page.getByRole('link', { name: 'Back to the seating plan' }).click();
+    await page.getByRole('link', { name: 'Change seats' }).click();
     await live(page);
     await until('they are chosen', async () => (await lines.count()) === 2);
     assert.deepEqual(await lines.allTextContents(), held);
     // Nothing was changed: it is the same hold.
-    await goOn.click();
+    await addToBasket(page);
     await page.waitForURL(checkout);
     await page.goBack();
     await live(page);
     await until('they are chosen', async () => (await lines.count()) === 2);
+    await setParty(page, 3);
     await openList(page);
     await page.getByRole('grid').getByRole('gridcell', { name: /available/, selected: false }).nth(8).click();
-    await goOn.click();
-    await page.getByRole('complementary', { name: '3 tickets' }).waitFor();
-    const bought = await page.locator('.receipt th').allTextContents();
-    for (const seat of held) assert.ok(bought.some((one) => one.startsWith(seat)), `${seat} in ${bought}`);
+    await addToBasket(page);
+    await page.locator('[data-hold] li').nth(2).waitFor();
+    for (const seat of held) await page.getByRole('button', { name: new RegExp(`^Remove .*${seat}$`) }).waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

@@ -1,7 +1,7 @@
 //! Two who want the same, and nodes that die: seats that are lost are told, maps stay true, and purchases end.
 import assert from 'node:assert/strict';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
-import { alone, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, alone, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, takeBest, visitor } from './visitor.mjs';
 
 /** All states of the page's map, and the same from a node, as digits. */
 const shown = (page) => page.evaluate(() => [...window.usherHouse.states].join(''));
@@ -29,10 +29,11 @@ export const contention = (demo) => ({
     await b.goto(`${demo.urls[1]}/s/${id}`);
     await Promise.all([live(a), live(b)]);
     for (const page of [a, b]) await chooseFromList(page, 1);
-    await a.getByRole('complementary').getByRole('button', { name: 'Checkout' }).click();
+    await addToBasket(a);
     await b.getByText('Sorry, one of your seats has just been taken').waitFor();
     assert.deepEqual(await barriers(b), []);
     await b.getByRole('button', { name: 'Find a similar seat' }).click();
+    await addToBasket(b);
     await b.getByRole('heading', { name: 'Checkout' }).waitFor();
     const counts = await api(demo, 'GET', `/api/v1/showtimes/${id}/availability?consistency=linearizable`);
     assert.equal(counts.places.held, 2);
@@ -49,10 +50,10 @@ export const contention = (demo) => ({
     const people = await Promise.all(Array.from({ length: crowd }, () => visitor(PHONE)));
     const ends = await Promise.all(people.map(async (page, nth) => {
       await page.goto(`${demo.urls[nth % demo.urls.length]}/s/${id}`, { timeout: 60_000 });
-      await page.getByRole('button', { name: /^Find best/ }).tap({ timeout: 60_000 });
-      const late = page.getByRole('alert').first();
+      page.setDefaultTimeout(60_000);
+      const late = page.locator('[role=alert], [data-sold-out]').first();
       // Whoever is too late has nothing to check out.
-      page.getByRole('complementary').getByRole('button', { name: 'Checkout' }).tap({ timeout: 60_000 }).catch(() => undefined);
+      takeBest(page).catch(() => undefined);
       await Promise.race([page.getByRole('heading', { name: 'Checkout' }).waitFor({ timeout: 60_000 }), late.waitFor({ timeout: 60_000 })]);
       if (await late.isVisible()) return 'late';
       await fillIn(page, `Person ${nth}`);
@@ -123,22 +124,18 @@ export const contention = (demo) => ({
     await until('their time is over', async () => !(await shown(page)).includes('1'), 45_000);
   },
 
-  'changes can be paused, and the small map leads to another part of the house': async () => {
+  'changes can be paused, and the plan’s one button zooms in and leads back': async () => {
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     const page = await visitor(DESK);
     await page.goto(`${demo.url}/s/${id}`);
     await live(page);
     await page.getByRole('button', { name: 'Pause live updates' }).click();
-    await page.locator('.map .status[data-status=paused]').waitFor();
+    await page.locator('.pick[data-status=paused]').waitFor();
     assert.deepEqual(await barriers(page), []);
     await api(demo, 'POST', `/api/v1/showtimes/${id}/holds`, { best_available: { quantity: 2 } });
-    for (let i = 0; i < 4; i++) await page.getByRole('button', { name: 'Zoom in' }).click();
-    const frame = page.locator('.small-map i');
-    await frame.waitFor();
-    const seen = async () => JSON.stringify(await frame.boundingBox());
-    const before = await seen();
-    await page.locator('.small-map').click({ position: { x: 4, y: 4 } });
-    await until('another part is shown', async () => (await seen()) !== before);
+    await page.getByRole('button', { name: 'Zoom in' }).click();
+    await page.getByRole('button', { name: 'Whole plan' }).click();
+    await page.getByRole('button', { name: 'Zoom in' }).waitFor();
     assert.ok(!(await shown(page)).includes('1'), 'nothing has changed meanwhile');
     await page.getByRole('button', { name: 'Resume live updates' }).click();
     await until('two are held', async () => ((await shown(page)).match(/1/g) ?? []).length === 2);
@@ -158,7 +155,7 @@ export const contention = (demo) => ({
       };
     });
     await page.goto(`${demo.url}/s/${id}`);
-    await page.locator('.map .status[data-status=polling]').waitFor({ timeout: 30_000 });
+    await page.locator('.pick[data-status=polling]').waitFor({ timeout: 30_000 });
     await api(demo, 'POST', `/api/v1/showtimes/${id}/holds`, { best_available: { quantity: 2 } });
     await until('two are held', async () => ((await shown(page)).match(/1/g) ?? []).length === 2);
   },
@@ -260,25 +257,28 @@ export const contention = (demo) => ({
     // Who comes now is told before they choose, and may buy once it is well again.
     await page.goto(`${demo.urls[0]}/s/${id}`);
     await page.locator('[data-sells=no]').waitFor({ timeout: 30_000 });
-    const best = page.getByRole('button', { name: /^Find best/ });
-    assert.ok(await best.isDisabled());
+    assert.equal(await page.getByRole('button', { name: /^Find best|basket$/ }).count(), 0);
     await Promise.all([1, 2].map(demo.restart));
     await page.locator('[data-sells=no]').waitFor({ state: 'detached', timeout: 60_000 });
-    await takeBest(page);
+    // The seats that were chosen before are still chosen.
+    await addToBasket(page);
     await page.getByRole('heading', { name: 'Checkout' }).waitFor({ timeout: 30_000 });
   }),
 
-  'who waits for a node that is silent goes on at another': alone(async () => {
+  'who waits for a node that is silent goes on at another, with their basket': alone(async () => {
+    const { id } = await showtimeLike(demo, 'Theater am Ufer');
+    const hold = await api(demo, 'POST', `/api/v1/showtimes/${id}/holds`, { best_available: { quantity: 2 } });
     const [leader] = await leaderOf(demo);
     const at = demo.urls.findIndex((_, i) => i !== leader);
     const page = await visitor(PHONE);
-    await page.goto(demo.urls[at]);
+    await page.goto(`${demo.urls[at]}/c/${hold.id}#${hold.token}`);
+    await page.getByRole('heading', { name: 'Checkout' }).waitFor();
     await until('the service worker is there', () => page.evaluate(() => navigator.serviceWorker.controller !== null));
     // Like a machine without power: what is asked of it is neither answered nor refused.
     process.kill(demo.pids[at], 'SIGSTOP');
     try {
-      await page.goto(`${demo.urls[at]}/find`, { timeout: 60_000 });
-      await page.getByRole('heading', { name: 'My tickets', level: 1 }).waitFor({ timeout: 60_000 });
+      await page.goto(`${demo.urls[at]}/basket`, { timeout: 60_000 });
+      await page.locator(`[data-hold=${hold.id}]`).waitFor({ timeout: 60_000 });
       assert.notEqual(new URL(page.url()).origin, demo.urls[at]);
     } finally {
       process.kill(demo.pids[at], 'SIGCONT');

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { button, clean, clerk, focused, hold, look, printed } from './clerk.mjs';
-import { api, showtimeLike, until } from './demo.mjs';
+import { api, houseOf, showtimeLike, until } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
-import { live } from './visitor.mjs';
+import { DESK, live } from './visitor.mjs';
+import { FAMILY_PRICES } from './waitlist.mjs';
 
 const LATER = '2099-05-01T18:00:00Z';
 
@@ -46,6 +47,14 @@ export const desk = (demo) => ({
     await printed(page, 1);
     assert.equal((await order(demo, await page.locator('[data-sold]').getAttribute('data-sold'))).payments[0].kind, 'card');
 
+    // A party that grows keeps its hold, and still sits together.
+    await hold(page, 2);
+    await page.locator('[data-cell]').first().fill('3');
+    await button(page, 'Update tickets').click();
+    await button(page, 'Sell and print 3 tickets').waitFor();
+    await page.locator('.got').getByText('together', { exact: true }).waitFor();
+    await page.keyboard.press('Escape');
+
     // Seats chosen by hand count in the grid, and Escape releases them.
     await focused(page, '[data-cell]');
     await page.keyboard.type('m');
@@ -58,6 +67,61 @@ export const desk = (demo) => ({
       return sold === 5 && held === 0;
     });
     await clean(page);
+  },
+
+  'desk: several dates are sold by keyboard with one payment, and one of them is changed on the way': async () => {
+    const { house, owner } = await newHouse(demo, `Studio ${Date.now()}`);
+    const [, ...dates] = await eventWithDates(house, 'Open Mic', [1, 2, 3, 4].map((day) => `2099-05-0${day}T18:00:00Z`));
+    const fees = [{ name: 'Booking fee', amount: { amount: 200, currency: 'EUR' }, per: 'order' }];
+    await Promise.all(dates.map((id) => api(house, 'PATCH', `/api/v1/showtimes/${id}`, { fees })));
+    const page = await clerk(demo, `/admin/desk/${dates[0]}`, owner, { ...DESK, viewport: { width: 1280, height: 800 } });
+    await hold(page, 2);
+    for (const id of dates.slice(1)) {
+      await page.keyboard.type('a');
+      await page.getByRole('heading', { name: 'In this sale' }).waitFor();
+      await page.locator(`[data-date=${id}] a`).press('Enter');
+      await hold(page, 1);
+    }
+    await page.locator('[data-total]').getByText('€52.00').waitFor();
+    await page.locator(`[data-item=${dates[1]}] button`).click();
+    await page.locator(`[data-item=${dates[0]}] a`).click();
+    await focused(page, '.given input');
+    await page.locator('[data-cell]').fill('3');
+    await Promise.all([page.waitForRequest((request) => request.method() === 'PATCH'), page.keyboard.press('Enter')]);
+    await page.locator('[data-total]').getByText('€52.00').waitFor();
+    await focused(page, '.given input');
+    const [sell, bar] = await Promise.all([button(page, 'Sell and print 5 tickets'), page.locator('.last')].map((part) => part.boundingBox()));
+    assert.ok(sell.y + sell.height <= Math.min(bar.y, 800), 'the button is on the screen');
+    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/desk-several.png` });
+    await clean(page);
+    await page.keyboard.press('Enter');
+    assert.equal((await printed(page, 0)).codes.length, 5);
+    const sold = await order(house, await page.locator('[data-sold]').getAttribute('data-sold'));
+    assert.deepEqual([sold.items.length, sold.total.amount, await page.locator('[data-reference]').textContent()], [3, 5_200, sold.booking_reference]);
+    assert.deepEqual([(await places(house, dates[1])).held, await page.locator('[data-item]').count()], [0, 0]);
+  },
+
+  'desk: three of four reserved come and one is a child, after sales have closed': async () => {
+    const id = await houseOf(demo, 200);
+    await api(demo, 'PATCH', `/api/v1/showtimes/${id}`, { price_tiers: FAMILY_PRICES });
+    const reserved = await api(demo, 'POST', `/api/v1/showtimes/${id}/holds`, { places: ['r0s0', 'r0s1', 'r0s2', 'r0s3'] });
+    await api(demo, 'POST', '/api/v1/reservations', { hold: reserved.id, name: 'Wanda Sedge', minutes_before: 60 });
+    await api(demo, 'PATCH', `/api/v1/showtimes/${id}`, { state: 'closed' });
+    const page = await clerk(demo, `/admin/desk/${id}?collect=${reserved.id}`);
+    await button(page, 'Sell and print 4 tickets').waitFor();
+    await page.getByLabel(/^All, Adult/).fill('2');
+    await page.getByLabel(/^All, Child/).fill('1');
+    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/desk-reservation.png` });
+    await button(page, 'Save reservation').click();
+    await page.getByText('The change has been saved.').waitFor();
+    await button(page, 'Keep reserved').click();
+    const { places: kept } = await api(demo, 'GET', `/api/v1/holds/${reserved.id}`);
+    assert.deepEqual(kept.map((place) => [place.id, place.ticket_type]), [['r0s0', 'adult'], ['r0s1', 'adult'], ['r0s2', 'child']]);
+    await button(page, /^Wanda Sedge.*€38/).click();
+    await button(page, 'Sell and print 3 tickets').click();
+    assert.equal((await printed(page, 0)).codes.length, 3);
+    const { sold, held } = await places(demo, id);
+    assert.deepEqual([sold, held, page.complaints], [3, 0, []]);
   },
 
   'desk: a gift voucher and rounded cash pay for one order, which is then undone and paid out': async () => {

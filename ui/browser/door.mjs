@@ -63,7 +63,7 @@ export const door = (demo) => ({
     await page.locator('[data-list-age]').getByText(/this minute|minutes? ago/).waitFor();
     // In by a node's word, after the list was read.
     await scan(codes[0], 'no', 'Already used');
-    await scan(codes[1], 'ok', 'Come in');
+    await scan(tickets[1].number.toLowerCase(), 'ok', 'Come in');
     await said('ok', tickets[1].label);
     assert.equal((await page.locator('main').textContent()).includes('tkt_'), false, 'nobody looks for a seat by a number');
     assert.deepEqual(await barriers(page), []);

@@ -38,9 +38,8 @@ export const gifts = (demo) => ({
     await takeBest(page);
     await fillIn(page, 'Grace Hopper', 'grace.gift@example.org');
     await page.getByText('Have a gift voucher?').waitFor();
-    await page.getByText('Have a promo code?').tap();
     await page.getByLabel('Promo code').fill(code.toLowerCase());
-    await page.getByRole('button', { name: 'Pay €26.00' }).tap();
+    await page.getByRole('button', { name: 'Apply' }).tap();
     await page.getByText('That code is a gift voucher').waitFor();
     await page.getByRole('button', { name: `Remove gift voucher ${code}` }).tap();
     await page.getByRole('button', { name: 'Pay €26.00' }).waitFor();
@@ -59,10 +58,12 @@ export const gifts = (demo) => ({
     await page.locator('[data-tenders]').getByRole('row', { name: `Gift voucher ${code} €20.00` }).waitFor();
 
     await page.getByRole('button', { name: 'Request a refund' }).tap();
+    await page.getByRole('checkbox').first().waitFor();
     for (const seat of await page.getByRole('checkbox', { name: /seat/i }).all()) await seat.check();
     await page.getByRole('checkbox', { name: 'Refund as a gift voucher' }).check();
     await page.getByRole('button', { name: 'Refund 2 tickets' }).tap();
     await page.getByText(`€26.00 credited to gift voucher ${code}`).waitFor();
+    assert.equal(await page.locator('main li .tag', { hasText: /refund/i }).count(), 0, 'nothing else is paid back');
     await isSound(page, 'gift-refunded');
 
     // On the seating plan it is kept for the checkout, where a promo code is typed as a gift voucher's.
@@ -77,7 +78,7 @@ export const gifts = (demo) => ({
     await giver.getByRole('button', { name: 'Redeem' }).click();
     await giver.getByText('That’s a promo code').waitFor();
     await isSound(giver, 'gift-covered');
-    await giver.getByRole('button', { name: /by gift voucher$/ }).click();
+    await giver.getByRole('button', { name: 'Pay €13.00 by gift voucher' }).click();
     await state(giver, 'paid');
 
     await page.goto(`${demo.url}/gift/${id}`);

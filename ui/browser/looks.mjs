@@ -41,8 +41,8 @@ const longer = (text) => text.replace(/\{\w+\}|[a-zA-Z]/g, (part) => LETTERS[par
 /** A visitor who reads that language: its words take the place of the English ones on their way. */
 async function reader(options) {
   const page = await visitor({ ...options, serviceWorkers: 'block' });
-  const files = { en: 'i18n/en', 'text-en': 'pages/texts/text-en', 'account-en': 'account/words/account-en', 'staff-en': 'admin/words/staff-en' };
-  await page.route(/\/assets\/(account-|staff-|text-)?en-[\w-]+\.js$/, (route) => {
+  const files = { en: 'i18n/en', 'seats-en': 'pages/seats/seats-en', 'basket-en': 'basket/basket-en', 'tickets-en': 'pages/tickets/tickets-en', 'text-en': 'pages/texts/text-en', 'account-en': 'account/words/account-en', 'staff-en': 'admin/words/staff-en' };
+  await page.route(/\/assets\/(account-|basket-|seats-|staff-|text-|tickets-)?en-[\w-]+\.js$/, (route) => {
     const words = JSON.parse(readFileSync(new URL(`../src/${files[/assets\/((?:\w+-)?en)-/.exec(route.request().url())[1]]}.json`, import.meta.url), 'utf8'));
     const long = Object.fromEntries(Object.entries(words).map(([key, text]) => [key, longer(text)]));
     return route.fulfill({ contentType: 'text/javascript', body: `export default ${JSON.stringify(long)}` });
@@ -95,10 +95,11 @@ export const looks = (demo) => ({
       const canvas = document.querySelector('[data-map]');
       return new Uint32Array(canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.buffer).reduce((sum, pixel, at) => (Math.imul(sum, 31) + (pixel ^ at)) | 0, 0);
     });
+    const zoomALittle = () => document.querySelector('[data-map]').dispatchEvent(new WheelEvent('wheel', { deltaY: -300, clientX: 400, clientY: 400 }));
     const patient = await visitor(DESK);
     await patient.goto(`${demo.url}/s/${showtime}`);
     await live(patient);
-    await patient.getByRole('button', { name: 'Zoom in' }).click();
+    await patient.evaluate(`(${zoomALittle})()`);
     // In other lights all is drawn anew, and again in those of before.
     for (const theme of ['dark', 'light']) {
       await patient.evaluate((to) => new Promise((done) => {
@@ -108,11 +109,12 @@ export const looks = (demo) => ({
     }
     const sharp = await drawn(patient);
     const page = await visitor(DESK);
+    await page.addInitScript(`window.zoomALittle = ${zoomALittle}`);
     await page.addInitScript(() => new MutationObserver((_, observer) => {
-      if (!document.querySelector('.map .status[data-status=live]')) return;
+      if (!document.querySelector('.pick[data-status=live]')) return;
       observer.disconnect();
       // In the moment in which the first picture is there.
-      requestAnimationFrame(() => requestAnimationFrame(() => document.querySelector('[aria-label="Zoom in"]').click()));
+      requestAnimationFrame(() => requestAnimationFrame(window.zoomALittle));
     }).observe(document, { attributes: true, childList: true, subtree: true }));
     await page.goto(`${demo.url}/s/${showtime}`);
     await until('the map is as sharp', async () => (await drawn(page)) === sharp);
@@ -149,7 +151,7 @@ export const looks = (demo) => ({
     await page.goto(`${demo.url}/s/${id}`);
     await live(page);
     await fits('seats');
-    await takeBest(page, { best: new RegExp(`^${longer('Find best')}`), hold: longer('Checkout') });
+    await takeBest(page, { best: new RegExp(`^${longer('Find best')}`), hold: longer('Add to basket') });
     await page.getByLabel(longer('Name'), { exact: true }).fill('Ada Lovelace');
     await page.getByLabel(longer('E-mail')).fill('ada@example.org');
     await fits('checkout');

@@ -60,7 +60,7 @@ export const messages = (demo) => ({
     await page.getByText('Dear Juno Hazel,').waitFor();
     await page.getByRole('button', { name: 'Back to the original' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Back to the original' }).click();
-    await until('the original is back', async () => (await subject.inputValue()) === 'Your tickets: {{ event }}');
+    await until('the original is back', async () => (await subject.inputValue()) === 'Your tickets: {{ event }} ({{ order }})');
     assert.match((await after.written()).subject, /^Your tickets: /);
     assert.deepEqual(page.complaints, []);
   }),

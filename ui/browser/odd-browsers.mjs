@@ -3,7 +3,7 @@
 //! and also at a desk where the layout matters.
 import assert from 'node:assert/strict';
 import { api, letters, linkTo, until } from './demo.mjs';
-import { barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, setParty, state, takeBest, visitor } from './visitor.mjs';
 
 const both = (name, run) => Object.fromEntries(Object.entries({ 'on a phone': PHONE, 'at a desk': DESK }).map(([where, options]) => [`${name}, ${where}`, () => run(options)]));
 let made = 0;
@@ -59,7 +59,7 @@ export const oddBrowsers = (demo) => ({
     });
     const who = email();
     await page.goto((await house(demo)).url);
-    await takeBest(page, { best: /^Beste/, hold: 'Zur Kasse' });
+    await takeBest(page, { best: /^Beste/, hold: 'In den Warenkorb' });
     await page.getByLabel('Name', { exact: true }).fill('Ada Lovelace');
     await page.getByLabel('E-Mail').fill(who);
     await page.getByRole('button', { name: /^Zahlungspflichtig bestellen/ }).click();
@@ -84,11 +84,11 @@ export const oddBrowsers = (demo) => ({
     await translate(page);
     await chooseFromList(page, 1);
     assert.equal(await total.textContent(), '€39.00');
-    assert.equal(await cart.locator('.lines li').count(), 3);
-    await until('the count is new', async () => (await page.locator('[data-count]').textContent()) === '3 tickets');
+    assert.equal(await page.locator('[data-chosen] li').count(), 3);
+    await page.locator('[data-said]').getByText('3 × All').waitFor();
     await cart.locator('button.main').click();
     const timer = page.getByRole('timer');
-    await timer.waitFor();
+    await page.getByRole('button', { name: 'Pay €39.00', disabled: false }).waitFor();
     await translate(page);
     const before = await timer.textContent();
     await until('the clock goes on', async () => /^\d:\d\d$/.test(await timer.textContent()) && (await timer.textContent()) !== before);
@@ -119,14 +119,18 @@ export const oddBrowsers = (demo) => ({
     assert.deepEqual(await barriers(page), []);
     await take('B1-1', 'B1-2');
     await page.getByRole('button', { name: 'Find 2 similar' }).click();
+    await addToBasket(page);
     await page.getByRole('timer').waitFor();
-    const receipt = page.locator('.receipt');
-    assert.equal(await receipt.getByText('wheelchair space').count(), 1);
-    assert.equal(await receipt.getByText('companion seat').count(), 1);
-    await page.getByRole('button', { name: 'Release seats' }).click();
+    const held = page.locator('[data-hold]');
+    assert.equal(await held.getByText('wheelchair space').count(), 1);
+    assert.equal(await held.getByText('companion seat').count(), 1);
+    await page.getByRole('button', { name: /^Remove all/ }).click();
+    await page.getByRole('button', { name: 'Undo' }).waitFor();
+    await page.goto(`${demo.url}/s/${showtimes[0]}`);
     await live(page);
+    await setParty(page, 1);
     await openList(page);
-    await page.getByRole('button', { name: 'Wheelchair spaces' }).click();
+    // The filter is still on.
     await grid.getByRole('gridcell', { name: /available, wheelchair space/ }).click();
     await take('B1-8');
     await page.getByRole('button', { name: 'Find a similar seat' }).click();
@@ -171,17 +175,17 @@ export const oddBrowsers = (demo) => ({
     await pay(other);
     await other.getByRole('heading', { name: 'Your payment has arrived' }).waitFor();
     const said = await other.locator('main').textContent();
-    assert.ok(!said.includes(who) && !said.includes('nothing here'), said);
+    assert.ok(!said.includes(who) && said.includes('o•••@example.org'), said);
     assert.deepEqual(await barriers(other), []);
     const theirs = async () => (await letters(demo, who)).filter((mail) => mail.to === who);
     await until('the tickets are sent', async () => (await theirs()).length === 1);
     await other.getByLabel('E-mail').fill(who);
     await other.getByRole('button', { name: 'E-mail my tickets' }).click();
-    await other.getByRole('status').filter({ hasText: /we’ve e-mailed you the links/ }).waitFor();
+    await other.getByRole('status').filter({ hasText: /we’ll e-mail you the links/ }).waitFor();
     await until('the link is sent again', async () => (await theirs()).length === 2);
     // Whoever comes by without having paid is told no such thing.
     await other.goto(other.url().split('?')[0]);
-    await other.getByText('We cannot find this booking').waitFor();
+    await other.getByText('We can’t find this booking').waitFor();
     assert.deepEqual(other.complaints, []);
   }),
 
@@ -198,7 +202,7 @@ export const oddBrowsers = (demo) => ({
     await page.goto(`${demo.url}/e/${event}`);
     await page.locator('.when').filter({ hasText: '19:00 UTC' }).waitFor();
     await page.goto(url);
-    await page.locator('.lead').filter({ hasText: '19:00 UTC' }).waitFor();
+    await page.getByText('19:00 UTC').first().waitFor();
     await page.goto(demo.url);
     await until('the programme is there', async () => (await page.locator('.event').count()) > 5);
     assert.deepEqual(page.complaints, []);
@@ -216,7 +220,7 @@ export const oddBrowsers = (demo) => ({
     await state(page, 'paid');
     assert.equal(await page.locator('[data-total]').textContent(), 'HUF\u00a09,000.00');
     const letter = await until('the tickets are sent', async () => (await letters(demo, who)).find((mail) => mail.to === who));
-    assert.match(letter.text, /HUF 9000\.00/);
+    assert.match(letter.text, /HUF\u00a09,000\.00/);
   },
 
   'two dates at the same time of a day whose clocks go back can be told apart': async () => {

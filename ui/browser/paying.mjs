@@ -1,7 +1,7 @@
 //! Payments that do not go straight, time that runs out, and ways back: always the same order, and never a second charge.
 import assert from 'node:assert/strict';
 import { api, letters, showtimeLike, until } from './demo.mjs';
-import { barriers, buy, DESK, fillIn, live, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, barriers, buy, DESK, fillIn, findBest, holdInBasket, live, pay, PHONE, setParty, state, takeBest, visitor } from './visitor.mjs';
 
 const toCheckout = async (page, demo, id) => {
   await page.goto(`${demo.url}/s/${id}`);
@@ -43,7 +43,7 @@ export const paying = (demo) => ({
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     await toPayment(page, demo, id);
     await page.goBack();
-    await page.getByRole('heading', { name: 'Payment not completed' }).first().waitFor();
+    await page.getByRole('heading', { name: 'Payment not completed' }).waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.goto(`${demo.url}/find`);
     await page.locator('main ol a').first().click();
@@ -56,7 +56,7 @@ export const paying = (demo) => ({
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     await toPayment(page, demo, id);
     await pay(page, '4000 0000 0000 0341');
-    await page.locator('h1[data-state=failed], h1[data-state=cancelled]').waitFor({ timeout: 40_000 });
+    await page.getByRole('heading', { name: 'Your payment didn’t go through' }).waitFor({ timeout: 40_000 });
   },
 
   'a bank that takes its time: the order is confirmed by itself, and going back charges nothing twice': async () => {
@@ -77,7 +77,7 @@ export const paying = (demo) => ({
     const page = await visitor(DESK);
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     await toCheckout(page, demo, id);
-    const hold = page.url().split('/').at(-1);
+    const hold = await holdInBasket(page);
     const { places } = await api(demo, 'GET', `/api/v1/holds/${hold}`);
     await api(demo, 'DELETE', `/api/v1/holds/${hold}`);
     await api(demo, 'POST', `/api/v1/showtimes/${id}/holds`, { places: places.map((place) => place.id) });
@@ -88,7 +88,7 @@ export const paying = (demo) => ({
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Find similar' }).click();
     await page.getByRole('heading', { name: 'Checkout' }).waitFor();
-    const now = await api(demo, 'GET', `/api/v1/holds/${page.url().split('/').at(-1)}`);
+    const now = await api(demo, 'GET', `/api/v1/holds/${await holdInBasket(page)}`);
     assert.deepEqual(now.places.map((place) => place.tier), places.map((place) => place.tier));
   },
 
@@ -101,11 +101,11 @@ export const paying = (demo) => ({
     const others = geometry.places.filter((_, i) => !left.has(i)).map((place) => place.id);
     for (let i = 0; i < others.length; i += 200) await api(demo, 'POST', `/api/v1/showtimes/${id}/blocks`, { places: others.slice(i, i + 200) });
     await page.goto(`${demo.url}/s/${id}`);
-    for (let i = 0; i < 2; i++) await page.getByRole('group', { name: 'How many?' }).getByRole('button', { name: 'More' }).tap();
-    await page.getByRole('button', { name: 'Find best 4 seats' }).tap();
+    await setParty(page, 4);
+    await findBest(page);
     await page.getByRole('status').filter({ hasText: 'We couldn’t find 4 seats together' }).waitFor();
-    await page.getByRole('complementary').getByRole('button', { name: 'Checkout' }).tap();
-    await page.getByText('We couldn’t find 4 seats together').waitFor();
+    await addToBasket(page);
+    await page.getByText('These seats aren’t all next to each other.').waitFor();
     assert.deepEqual(await barriers(page), []);
   },
 
@@ -113,7 +113,7 @@ export const paying = (demo) => ({
     const page = await visitor(DESK);
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     await toCheckout(page, demo, id);
-    const address = page.url();
+    const address = `${demo.url}/c/${await holdInBasket(page)}`;
     await page.reload();
     await fillIn(page);
     const second = await page.context().newPage();
@@ -156,9 +156,10 @@ export const paying = (demo) => ({
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     await toCheckout(page, demo, id);
     await page.goBack();
-    await page.getByText(/We’re holding 2 seats/).waitFor();
+    await page.getByText(/2 tickets in your basket/).waitFor();
     assert.deepEqual(await barriers(page), []);
-    await page.getByRole('button', { name: 'Release seats' }).click();
+    await addToBasket(page);
+    await page.getByRole('button', { name: /^Remove all/ }).click();
     await until('all is free', async () => (await api(demo, 'GET', `/api/v1/showtimes/${id}/availability?consistency=linearizable`)).places.held === 0);
   },
 
@@ -253,7 +254,8 @@ export const paying = (demo) => ({
 
   'a ticket that was passed on is shown to whoever has the link, and to nobody else': async () => {
     const page = await visitor(DESK);
-    const { id } = await showtimeLike(demo, 'Theater am Ufer');
+    const { id, event } = await showtimeLike(demo, 'Theater am Ufer');
+    await api(demo, 'PATCH', `/api/v1/events/${event}`, { refunds: { until_minutes_before_start: 60, keep_fees: false } });
     await buy(page, demo.url, id);
     const [ticket] = await page.locator('.pass').evaluateAll((passes) => passes.map((pass) => pass.dataset.ticket));
     await page.locator('.pass .code img').nth(1).waitFor();
@@ -276,6 +278,10 @@ export const paying = (demo) => ({
     assert.equal(await page.locator('.pass').count(), 2);
     await page.locator(`.pass[data-ticket=${ticket}]`).getByText('Zoe').waitFor();
     assert.equal(await page.locator(`.pass[data-ticket=${ticket}] img`).count(), 0);
+    assert.equal(await page.getByRole('link', { name: 'Show at the door' }).count(), 1);
+    await page.getByRole('button', { name: 'Request a refund' }).click();
+    await page.getByRole('checkbox', { name: 'Transferred to Zoe' }).check();
+    await page.getByText('You transferred this ticket to Zoe').waitFor();
     await friend.goto(`${link.slice(0, -2)}xx`);
     await friend.reload();
     await friend.getByRole('link', { name: 'My tickets' }).nth(1).waitFor();
@@ -312,8 +318,9 @@ export const paying = (demo) => ({
     await api(demo, 'PATCH', `/api/v1/events/${event}`, { refunds: { until_minutes_before_start: 60, keep_fees: false } });
     await buy(page, demo.url, id);
     await page.getByRole('button', { name: 'Request a refund' }).click();
+    await page.locator('#refund-title:focus').waitFor();
     await page.getByRole('checkbox').first().check();
-    const named = await page.locator('[data-preview]').textContent();
+    const named = await page.locator('[data-preview] [translate=no]').textContent();
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Refund 1 ticket' }).click();
     await page.locator('.pass.void').waitFor();
@@ -336,6 +343,7 @@ export const paying = (demo) => ({
     const sum = /€[\d.,]*\d/.exec(await note.getByText('you can get a refund of').textContent())[0];
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Request a refund' }).click();
+    await page.getByRole('checkbox').first().waitFor();
     for (const ticket of await page.getByRole('checkbox').all()) await ticket.check();
     await page.getByRole('button', { name: /^Refund \d ticket/ }).click();
     await state(page, 'refunded');

@@ -28,7 +28,7 @@ export const queues = (demo) => ({
     const { id, event } = await announced(demo, { paused: true, proof: 'normal' });
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/e/${event}`);
-    await page.locator(`a[href="/q/${id}"]`).tap();
+    await page.locator(`.showtime a[href="/q/${id}"]`).tap();
     await stage(page, 'gathering');
     assert.match(await page.getByRole('timer').textContent(), /^(1\d|20):\d\d$/);
     await look(page, 'queue-gathering');
@@ -70,6 +70,24 @@ export const queues = (demo) => ({
     await pay(laptop);
     await state(laptop, 'paid');
     assert.deepEqual([page.complaints, laptop.complaints], [[], []]);
+  },
+
+  'queue: a turn that is over leads to the seats that are still held': async () => {
+    const { id } = await announced(demo, { turn_seconds: 10 });
+    await openSale(demo, id);
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/q/${id}`);
+    await live(page);
+    await takeBest(page);
+    await page.waitForURL('**/basket');
+    const headers = { 'x-queue-ticket': await ticketOf(page, id) };
+    await until('the turn is over', async () => (await api(demo, 'GET', path(id, '/queue'), undefined, { more: headers })).ticket.state === 'lapsed', 30_000);
+    await page.goto(`${demo.url}/q/${id}`);
+    await stage(page, 'lapsed');
+    await page.getByText('Tickets from €45').waitFor();
+    await look(page, 'queue-lapsed');
+    await page.getByRole('link', { name: 'Go to basket' }).click();
+    await button(page, 'Pay €90.00').waitFor();
   },
 
   'queue: a latecomer lines up behind, becomes a member, and is offered the waitlist when it sells out': async () => {
@@ -156,7 +174,7 @@ export const queues = (demo) => ({
     await buyer.goto(`${demo.url}/s/${id}`);
     await live(buyer);
     await takeBest(buyer);
-    await buyer.waitForURL('**/c/*');
+    await buyer.waitForURL('**/basket');
     assert.deepEqual([statuses, buyer.complaints], [[403, 201], []]);
   },
 

@@ -3,7 +3,7 @@
 //! do, so `USHER_BIN`, `USHER_DEMO`, `USHER_PAGES` and `CHROMIUM` apply.
 import { writeFileSync } from 'node:fs';
 import { api, signIn, startDemo } from './demo.mjs';
-import { close, DESK, live, visitor } from './visitor.mjs';
+import { close, DESK, findBest, live, visitor } from './visitor.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {import('../src/api/client').Schemas} Schemas */
@@ -42,8 +42,8 @@ try {
   const customer = await visitor(WINDOW);
   await customer.goto(`${demo.url}/s/${performance.id}`);
   await live(customer);
-  await customer.getByRole('button', { name: /^Find best/ }).click();
-  await customer.getByRole('complementary').getByText('2 tickets').first().waitFor();
+  await findBest(customer);
+  await customer.getByRole('button', { name: 'Add to basket' }).waitFor();
   await customer.getByRole('button', { name: /^View from/ }).waitFor();
   await save(customer, 'seat-map.webp');
 

@@ -6,10 +6,14 @@ import { promisify } from 'node:util';
 /** Each file of scenarios with the function that returns them, in the order in which they run. */
 const FILES = {
   'buying.mjs': 'buying',
+  'basket.mjs': 'basket',
+  'event-page.mjs': 'eventPage',
+  'seats.mjs': 'seats',
   'paying.mjs': 'paying',
   'stripe.mjs': 'stripeAccounts',
   'transfer.mjs': 'transfer',
   'gifts.mjs': 'gifts',
+  'legal.mjs': 'legal',
   'waitlist.mjs': 'waitlist',
   'queue.mjs': 'queues',
   'reached.mjs': 'reached',
@@ -19,6 +23,7 @@ const FILES = {
   'looks.mjs': 'looks',
   'odd-browsers.mjs': 'oddBrowsers',
   'account.mjs': 'account',
+  'booking-references.mjs': 'bookingReferences',
   'staff.mjs': 'staff',
   'programme.mjs': 'programme',
   'sales.mjs': 'sales',

@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { api, showtimeLike, signIn, startDemo } from './demo.mjs';
 import { eachWay } from './looks.mjs';
-import { buy, chooseFromList, close, DESK, fillIn, live, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { buy, chooseFromList, close, DESK, fillIn, holdInBasket, live, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
 
 const folder = process.argv[2] ?? new URL('../screenshots', import.meta.url).pathname;
 mkdirSync(folder, { recursive: true });
@@ -25,9 +25,9 @@ async function wrong(page, shot) {
     await page.getByRole('heading', { name: 'Checkout' }).waitFor();
   };
   await best();
-  await api(demo, 'DELETE', `/api/v1/holds/${/hld_\w+/.exec(page.url())[0]}`);
+  await api(demo, 'DELETE', `/api/v1/holds/${await holdInBasket(page)}`);
   await page.reload();
-  await page.getByRole('heading', { name: 'Time is up' }).waitFor();
+  await page.getByRole('heading', { name: 'Your seats have been released' }).waitFor();
   await shot('checkout-over');
   const toPay = async () => {
     await best();
@@ -92,7 +92,7 @@ for (const [name, options] of Object.entries({
     if (of) await see(what, `/s/${of.id}`, () => live(page), false);
   }
   const standing = at('Kesselhaus');
-  if (standing) await see('areas', `/s/${standing.id}`, () => page.locator('.area').first().waitFor(), false);
+  if (standing) await see('areas', `/s/${standing.id}`, () => live(page), false);
   await page.goto(`${demo.url}/s/${small.id}`);
   await live(page);
   await takeBest(page);

@@ -1,7 +1,7 @@
 //! A new house, from "no events" to "on sale": its owner has nothing but the pages, once with a mouse and once with keys alone.
 import assert from 'node:assert/strict';
 import { api, signIn } from './demo.mjs';
-import { DESK, fillIn, pay, state, visitor } from './visitor.mjs';
+import { addToBasket, DESK, fillIn, findBest, pay, setParty, state, visitor } from './visitor.mjs';
 
 /** More fields than any page has. */
 const TABS_MAX = 200;
@@ -59,7 +59,7 @@ export async function newHouse(demo, name) {
   await api({ ...demo, key }, 'POST', `/api/v1/organizations/${id}/invitations`, { email, role: 'owner' });
   const { items: [mail] } = await api(demo, 'GET', `/api/v1/mails?sort=newest&limit=1&consistency=linearizable&to=${email}`);
   await api(demo, 'POST', '/api/v1/account/links/follow', { token: /#(usl_[\w-]+)/.exec(mail.text)[1], name: 'Mara Lind', password: PASSWORD });
-  return { house: { ...demo, key }, owner: { email, password: PASSWORD } };
+  return { id, house: { ...demo, key }, owner: { email, password: PASSWORD } };
 }
 
 /** From the first page to the published event, each time by what the page before offers. */
@@ -120,11 +120,12 @@ async function buy(demo, event) {
   await page.goto(`${demo.urls[0]}/e/${event}`);
   if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/season-e.png`, fullPage: true });
   await page.locator('a[href^="/s/"]').first().click();
-  await page.getByRole('button', { name: /^Find best 2/ }).click();
-  await page.getByRole('combobox', { name: /^Ticket type/ }).last().selectOption({ index: 1 });
+  await setParty(page, 1);
+  await page.getByRole('button', { name: 'More' }).nth(1).click();
+  await findBest(page);
   const cart = page.getByRole('complementary');
   await cart.locator('[data-total]').filter({ hasText: '€75.00' }).waitFor();
-  await cart.getByRole('button', { name: 'Checkout' }).click();
+  await addToBasket(page);
   await fillIn(page);
   await page.getByRole('button', { name: 'Pay €75.00' }).click();
   await pay(page);

@@ -368,7 +368,7 @@ export const staff = (demo) => ({
     await page.getByRole('checkbox', { name: ada.tickets[0].label }).check();
     await page.getByRole('button', { name: 'Move to other seats' }).click();
     const { row, number } = ben.tickets[0].seat;
-    await seatIn(page, new RegExp(`^Row ${row}, seat ${number},.* sold`));
+    await seatIn(page, new RegExp(`^Row ${row}, Seat ${number},.* sold`));
     await until('two move', async () => (await page.locator('[data-steps] li').count()) === 2);
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Move 2 tickets' }).click();

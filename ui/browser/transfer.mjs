@@ -50,10 +50,15 @@ export const transfer = (demo) => ({
     await takeBest(page);
     await fillIn(page, 'Ada Lovelace', 'ada.transfer@example.org');
     await page.getByRole('radio', { name: 'Bank transfer' }).check();
+    await page.getByLabel('Promo code').fill('NONSENSE');
+    await page.keyboard.press('Enter');
+    await page.getByText('This code isn’t valid').waitFor();
+    await page.reload();
+    await page.getByRole('radio', { name: 'Bank transfer', checked: true }).waitFor();
     await isSound(page, 'transfer-checkout');
     await page.getByRole('button', { name: 'Order and pay €26.00 by transfer' }).tap();
     await page.getByRole('heading', { level: 1, name: 'Reserved until your transfer arrives' }).waitFor();
-    assert.equal(await page.locator('[data-ticket]').count(), 0);
+    assert.deepEqual([await page.locator('[data-ticket]').count(), await page.evaluate(() => scrollY)], [0, 0]);
     await isSound(page, 'transfer-awaited');
 
     const reference = (await page.locator('[data-bank=reference]').textContent()).replaceAll(' ', '');

@@ -56,29 +56,60 @@ export const tooWide = (page) => page.evaluate(() => {
   return wide <= 0 ? '' : `${wide} px: ${over.map((e) => `${e.tagName} ${e.className}`).join(', ')}`;
 });
 
-export const live = (page) => page.locator('.map .status[data-status=live]').waitFor();
+export const live = (page) => page.locator(':is(.pick, .map .status)[data-status=live]').waitFor();
 
 /** Says who one is, and goes to the payment page. */
 export async function fillIn(page, name = 'Ada Lovelace', email = 'ada@example.org') {
   await page.getByLabel('Name', { exact: true }).fill(name);
   await page.getByLabel('E-mail').fill(email);
 }
+/** The id of the first hold in the basket. */
+export const holdInBasket = (page) => page.locator('[data-hold]').first().getAttribute('data-hold');
 export async function pay(page, card = '4242 4242 4242 4242') {
   await page.locator('input[name=number]').fill(card);
   await page.locator('button').first().click();
 }
 export const state = (page, of) => page.locator(`h1[data-state=${of}]`).waitFor({ timeout: 30_000 });
 
-/** Has the best seats proposed, and goes on to checkout with them. */
-export async function takeBest(page, words = { best: /^Find best/, hold: 'Checkout' }) {
-  await page.getByRole('button', { name: words.best }).click();
-  await page.getByRole('complementary').getByRole('button', { name: words.hold }).click();
+/** On a phone, goes on from "Who's coming?" to the plan. */
+export async function showPlan(page) {
+  await page.locator('.pick').waitFor();
+  const button = page.locator('.to-plan');
+  if (await button.isVisible()) await button.click();
+}
+/** On a phone, goes back from the plan to "Who's coming?", which also has the promo code. */
+export async function showParty(page) {
+  await page.locator('.pick').waitFor();
+  const button = page.locator('.pick .party');
+  if (await button.isVisible()) await button.click();
+}
+/** Says how many are coming with a ticket type, by default the first. */
+export async function setParty(page, count, type = undefined) {
+  await showParty(page);
+  const stepper = type ? page.getByRole('group', { name: type }) : page.locator('.pick-who .stepper').first();
+  const by = count - Number(await stepper.locator('output').textContent());
+  for (let i = 0; i < Math.abs(by); i++) await stepper.getByRole('button').nth(Number(by > 0)).click();
+}
+export async function findBest(page, name = /^Find best/) {
+  await showPlan(page);
+  await page.getByRole('button', { name }).click();
+}
+export const addToBasket = (page, name = /^(Add to|Update|Go to) basket$/) => page.getByRole('complementary').getByRole('button', { name }).click();
+/** Has the best seats proposed, and goes to the basket with them. */
+export async function takeBest(page, words = {}) {
+  await findBest(page, words.best);
+  await addToBasket(page, words.hold);
 }
 /** Shows the house as a list. */
-export const openList = (page, name = 'List') => page.getByRole('button', { name, exact: true }).click();
+export async function openList(page, name = 'List') {
+  await showPlan(page);
+  await page.getByRole('button', { name, exact: true }).click();
+}
 
-/** Chooses free seats from the list by their names alone. */
+/** Chooses so many more seats from the list by their names alone, for as many people. */
 export async function chooseFromList(page, count) {
+  await setParty(page, count + (await page.locator('[data-chosen] li').count()));
+  await showPlan(page);
   const grid = page.getByRole('grid');
   if (!(await grid.isVisible())) await openList(page);
   await grid.waitFor();
@@ -88,7 +119,7 @@ export async function chooseFromList(page, count) {
 /** From a showtime to a paid order, by the shortest way. */
 export async function buy(page, url, showtime, quantity = 2) {
   await page.goto(`${url}/s/${showtime}`);
-  for (let i = 2; i < quantity; i++) await page.getByRole('group', { name: 'How many?' }).getByRole('button', { name: 'More' }).click();
+  if (quantity > 2) await setParty(page, quantity);
   await takeBest(page);
   await fillIn(page);
   await page.getByRole('button', { name: /^Pay/ }).click();

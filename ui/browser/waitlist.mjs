@@ -4,6 +4,10 @@ import { api, houseOf, letters, signIn, until } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { barriers, DESK, openLarge, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
 
+const eur = (amount) => ({ amount, currency: 'EUR' });
+/** Price tiers for a date from `houseOf`: adults pay €15 and children €8. */
+export const FAMILY_PRICES = [{ id: 'all', name: 'All', categories: ['All'], ticket_types: [{ id: 'adult', name: 'Adult', price: eur(1_500) }, { id: 'child', name: 'Child', price: eur(800) }] }];
+
 /** A house that is sold out on two evenings, and who took all of the first. */
 export async function soldOut(demo) {
   const first = await api(demo, 'GET', `/api/v1/showtimes/${await houseOf(demo, 200)}`);
@@ -68,10 +72,8 @@ export const waitlist = (demo) => ({
     await page.getByRole('heading', { name: '2 seats have come up' }).waitFor();
     assert.match(await page.getByRole('timer').textContent(), /\d:\d\d/);
     await page.getByRole('link', { name: 'Book for €90' }).tap();
-    await page.getByRole('heading', { name: 'Checkout' }).waitFor();
-    assert.ok(page.url().includes((await entryOf(demo, id)).offer.hold));
-    await page.getByLabel('Name', { exact: true }).fill('Ada Lovelace');
-    await page.getByLabel('E-mail').fill('ada@example.org');
+    await until('the buyer’s details are filled in', async () => (await page.getByLabel('E-mail').inputValue()) === 'ada@example.org');
+    assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Ada Lovelace');
     await page.getByRole('button', { name: /^Pay/ }).tap();
     await pay(page);
     await state(page, 'paid');
@@ -80,6 +82,29 @@ export const waitlist = (demo) => ({
     await page.getByRole('link', { name: 'View your order' }).tap();
     await state(page, 'paid');
     assert.deepEqual(page.complaints, []);
+  },
+
+  'a waitlist offer gets child prices and loses a seat, and the rest never goes to the person behind': async () => {
+    const { showtimes: [showtime], last } = await soldOut(demo);
+    await api(demo, 'PATCH', `/api/v1/showtimes/${showtime.id}`, { price_tiers: FAMILY_PRICES });
+    const wait = (name, quantity) => api(demo, 'POST', `/api/v1/showtimes/${showtime.id}/waitlist`, { quantity, buyer: { name, email: `${name}@example.org` } });
+    const [wanda, nora] = [await wait('wanda', 4), await wait('nora', 2)];
+    await release(demo, last);
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/w/${wanda.id}#${wanda.token}`);
+    await page.getByRole('link', { name: 'Book for €60' }).waitFor();
+    for (const nth of [1, 2]) await page.getByLabel(/^Ticket type/).nth(nth).selectOption('child');
+    await page.getByRole('link', { name: 'Book for €46' }).waitFor();
+    await page.getByRole('button', { name: /^Remove/ }).last().tap();
+    await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).tap();
+    await page.getByRole('link', { name: 'Book for €31' }).waitFor();
+    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/waitlist-family.png`, fullPage: true });
+    assert.deepEqual([await barriers(page), await tooWide(page)], [[], '']);
+    await page.getByRole('link', { name: 'Book for €31' }).tap();
+    await page.getByRole('button', { name: 'Pay €31.00' }).waitFor();
+    const { offer } = await entryOf(demo, wanda.id);
+    const { places } = await api(demo, 'GET', `/api/v1/holds/${offer.hold}`);
+    assert.deepEqual([places.map((place) => place.ticket_type), (await entryOf(demo, nora.id)).state, page.complaints], [['adult', 'child', 'child'], 'waiting', []]);
   },
 
   'several dates are joined at once, and each says what came of it': async () => {

@@ -5,13 +5,17 @@ import { get } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { leaderOf } from './contention.mjs';
 import { api, houseOf, showtimeLike, signIn, until } from './demo.mjs';
-import { alone, barriers, DESK, fillIn, live, openList, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
-import { soldOut } from './waitlist.mjs';
+import { performance } from './seats.mjs';
+import { alone, barriers, DESK, fillIn, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { FAMILY_PRICES, soldOut } from './waitlist.mjs';
 import { originOf, pageWith } from './website.mjs';
 
 const code = (node, event, more = '') => `<script src="${node}/widget.js" async></script><usher-tickets event="${event}" ${more}></usher-tickets>`;
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const seat = (page, number) => page.getByRole('checkbox', { name: new RegExp(`^Row 1, seat ${number},`) });
+const live = (within) => within.locator('[data-status=live]').waitFor({ state: 'attached' });
+const openList = (page) => button(page, 'List').click();
+const seat = (page, number) => page.getByRole('checkbox', { name: new RegExp(`^Row 1, Seat ${number},`) });
 const lines = (page) => page.locator('.lines li strong').allTextContents();
 const hold = (demo, showtime, places) => api(demo, 'POST', `/api/v1/showtimes/${showtime}/holds`, { places });
 const held = async (demo, showtime) => (await api(demo, 'GET', `/api/v1/showtimes/${showtime}/availability?consistency=linearizable`)).places.held;
@@ -80,7 +84,7 @@ export const widget = (demo) => ({
     assert.deepEqual(await page.context().cookies(demo.urls), []);
 
     await button(page, 'All dates').click();
-    await page.getByRole('button', { name: /^Show basket/ }).click();
+    await page.getByRole('button', { name: /^Change tickets/ }).click();
     await button(page, 'Checkout').click();
     await fillIn(page);
     await button(page, `Pay ${chosen[1]}`).click();
@@ -102,8 +106,8 @@ export const widget = (demo) => ({
     await openList(page);
     await seat(page, 50).press('Space');
     await hold(demo, id, ['r0s49']);
-    await page.getByText('Sorry, one of your seats has just been taken: House, Row 1, seat 50').waitFor();
-    assert.deepEqual(await page.locator('input:focus').evaluate((box) => [box.checked, box.parentNode.textContent]), [false, 'Row 1, seat 50, in someone’s basket']);
+    await page.getByText('Sorry, one of your seats has just been taken: House, Row 1, Seat 50').waitFor();
+    assert.deepEqual(await page.locator('input:focus').evaluate((box) => [box.checked, box.parentNode.textContent]), [false, 'Row 1, Seat 50, in someone’s basket']);
 
     const statuses = [];
     page.on('response', (answer) => answer.url().endsWith('/holds') && answer.request().method() === 'POST' && statuses.push(answer.status()));
@@ -115,9 +119,12 @@ export const widget = (demo) => ({
     await page.locator('.lines button').click();
     for (const number of [10, 11, 12, 13]) await seat(page, number).click();
     await page.getByText('You can book up to 3 tickets.').waitFor();
+    const methods = [];
+    page.on('request', (request) => /\/holds/.test(request.url()) && !['GET', 'OPTIONS'].includes(request.method()) && methods.push(request.method()));
     await button(page, 'Update basket').click();
     await button(page, 'Checkout').waitFor();
-    assert.deepEqual([await lines(page), await held(demo, id)], [[10, 11, 12].map((number) => `Row 1, seat ${number}`), 4]);
+    assert.deepEqual([await lines(page), await held(demo, id)], [[10, 11, 12].map((number) => `Row 1, Seat ${number}`), 4]);
+    assert.deepEqual(methods, ['PATCH']);
     await look(page, 'list');
 
     const [extended] = await Promise.all([page.waitForResponse((answer) => answer.url().endsWith('/extend') && answer.request().method() === 'POST'), button(page, 'Get more time').click()]);
@@ -161,6 +168,54 @@ export const widget = (demo) => ({
     await api(demo, 'DELETE', `/api/v1/holds/${made.id}`);
     await page.getByText('Ihre Plätze sind wieder frei').waitFor();
     assert.deepEqual(await lines(page), []);
+  },
+
+  'widget: a family puts two shows into one basket on a phone, and pays once': async () => {
+    const fees = [{ name: 'Booking fee', amount: { amount: 200, currency: 'EUR' }, per: 'order' }];
+    const shows = await Promise.all([0, 1].map(() => row(demo, { price_tiers: FAMILY_PRICES, fees })));
+    const page = await visitor(PHONE);
+    await page.goto(await pageWith(demo, code(demo.url, shows[0].event)));
+    await page.getByRole('group', { name: 'Child' }).getByRole('button', { name: 'More' }).tap();
+    await button(page, 'Find best 3 seats').tap();
+    for (const part of [page.locator('[data-total]', { hasText: '€40.00' }), button(page, 'Add to basket')]) {
+      const { y, height } = await part.boundingBox();
+      assert.ok(y >= 0 && y + height <= PHONE.viewport.height, 'the total and the button are on the screen');
+    }
+    await button(page, 'Add to basket').tap();
+    await button(page, 'Checkout').waitFor();
+    // Earlier versions of the widget stored no more than this.
+    await page.evaluate((key) => {
+      const { chosen, hold, at } = JSON.parse(localStorage.getItem(key));
+      localStorage.setItem(key, JSON.stringify({ chosen, hold, at }));
+    }, `usher.widget.basket.${shows[0].id}`);
+
+    await page.goto(await pageWith(demo, shows.map(({ event }) => code(demo.url, event)).join('')));
+    const [first, second] = [0, 1].map((at) => page.locator('usher-tickets').nth(at));
+    await button(second, 'Find best 2 seats').tap();
+    await button(second, 'Add to basket').tap();
+    await first.getByText('5 tickets').waitFor();
+    await button(second, 'Checkout').waitFor();
+    assert.deepEqual(await page.locator('[data-total]').allTextContents(), ['€70.00', '€70.00']);
+    await look(page, 'two-shows');
+    await button(second, 'Checkout').tap();
+    await fillIn(page);
+    await button(page, 'Pay €70.00').tap();
+    await pay(page);
+    await state(page, 'paid');
+    assert.equal(await page.locator('.pass').count(), 5);
+  },
+
+  'widget: the best places at a standing price are standing tickets, and the seller is named': async () => {
+    const { event } = await api(demo, 'GET', `/api/v1/showtimes/${await performance(demo)}`);
+    const page = await visitor(SMALL_PHONE);
+    await page.goto(await pageWith(demo, code(demo.url, event)));
+    await live(page);
+    await page.getByRole('group', { name: 'Show only these prices' }).getByRole('button', { name: /Standing/ }).first().click();
+    await page.getByText(/^[1-9][\d,]* available$/).waitFor();
+    await button(page, 'Find best 2 seats').click();
+    assert.match((await lines(page)).join(), /^2 × /);
+    assert.match(await page.getByRole('link', { name: 'Legal notice' }).getAttribute('href'), /\/legal\?of=org_/);
+    await checkAllViews(page, 'widget-standing');
   },
 
   'widget: standing tickets are counted, in the page’s language': async () => {
@@ -210,7 +265,7 @@ export const widget = (demo) => ({
     await second.getByText(/^On sale from/).waitFor();
     assert.equal(new URL(await second.getByRole('link', { name: /^Details/ }).getAttribute('href')).pathname, `/e/${other.event}`);
     await first.evaluate((element) => element.setAttribute('lang', 'de'));
-    await first.getByRole('heading', { name: 'Ihre Karten' }).waitFor();
+    await first.getByRole('heading', { name: 'Ihr Warenkorb' }).waitFor();
     await first.evaluate((element) => Object.entries({ lang: 'en', event: 'nothing' }).forEach(([name, value]) => element.setAttribute(name, value)));
     await first.getByText('We can’t find that').waitFor();
     await second.evaluate((element, event) => {
@@ -277,12 +332,12 @@ export const widget = (demo) => ({
     demo.kill(at);
     try {
       await until('somebody else holds a seat', () => hold(demo, id, ['r0s9']), 30_000);
-      await page.getByText('Row 1, seat 10, in someone’s basket').waitFor();
+      await page.getByText('Row 1, Seat 10, in someone’s basket').waitFor();
       await page.locator('[data-status=live]').waitFor({ state: 'attached' });
       // The script now comes from the browser's cache.
       await page.reload();
       await live(page);
-      assert.deepEqual([await lines(page), await held(demo, id)], [['Row 1, seat 1', 'Row 1, seat 2'], 3]);
+      assert.deepEqual([await lines(page), await held(demo, id)], [['Row 1, Seat 1', 'Row 1, Seat 2'], 3]);
       await button(page, 'Checkout').click();
       await fillIn(page);
       assert.notEqual(new URL(page.url()).origin, demo.urls[at]);

@@ -28,11 +28,11 @@ const rows = [
   ['first route, scripts', scripts(first), 38 * KIB],
   ['words of a language', Math.max(...Object.values(words).map(scripts)), 6 * KIB],
   ['seat map, more', scripts(pages.s), 23 * KIB],
-  ['checkout, more', scripts(pages.c), 8 * KIB],
-  ['order, more', scripts(pages.o), 8 * KIB],
+  ['basket, more', scripts(pages.c), 18 * KIB],
+  ['order, more', scripts(pages.o), 9 * KIB],
   ['waitlist, more', scripts(pages.w), 11 * KIB],
   ['queue, more', scripts(pages.q), 8 * KIB],
-  ['styles', total(styles.map((name) => name.slice('/assets/'.length))), 14 * KIB],
+  ['styles', total(styles.map((name) => name.slice('/assets/'.length))), 16 * KIB],
   ['staff, first route', scripts([...first, ...staff]), 60 * KIB],
   ['staff, first styles', total(new Set([...first, ...staff].filter((name) => name.endsWith('.css')).map((name) => name.slice('/assets/'.length)))), 14 * KIB],
   ['staff, words', Math.max(...['de', 'en', 'tr'].map((l) => manifest.get(chunk(`staff-${l}`)))), 8 * KIB],
@@ -42,7 +42,7 @@ const rows = [
   ['typeface', file(/^bricolage-(?!ext).*woff2$/), 45 * KIB],
   ['the door’s reader', file(/^zxing.*wasm$/), 330 * KIB],
   ['page', statSync(join(dist, 'index.html')).size, 4 * KIB],
-  ['all, unpacked', whole, 3_610 * KIB],
+  ['all, unpacked', whole, 3_760 * KIB],
 ];
 let over = 0;
 for (const [what, bytes, most] of rows) {

@@ -1,6 +1,6 @@
 //! Which files a page needs beside the first ones, and which has the words of a language. The server names them in the page's
 //! head: a browser then fetches them beside the program, and not once that has asked for them.
-const PAGES = { e: ['Event'], s: ['Seats'], q: ['queue/Queue'], c: ['Checkout'], o: ['Order'], t: ['Order'], w: ['waitlist/Join', 'waitlist/Entry'], unsubscribe: ['unsubscribe/Unsubscribe'], gift: ['gift/Shop'], find: ['Find'], account: ['Account'] };
+const PAGES = { e: ['Event'], events: ['Event'], s: ['Seats'], q: ['queue/Queue'], c: ['Basket'], basket: ['Basket'], legal: ['Text'], withdraw: ['Withdraw'], o: ['Order'], t: ['Order'], w: ['waitlist/Join', 'waitlist/Entry'], unsubscribe: ['unsubscribe/Unsubscribe'], gift: ['gift/Shop'], find: ['Find'], account: ['Account'] };
 const LANGUAGES = ['en', 'de', 'tr'];
 
 /** A module's file and styles, and those of all that it imports without being asked; `manifest` is Vite's. */
@@ -24,11 +24,16 @@ function buyersStyles(manifest, name = 'index.html', seen = new Set()) {
 export function pieces(manifest) {
   const first = files(manifest, 'index.html');
   const more = (name) => [...files(manifest, name)].filter((file) => !first.has(file));
+  /** A browser warns of preloaded styles that go unused, so only those count that every page at the address needs. */
+  const preloads = (pages) => {
+    const each = pages.map((page) => more(`src/pages/${page}.svelte`));
+    return [...new Set(each.flat())].filter((file) => !file.endsWith('.css') || each.every((all) => all.includes(file)));
+  };
   return {
     first: [...first],
     styles: [...new Set(buyersStyles(manifest))],
     staff: ['Admin', 'Today'].flatMap((page) => more(`src/admin/${page}.svelte`)),
-    pages: Object.fromEntries(Object.entries(PAGES).map(([word, pages]) => [word, [...new Set(pages.flatMap((page) => more(`src/pages/${page}.svelte`)))]])),
+    pages: Object.fromEntries(Object.entries(PAGES).map(([word, pages]) => [word, preloads(pages)])),
     words: Object.fromEntries(LANGUAGES.map((language) => [language, more(`src/i18n/${language}.json`)])),
   };
 }

@@ -8,12 +8,15 @@ const root = new URL('..', import.meta.url).pathname;
 const folder = join(root, 'src/widget');
 const json = (file) => JSON.parse(readFileSync(join(root, 'src', file), 'utf8'));
 
+/** Refusals of orders and promo codes, which the widget never asks for. */
+const UNREACHABLE = /^problem\.(amount-too-small|too-many-for-buyer|voucher|no-wheelchair)/;
+
 /** Keeps the pages' texts whose key is in the finished script, whole or as a prefix such as `live.${status}`. */
 const texts = {
   name: 'texts',
   renderChunk(code) {
     const isUsed = (key) => code.includes(`"${key.replace('#one', '')}"`) || code.includes(`\`${key.split('.')[0]}.\${`);
-    const of = (language) => ({ ...Object.fromEntries(Object.entries(json(`i18n/${language}.json`)).filter(([key]) => isUsed(key))), ...json(`widget/${language}.json`) });
+    const of = (language) => ({ ...Object.fromEntries(Object.entries(json(`i18n/${language}.json`)).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...json(`widget/${language}.json`) });
     return code.replace('WIDGET_WORDS', () => JSON.stringify({ en: of('en'), de: of('de'), tr: of('tr') }));
   },
 };
@@ -43,6 +46,7 @@ await build({
   publicDir: false,
   logLevel: 'warn',
   plugins: [texts],
+  resolve: { alias: { 'openapi-fetch': join(folder, 'fetch-client.ts') } },
   // The texts' state need not be reactive here, and `Object(x)` is `x`.
   define: { $state: 'Object' },
   css: { postcss: { plugins: [styles] } },

@@ -10,11 +10,7 @@
   import Questions from '../src/parts/Questions.svelte';
   import { type Answers, fieldsOf } from '../src/parts/questions';
   import Receipt from '../src/parts/Receipt.svelte';
-  import Orders from '../src/parts/Orders.svelte';
-  import Areas from '../src/seats/Areas.svelte';
-  import Basket from '../src/seats/Basket.svelte';
-  import Best from '../src/seats/Best.svelte';
-  import Cart from '../src/seats/Cart.svelte';
+  import BookingRows from '../src/pages/tickets/BookingRows.svelte';
   import SeatList from '../src/seats/SeatList.svelte';
   import SeatMap from '../src/seats/SeatMap.svelte';
   import Ticket from '../src/show/Ticket.svelte';
@@ -24,22 +20,19 @@
   import { empty } from '../src/pages/waitlist/wishes';
   import { Skew } from '../src/api/clock';
   import { Work } from '../src/parts/work.svelte';
-  import { CHOSEN, euro, linesOf, offered, places, questions, receipt, show, showtimes, smallHouse, standingRoom } from './samples';
+  import { CHOSEN, euro, offered, places, questions, receipt, show, showtimes, smallHouse } from './samples';
 
   const COLOURS = ['ground', 'soft', 'card', 'hall', 'ink', 'ink-2', 'line', 'hair', 'paper', 'accent', 'accent-ink', 'accent-soft', 'ok', 'ok-soft', 'warn', 'warn-soft', 'bad', 'bad-soft', 'focus', 'sold', 'tier-0', 'tier-1', 'tier-2', 'tier-3', 'tier-4'];
   const SIZES = ['t-xs', 't-s', 't-m', 't-l', 't-xl', 't-2xl'];
   const SPACES = ['s1', 's2', 's3', 's4', 's5', 's6', 's7', 's8'];
   const house = smallHouse();
-  const standing = standingRoom();
   const mine = new Set(CHOSEN);
   const fields = fieldsOf('evt', questions, []);
   let answers: Answers = $state({});
   let asks = $state(false);
   let declines = $state(false);
   let wishes = $state(empty());
-  let quantity = $state(2);
   const nothing = () => undefined;
-  const basket = { zero: euro(0), busy: false, selling: true, said: '', empty: 'Select seats on the plan, or let us find the best available.', seconds: 300, voucher: '', opened: '', onvoucher: nothing, onremove: nothing, ontype: nothing, onhold: nothing };
 </script>
 
 <header class="top"><div class="wrap"><span class="brand">Usher</span><nav aria-label="Parts"><a href="#words">Words</a><a href="#tickets">Tickets</a><a href="#seats">Seats</a></nav></div></header>
@@ -87,9 +80,9 @@
 
   <h2 class="rule" id="tickets">Tickets</h2>
   <div class="on paper"><Ticket><h3>The ticket</h3><p>On the paper of its event.</p>{#snippet stub()}<strong>Sold out</strong>{/snippet}</Ticket></div>
-  <Orders orders={showtimes.slice(0, 2).map((one, n) => ({ href: `#order-${n}`, title: show.event.title, startsAt: one.starts_at, zone: 'Europe/Vienna' }))} />
+  <BookingRows bookings={showtimes.slice(0, 2).map((one, n) => ({ key: `${n}`, reference: 'K7TM-4QXP', tickets: 2, href: `#order-${n}`, title: show.event.title, startsAt: one.starts_at, zone: 'Europe/Vienna' }))} />
   <div class="pass torn across"><div class="words"><div class="seat">House 1-1</div><p class="dim">Entrance B</p></div><div class="code">The code</div></div>
-  <div class="pass torn across void"><div class="words"><div class="seat">House 1-2</div><p>Refunded</p></div><div class="code">tkt_0000</div></div>
+  <div class="pass torn across void"><div class="words"><div class="seat">House 1-2</div><p>Refunded</p></div><div class="code">K7TM-4QXP-H3D</div></div>
   <div class="split">
     <div class="slip"><Receipt {places} {receipt} total={receipt.total} /></div>
     <p>Kept for you <span class="timer soon">0:42</span></p>
@@ -102,15 +95,9 @@
   {#if declines}<Ask title="Leave the waitlist?" more="You’ll lose your place." does="Leave" not="Stay" onyes={() => (declines = false)} onno={() => (declines = false)} />{/if}
 
   <h2 class="rule" id="seats">Seats</h2>
-  <Best bind:quantity most={10} disabled={false} onfind={nothing} />
   <div class="legend chips">{#each house.tiers as tier, t (tier.id)}<button type="button" class="chip" aria-pressed="false"><span class="swatch" data-tier={t}></span>{tier.name}</button>{/each}</div>
-  <div class="hall"><SeatMap {house} {mine} shows={() => true} status="live" ontoggle={nothing} onsection={nothing} onpause={nothing} /></div>
+  <div class="hall"><SeatMap {house} {mine} shows={() => true} status="live" ontoggle={nothing} onsection={nothing} /></div>
   <SeatList {house} section={0} {mine} shows={() => true} version={0} ontoggle={nothing} onfocus={nothing} onsection={nothing} ontell={nothing} />
-  <Areas house={standing} lines={[]} most={10} version={0} freeIn={() => 40} onset={nothing} />
-  <div class="baskets">
-    <div class="panel"><Basket {...basket} lines={linesOf(house)}><div class="note warn" role="alert"><h2>Sorry, one of your seats has just been taken</h2></div></Basket></div>
-    <div class="panel cart"><h2>Your tickets</h2><Cart lines={linesOf(house)} sum={euro(26_700)} voucher="" onremove={nothing} ontype={nothing} /></div>
-  </div>
   <Counts of={{ free: 35, held: 10, sold: 10, blocked: 5 }} />
 </div>
 <Offer entry={offered.entry} hold={offered.hold} {show} skew={new Skew()} work={new Work()} ondecline={nothing} onover={nothing} />
@@ -123,6 +110,5 @@
   .spaces li { display: grid; gap: var(--s1); font-size: var(--t-xs); }
   .spaces i { block-size: 1rem; background: var(--ink); }
   .hall { block-size: 24rem; }
-  .baskets { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr)); gap: var(--s5); align-items: start; }
   .swatches i { display: block; block-size: 40px; border: 1px solid var(--hair); border-radius: 2px; forced-color-adjust: none; }
 </style>

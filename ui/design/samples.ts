@@ -2,7 +2,6 @@
 import type { Schemas } from '../src/api/client';
 import type { Entry } from '../src/api/waitlist';
 import type { Show } from '../src/show/show';
-import { seatLine } from '../src/seats/cart';
 import { BLOCKED, FREE, HELD, House, SOLD } from '../src/seats/house';
 import { tiersOf } from '../src/seats/tiers';
 
@@ -36,16 +35,8 @@ export function smallHouse(): House {
   house.recount(() => true);
   return house;
 }
-/** A room without seats. */
-export function standingRoom(): House {
-  const area = { id: 'floor', name: 'Standing', section: 0, category: 0, capacity: 40, shape: {} };
-  const house = new House({ ...geometry, rows: [], places: [], runs: [], areas: [area] }, tiersOf(of), of);
-  house.known = true;
-  return house;
-}
 /** The seats that the visitor has chosen in it. */
 export const CHOSEN = [0, 1, 13];
-export const linesOf = (house: House) => CHOSEN.flatMap((seat) => seatLine(house, seat) ?? []);
 
 export const places: Schemas['PricedPlace'][] = [1, 2].map((seat) => ({ id: `1-${seat}`, label: `House 1-${seat}`, ...(seat === 2 ? { attributes: ['restricted_view'] } : {}), tier: 't0', price: euro(9_500), fees: euro(250) }));
 export const receipt: Schemas['Receipt'] = {

@@ -15,4 +15,11 @@
   if (theme) document.documentElement.dataset.theme = theme;
   const language = kept('usher.language') || (navigator.languages || []).map((l) => l.slice(0, 2)).find((l) => ['en', 'de', 'tr'].includes(l));
   if (language) document.documentElement.lang = language;
+  // The colours of what the node wrote into the page, which may have no inline styles. `main.ts` removes them with it.
+  const style = document.querySelector('meta[name=usher-style]');
+  if (style) {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(`:root{${style.content.replaceAll(';', '!important;')}}`);
+    document.adoptedStyleSheets = [sheet];
+  }
 }

@@ -2,9 +2,10 @@
 <script lang="ts">
   import type { Component } from 'svelte';
   import { meta } from './api/client';
+  import { allKept } from './api/kept';
   import { say } from './i18n/words.svelte';
   import Browse from './pages/Browse.svelte';
-  import { brand, home, houseName, ofHouse, wear } from './parts/brand.svelte';
+  import { brand, home, houseName, ofHouse, sellerLine, wear } from './parts/brand.svelte';
   import Choices from './parts/Choices.svelte';
   import { followPages } from './parts/focus.svelte';
   import { headOnPaper } from './parts/paper.svelte';
@@ -16,20 +17,24 @@
     event: () => import('./pages/Event.svelte'),
     seats: () => import('./pages/Seats.svelte'),
     queue: () => import('./pages/queue/Queue.svelte'),
-    checkout: () => import('./pages/Checkout.svelte'),
+    checkout: () => import('./pages/Basket.svelte'),
+    basket: () => import('./pages/Basket.svelte'),
     order: () => import('./pages/Order.svelte'),
     ticket: () => import('./pages/Order.svelte'),
     waitlist: () => import('./pages/waitlist/Join.svelte'),
     entry: () => import('./pages/waitlist/Entry.svelte'),
     unsubscribe: () => import('./pages/unsubscribe/Unsubscribe.svelte'),
     gift: () => import('./pages/gift/Shop.svelte'),
+    withdraw: () => import('./pages/Withdraw.svelte'),
     find: () => import('./pages/Find.svelte'),
     account: () => import('./pages/Account.svelte'),
     text: () => import('./pages/Text.svelte'),
     none: () => import('./pages/Text.svelte'),
   };
 
-  const route = $derived(routeOf(here.path));
+  const { page, id } = $derived(routeOf(here.path));
+  /** Stays the same while only the spelling of the address changes. */
+  const route = $derived({ page, id });
   /** The page with what it is about: until it is there, the one before it is not to be told of another's id. */
   const opened = $derived.by(() => {
     const of = route;
@@ -39,9 +44,9 @@
   let main: HTMLElement | undefined = $state();
 
   /** Pages about a thing say themselves whose it is. */
-  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift'];
+  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift', 'withdraw'];
   /** Pages that are as wide as the window. */
-  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'order', 'ticket', 'waitlist', 'entry'];
+  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry'];
   const whole = $derived(WHOLE.includes(route.page));
   /** The seating plan has the window for itself: its page has a head of its own. */
   const alone = $derived(route.page === 'seats');
@@ -49,6 +54,9 @@
     const query = new URLSearchParams(here.query);
     if (!ABOUT_A_THING.includes(route.page)) void wear(query.get(route.page === 'browse' ? 'organization' : 'of') ?? undefined);
   });
+  const isBasket = $derived(route.page === 'basket' || route.page === 'checkout');
+  /** Looked up again on each page. Visitors with nothing to come back to never load the link. */
+  const hasBasket = $derived(isBasket || (!!here.path && allKept().some((item) => !item.order || item.paysUntil)));
   followPages(() => main);
 </script>
 
@@ -61,11 +69,12 @@
       {#if brand()?.logo?.files?.length}<img src={brand()?.logo?.files?.[0]?.url} alt={houseName()} width={brand()?.logo?.files?.[0]?.width} height={brand()?.logo?.files?.[0]?.height} />
       {:else}<svg viewBox="0 0 32 22" aria-hidden="true"><path d="M2 0h18v3h2V0h8a2 2 0 0 1 2 2v5a4 4 0 0 0 0 8v5a2 2 0 0 1-2 2h-8v-3h-2v3H2a2 2 0 0 1-2-2v-5a4 4 0 0 0 0-8V2a2 2 0 0 1 2-2zm18 6v4h2V6zm0 7v4h2v-4z" fill-rule="evenodd" /></svg>{houseName()}{/if}
     </a>
-    {#if route.page !== 'checkout'}<nav aria-label={say('nav')}>
+    <nav aria-label={say('nav')}>
       <a href="/">{say('nav.programme')}</a>
       {#if brand()?.sells_gifts}<a class="roomy" href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/find"><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 6h18v3.5a2.5 2.5 0 0 0 0 5V18H3v-3.5a2.5 2.5 0 0 0 0-5zM14.5 9v0m0 3v0m0 3v0" /></svg>{say('nav.find')}</a>
-    </nav>{/if}
+      {#if hasBasket}{#await import('./basket/HeaderLink.svelte') then { default: HeaderLink }}<HeaderLink isCurrent={isBasket} />{:catch}{/await}{/if}
+    </nav>
   </div>
 </header>{/if}
 {#if !online}
@@ -100,13 +109,17 @@
       <a href="/accessibility{ofHouse()}">{say('nav.accessibility')}</a>
       <a href="/terms{ofHouse()}">{say('nav.terms')}</a>
       <a href="/privacy{ofHouse()}">{say('nav.privacy')}</a>
+      <a href="/legal{ofHouse()}">{say('nav.legal')}</a>
+      {#if brand() ? brand()?.sells_gifts : route.page === 'browse' && !meta('house').length}<a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
       <a href="/account">{say('account')}</a>
     </div>
-    <Choices />
+    <div class="choices"><Choices /></div>
+    {#if sellerLine()}<p class="reach dim">{sellerLine()}</p>{/if}
   </div>
 </footer>{/if}
 
 <style>
   main:focus { outline: none; }
-  .reach { flex-basis: 100%; max-inline-size: none; margin: 0; }
+  .choices { display: flex; flex-wrap: wrap; gap: inherit; min-inline-size: 0; }
+  .reach { flex-basis: 100%; max-inline-size: none; margin: 0; overflow-wrap: anywhere; }
 </style>

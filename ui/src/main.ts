@@ -9,12 +9,13 @@ import { loadWords } from './i18n/words.svelte';
 import { wear } from './parts/brand.svelte';
 import { followTranslation } from './parts/translated';
 import { routeOf } from './router.svelte';
+import { keepPositions } from './scroll';
 
 // A node with another build was asked for a piece of this one, during an upgrade: begin anew with that build, once. Not in
 // checkout, which loads its pieces when it is entered, and not offline, where a reload could take a working door down.
 addEventListener('vite:preloadError', (event) => {
   // Where the next page could not know of it, it would begin anew for ever.
-  if (!navigator.onLine || location.pathname.startsWith('/c/') || visit.get('usher.reloaded') || !visit.set('usher.reloaded', '1')) return;
+  if (!navigator.onLine || /^\/(c\/|basket)/.test(location.pathname) || visit.get('usher.reloaded') || !visit.set('usher.reloaded', '1')) return;
   event.preventDefault();
   location.reload();
 });
@@ -24,6 +25,18 @@ followTranslation(document.body);
 await Promise.all([loadWords(), ownerAtFirst && wear(ownerAtFirst)]);
 // Buyers load nothing of the pages for staff.
 const staff = routeOf(location.pathname).page === 'admin';
-mount(staff ? (await import('./admin/Admin.svelte')).default : App, { target: document.getElementById('app') as HTMLElement });
+if (!staff) keepPositions();
+const target = document.getElementById('app') as HTMLElement;
+// What the node wrote into the page stays until the same is ready here, and is then replaced between two frames.
+const prerendered = document.getElementById('prerendered');
+if (prerendered) {
+  new MutationObserver((_, observer) => {
+    if (!target.querySelector('h1')) return;
+    observer.disconnect();
+    prerendered.remove();
+    document.adoptedStyleSheets = [];
+  }).observe(target, { childList: true, subtree: true });
+}
+mount(staff ? (await import('./admin/Admin.svelte')).default : App, { target });
 keepNodes(nodes);
 if (!import.meta.env.DEV) standBy('/sw.js');

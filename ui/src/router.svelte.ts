@@ -1,11 +1,12 @@
 //! Addresses and pages: which page an address names, and going from one to the next without loading anew.
 //! Deliberately not here: what the pages show.
+import { restorePosition, savePosition } from './scroll';
 
 /** What an address names. */
-export type Route = { page: 'browse' | 'event' | 'seats' | 'queue' | 'checkout' | 'order' | 'ticket' | 'waitlist' | 'entry' | 'unsubscribe' | 'gift' | 'find' | 'account' | 'text' | 'admin' | 'none'; id: string };
+export type Route = { page: 'browse' | 'event' | 'seats' | 'queue' | 'checkout' | 'basket' | 'withdraw' | 'order' | 'ticket' | 'waitlist' | 'entry' | 'unsubscribe' | 'gift' | 'find' | 'account' | 'text' | 'admin' | 'none'; id: string };
 
 const OF_THINGS: Record<string, Route['page']> = { e: 'event', s: 'seats', q: 'queue', c: 'checkout', o: 'order', t: 'ticket', unsubscribe: 'unsubscribe', gift: 'gift' };
-const TEXTS = ['help', 'accessibility', 'terms', 'privacy'];
+const TEXTS = ['help', 'accessibility', 'terms', 'privacy', 'legal'];
 
 /** The page at an address. */
 export function routeOf(path: string): Route {
@@ -14,10 +15,12 @@ export function routeOf(path: string): Route {
   const [first = '', id = '', more] = path.replace(/^\/+/, '').split('/');
   const page = OF_THINGS[first];
   if (page && id && more === undefined) return { page, id };
+  // The title before an event's id is only for people to read.
+  if (first === 'events' && id && more === undefined) return { page: 'event', id: id.replace(/.*-/, '') };
   // Joining a showtime's waitlist, and one's own place on it.
   if (first === 'w' && id && more === undefined) return { page: id.startsWith('wle_') ? 'entry' : 'waitlist', id };
   if (first === '') return { page: 'browse', id: '' };
-  if ((first === 'find' || first === 'account') && !id) return { page: first, id: '' };
+  if ((first === 'find' || first === 'account' || first === 'basket' || first === 'withdraw') && !id) return { page: first, id: '' };
   if (TEXTS.includes(first) && !id) return { page: 'text', id: first };
   return { page: 'none', id: '' };
 }
@@ -26,21 +29,24 @@ export function routeOf(path: string): Route {
 export const here = $state({ path: location.pathname, query: location.search, hash: location.hash, steps: 0 });
 
 function look(): void {
-  if (here.path !== location.pathname) here.steps += 1;
+  savePosition(here.path + here.query);
+  if (here.path !== location.pathname) {
+    here.steps += 1;
+    // Some browsers share this address instead of the one that they show.
+    document.querySelector('link[rel=canonical]')?.remove();
+  }
   here.path = location.pathname;
   here.query = location.search;
   here.hash = location.hash;
 }
 
-/** Goes to an address of ours; `replace` leaves no step to come back to. */
+/** Goes to an address of ours; `replace` leaves no step to come back to. Another page opens at its top. */
 export function go(to: string, replace = false): void {
-  const step = () => {
-    history[replace ? 'replaceState' : 'pushState'](null, '', to);
-    const moved = here.path !== location.pathname;
-    look();
-    if (moved && !replace) scrollTo(0, 0);
-  };
-  step();
+  history[replace ? 'replaceState' : 'pushState'](null, '', to);
+  const moved = here.path !== location.pathname;
+  look();
+  // Staff pages replace their address while they stay where they are.
+  if (moved && !(replace && routeOf(here.path).page === 'admin')) scrollTo(0, 0);
 }
 
 /** Gives the page another address, as when what it is about has just been made: it stays as it is, with what is typed in it. */
@@ -50,8 +56,12 @@ export function rename(to: string): void {
   look();
 }
 
-addEventListener('popstate', look);
-addEventListener('hashchange', look);
+addEventListener('popstate', () => {
+  const left = here.path + here.query;
+  look();
+  if (left !== here.path + here.query) restorePosition(here.path + here.query);
+});
+addEventListener('hashchange', () => (here.hash = location.hash));
 document.addEventListener('click', (event) => {
   const link = (event.target as Element | null)?.closest?.('a');
   const plain = event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey;

@@ -1,8 +1,9 @@
-//! An organization's branding in its e-mails: its logo, and its accent colour, darkened or lightened until it is
-//! readable. The rules are the same as for the web pages (`ui/src/parts/colour.ts`; WCAG 2.2: 1.4.3 and 1.4.11).
+//! An organization's branding in its e-mails: its logo, an event's poster, and its accent colour, darkened or lightened
+//! until it is readable. The rules are the same as for the web pages (`ui/src/parts/colour.ts`; WCAG 2.2: 1.4.3 and
+//! 1.4.11).
 
 use booking::State;
-use booking::ids::OrganizationId;
+use booking::ids::{EventId, OrganizationId};
 
 /// Usher's own accent colour, used if an organization has not chosen one.
 pub(crate) const DEFAULT_ACCENT: Rgb = [0xc4, 0x20, 0x3c];
@@ -17,11 +18,18 @@ const STEPS: u8 = 40;
 /// The maximum width and height of the logo, in pixels.
 const LOGO_SIZE_MAX: (u32, u32) = (240, 56);
 
+/// The width at which the poster is shown, in pixels.
+pub(crate) const POSTER_WIDTH: u16 = 225;
+/// The largest poster file that is worth sending for sharpness.
+const POSTER_BYTES_MAX: u32 = 120_000;
+/// The background of the banner of an e-mail without a poster, in light and in dark mode.
+const PLAIN_PAPER: [Rgb; 2] = [[0xeb, 0xe0, 0xe2], [0x2a, 0x1e, 0x24]];
+
 type Rgb = [u8; 3];
 
-/// A button's background and text colours, as `#rrggbb`.
+/// A background colour and the colour of text on it, as `#rrggbb`.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Button {
+pub(crate) struct Colours {
     pub(crate) background: String,
     pub(crate) text: String,
 }
@@ -36,9 +44,43 @@ pub(crate) struct Logo {
 }
 
 #[derive(Debug)]
+pub(crate) struct Poster {
+    /// The hash that names the poster's JPEG file.
+    pub(crate) file: [u8; 32],
+    pub(crate) alt: String,
+    /// The background of the banner, in light and in dark mode.
+    paper: [Rgb; 2],
+}
+
+impl Poster {
+    /// An event's main picture: in its smallest file if `is_small`, and otherwise sharp on high-density screens.
+    pub(crate) fn new(state: &State, event: EventId, is_small: bool) -> Option<Self> {
+        let picture = state.event(event)?.details.images.first()?;
+        let image = state.image(picture.image)?;
+        let sharp = image.files.iter().find(|file| file.width >= 2 * POSTER_WIDTH);
+        let file = sharp.filter(|file| !is_small && file.bytes <= POSTER_BYTES_MAX).or(image.files.first())?;
+        let paper = state.image_style(image.id).map_or(PLAIN_PAPER, |style| [style.background, style.dark_background]);
+        Some(Self { file: file.hash, alt: picture.alt.to_string(), paper })
+    }
+}
+
+/// The colours of the banner, in light and in dark mode.
+pub(crate) fn paper(poster: Option<&Poster>) -> [Colours; 2] {
+    poster.map_or(PLAIN_PAPER, |poster| poster.paper).map(|background| {
+        // Where neither of the usual text colours has enough contrast, black has.
+        let readable = TEXT_COLOURS.into_iter().find(|text| contrast(background, *text) >= TEXT_CONTRAST_MIN);
+        Colours { background: to_hex(background), text: to_hex(readable.unwrap_or([0, 0, 0])) }
+    })
+}
+
+fn to_hex([red, green, blue]: Rgb) -> String {
+    format!("#{red:02x}{green:02x}{blue:02x}")
+}
+
+#[derive(Debug)]
 pub(crate) struct Branding {
     /// For light and for dark mode.
-    pub(crate) buttons: [Button; 2],
+    pub(crate) buttons: [Colours; 2],
     pub(crate) logo: Option<Logo>,
 }
 
@@ -81,7 +123,7 @@ pub(crate) fn contrast(a: Rgb, b: Rgb) -> f64 {
 
 /// Button colours with enough contrast: the accent colour, or the nearest shade of it towards black (light mode,
 /// `mode` 0) or white (dark mode, `mode` 1).
-pub(crate) fn button(accent: Rgb, mode: usize) -> Button {
+pub(crate) fn button(accent: Rgb, mode: usize) -> Colours {
     let (background, towards) = if mode == 0 { (BACKGROUNDS[0], 0) } else { (BACKGROUNDS[1], 255) };
     let steps = (0..=STEPS).map(|step| {
         let between =
@@ -93,9 +135,8 @@ pub(crate) fn button(accent: Rgb, mode: usize) -> Button {
             TEXT_COLOURS.into_iter().find(|text_colour| contrast(colour, *text_colour) >= TEXT_CONTRAST_MIN)?;
         Some((colour, text_colour))
     });
-    let to_hex = |[red, green, blue]: Rgb| format!("#{red:02x}{green:02x}{blue:02x}");
     let (colour, text_colour) = readable.unwrap_or((TEXT_COLOURS[1], TEXT_COLOURS[0]));
-    Button { background: to_hex(colour), text: to_hex(text_colour) }
+    Colours { background: to_hex(colour), text: to_hex(text_colour) }
 }
 
 #[cfg(test)]
@@ -103,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn buttons_have_enough_contrast_for_any_accent_colour() {
+    fn buttons_and_banners_have_enough_contrast_for_any_colour() {
         let read = |text: &str| {
             let [_, red, green, blue] = u32::from_str_radix(&text[1..], 16).unwrap().to_be_bytes();
             [red, green, blue]
@@ -119,8 +160,10 @@ mod tests {
                     "{colour:?} {button:?}"
                 );
             }
+            let [banner, _] = paper(Some(&Poster { file: [0; 32], alt: String::new(), paper: [colour; 2] }));
+            assert!(contrast(colour, read(&banner.text)) >= TEXT_CONTRAST_MIN, "{banner:?}");
         }
-        let own = Button { background: "#c4203c".to_owned(), text: "#ffffff".to_owned() };
+        let own = Colours { background: "#c4203c".to_owned(), text: "#ffffff".to_owned() };
         assert_eq!(button(DEFAULT_ACCENT, 0), own, "what can be read stays as it is");
     }
 }

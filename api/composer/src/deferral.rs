@@ -51,6 +51,7 @@ impl Deferrable {
             | MessageKind::IbanChanged(_)
             | MessageKind::QueueLink(..)
             | MessageKind::Gift(_)
+            | MessageKind::Withdrawal(..)
             | MessageKind::Invoice(..)
             | MessageKind::BankTransfer(_, transfers::TransferMessage::Instructions | transfers::TransferMessage::Short | transfers::TransferMessage::Returning)
             // Staff chose when to send the announcement.

@@ -6,9 +6,12 @@ use booking::State;
 use booking::books::invoices::Invoice;
 use booking::command::ReportTemplate;
 use booking::contacts::Channel;
+use booking::ids::TicketId;
 use booking::messages::{Message, MessageKind};
-use documents::fonts::Fonts;
+use booking::orders::Order;
 use documents::qr::QrMatrix;
+use documents::showtime_view::order_showtimes;
+use documents::ticket::PrintedTicket;
 use translations::fill;
 
 use crate::branding::Branding;
@@ -18,13 +21,24 @@ use crate::{Composer, Links, layout};
 
 /// The `Content-ID` of an organization's logo in an e-mail.
 pub const LOGO_ID: &str = "logo@usher";
+/// The `Content-ID` of an event's poster.
+pub const POSTER_ID: &str = "poster@usher";
 /// The `Content-ID` of the QR code for banking apps.
 pub const QR_ID: &str = "pay@usher";
+/// The content of the QR codes in previews and test e-mails.
+const SAMPLE_CODE: &str = "This is an example. It is not a ticket and opens no door.";
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// The `Content-ID` of the ticket's QR code at `index` in [`Email::codes`].
+pub(crate) fn code_id(index: usize) -> String {
+    format!("code-{}@usher", index + 1)
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Email {
     /// The sender's display name: the organization's, or empty for the cluster's own e-mails.
     pub from: String,
+    /// The organization's address, if it has one and the e-mail is for a member of the public.
+    pub reply_to: Option<String>,
     pub subject: String,
     pub text: String,
     pub html: String,
@@ -32,8 +46,14 @@ pub struct Email {
     pub calendar: Option<String>,
     /// The file hash of the JPEG that the HTML refers to as [`LOGO_ID`].
     pub logo: Option<[u8; 32]>,
+    /// The file hash of the JPEG that the HTML refers to as [`POSTER_ID`].
+    pub poster: Option<[u8; 32]>,
     /// The PNG that the HTML refers to as [`QR_ID`].
     pub qr: Option<Vec<u8>>,
+    /// The tickets' QR codes that the HTML refers to: the `Content-ID` and the PNG of each.
+    pub codes: Vec<(String, Vec<u8>)>,
+    /// Tickets to attach: the file name and the PDF.
+    pub tickets: Option<(String, Vec<u8>)>,
     /// An invoice to attach: the file name and the PDF.
     pub invoice: Option<(String, Vec<u8>)>,
     /// The unsubscribe URL, if this kind of e-mail is optional.
@@ -41,29 +61,89 @@ pub struct Email {
 }
 
 impl Email {
-    /// Lays out an e-mail, without its QR code and its invoice.
+    /// Lays out an e-mail, without its QR codes and PDFs.
     pub(crate) fn lay_out(content: EmailContent, branding: &Branding, rendered: RenderedEmail) -> Self {
         let RenderedEmail { subject, text: body, html } = rendered;
         let text = layout::text(&content, &body);
         let html = html.unwrap_or_else(|| layout::html(&content, branding, &subject, &body));
-        let logo = branding.logo.as_ref().map(|logo| logo.file).filter(|_| html.contains(LOGO_ID));
-        let unsubscribe = content.unsubscribe.map(|footer| footer.link);
         Self {
             from: content.from,
+            reply_to: content.footer.map(|footer| footer.email).filter(|email| !email.is_empty()),
             subject,
             text,
-            html,
             calendar: content.calendar,
-            logo,
-            qr: None,
-            invoice: None,
-            unsubscribe,
+            logo: branding.logo.as_ref().map(|logo| logo.file).filter(|_| html.contains(LOGO_ID)),
+            poster: content.banner.poster.map(|poster| poster.file).filter(|_| html.contains(POSTER_ID)),
+            unsubscribe: content.unsubscribe.map(|footer| footer.link),
+            html,
+            ..Self::default()
         }
+    }
+
+    /// The `Content-ID` and file hash of each stored JPEG that the HTML refers to.
+    pub fn stored_pictures(&self) -> Vec<(&'static str, [u8; 32])> {
+        let all = [(LOGO_ID, self.logo), (POSTER_ID, self.poster)];
+        all.into_iter().filter_map(|(id, file)| Some((id, file?))).collect()
+    }
+
+    /// The `Content-ID` of each ticket code that the HTML shows.
+    fn code_ids(&self) -> Vec<String> {
+        let pictures = self.html.matches("cid:").count();
+        (0..pictures).map(code_id).take_while(|id| self.html.contains(&format!("cid:{id}"))).collect()
+    }
+
+    /// Fills the places of the tickets' codes with one that opens no door.
+    pub(crate) fn with_sample_codes(self) -> Self {
+        let ids = self.code_ids();
+        let png = ids.first().and_then(|_| QrMatrix::encode(SAMPLE_CODE)?.png());
+        Self { codes: ids.into_iter().filter_map(|id| Some((id, png.clone()?))).collect(), ..self }
     }
 }
 
-/// An e-mail whose QR code and invoice PDF are still to be rendered. That is slow, so release the state's read guard
-/// before calling [`Self::finish`].
+/// Tickets whose codes are still to be signed and printed.
+struct PendingTickets {
+    order: Arc<Order>,
+    /// The number of the organization's signing key.
+    key: u16,
+    pages: Vec<(TicketId, PrintedTicket)>,
+}
+
+impl PendingTickets {
+    fn collect(composer: &Composer, state: &State, order: &Arc<Order>, ids: &[TicketId]) -> Option<Self> {
+        let (views, base) = (order_showtimes(state, order)?, composer.base_url());
+        let page = |id: &TicketId| {
+            let ticket = order.ticket(*id)?;
+            let url = if ticket.holder.is_some() {
+                format!("{base}/t/{id}#{}", composer.signer.ticket_token(*id, ticket.generation))
+            } else {
+                format!("{base}/o/{}", order.id)
+            };
+            Some((*id, PrintedTicket::build(state, order, views.get(usize::from(ticket.part))?, ticket, &url)?))
+        };
+        let pages = ids.iter().map(page).collect::<Option<Vec<_>>>()?;
+        Some(Self { order: Arc::clone(order), key: state.organization(order.organization)?.ticket_key, pages })
+    }
+
+    /// Adds the codes and the PDF to `email`. `None` if either cannot be made.
+    fn render(self, composer: &Composer, email: &mut Email) -> Option<()> {
+        let Self { order, key, pages } = self;
+        let name = match pages.as_slice() {
+            [(only, _)] => format!("ticket-{}.pdf", order.ticket_number(*only)),
+            _ => format!("tickets-{}.pdf", order.booking_reference()),
+        };
+        let with_code = |(id, page): (TicketId, PrintedTicket)| {
+            Some((page, QrMatrix::encode(&composer.signer.ticket_code(key, &order, order.ticket(id)?)?)?))
+        };
+        let pages = pages.into_iter().map(with_code).collect::<Option<Vec<_>>>()?;
+        let codes = email.code_ids().into_iter().zip(&pages).map(|(id, (_, code))| Some((id, code.png()?)));
+        email.codes = codes.collect::<Option<Vec<_>>>()?;
+        email.tickets = Some((name, documents::ticket::render(&composer.fonts, pages).ok()?));
+        Some(())
+    }
+}
+
+/// An e-mail whose QR codes and PDFs are still to be rendered. That is slow, so release the state's read guard before
+/// calling [`Self::finish`], and keep it off the async runtime if the e-mail [`Self::has_files_to_render`].
 pub struct PendingEmail {
     /// Set if the organization's template failed and the built-in one was used. The caller proposes this command, which
     /// flags the template and writes an audit entry.
@@ -71,21 +151,35 @@ pub struct PendingEmail {
     email: Email,
     qr_text: Option<String>,
     invoice: Option<Arc<Invoice>>,
-    fonts: Arc<Fonts>,
+    tickets: Option<PendingTickets>,
+    is_test: bool,
+    composer: Composer,
 }
 
 impl PendingEmail {
-    /// Renders the QR code and the invoice. If either fails, the e-mail is sent without it.
+    pub fn has_files_to_render(&self) -> bool {
+        self.qr_text.is_some() || self.invoice.is_some() || self.tickets.is_some() || self.is_test
+    }
+
+    /// Renders the QR codes and the PDFs. If one fails, the e-mail is sent without it.
     pub fn finish(self) -> Email {
+        let Self { email, composer, .. } = self;
+        let mut email = if self.is_test { email.with_sample_codes() } else { email };
+        if let Some(tickets) = self.tickets {
+            let order = tickets.order.id;
+            if tickets.render(&composer, &mut email).is_none() {
+                tracing::error!(%order, "an e-mail is sent without its tickets");
+            }
+        }
         let qr = self.qr_text.and_then(|text| QrMatrix::encode(&text)?.png());
         let invoice = self.invoice.and_then(|invoice| {
             let name: String =
                 invoice.number().chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
             let log = |error: &_| tracing::error!(%error, invoice = name, "an e-mail is sent without its invoice");
-            let pdf = documents::invoice::render(&self.fonts, &invoice).inspect_err(log).ok()?;
+            let pdf = documents::invoice::render(&composer.fonts, &invoice).inspect_err(log).ok()?;
             Some((format!("{name}.pdf"), pdf))
         });
-        Email { qr, invoice, ..self.email }
+        Email { qr, invoice, ..email }
     }
 }
 
@@ -114,8 +208,11 @@ impl Composer {
             tracing::warn!(organization = %id.organization, template = %id, "an e-mail template cannot be rendered, so the built-in one is used");
         }
         let (qr_text, invoice) = (content.qr.as_ref().map(|(_, text)| text.clone()), content.invoice.clone());
+        let to_print = content.tickets.to_print.as_ref();
+        let tickets = to_print.and_then(|(order, ids)| PendingTickets::collect(self, state, order, ids));
+        let is_test = matches!(message.kind, MessageKind::TemplateTest(..));
         let email = Email::lay_out(content, &branding, rendered);
-        Some(PendingEmail { broken_template, email, qr_text, invoice, fonts: Arc::clone(&self.fonts) })
+        Some(PendingEmail { broken_template, email, qr_text, invoice, tickets, is_test, composer: self.clone() })
     }
 
     /// The text of a message on any channel, as the outbox shows it. `None` if the message is obsolete.

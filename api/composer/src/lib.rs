@@ -10,8 +10,8 @@
 //! - `bank_transfer`: the details for paying an order by bank transfer
 //! - `refund_amounts`: what became of a refund's amount when its e-mail was sent
 //! - `rendering`, `templates`: choosing a template; the template engine
-//! - `layout`, `branding`, `autolink`: the plain-text and HTML versions; colour and logo; HTML for text that staff
-//!   write
+//! - `layout`, `branding`, `autolink`: the plain-text and HTML versions; colours, logo and poster; HTML for text that
+//!   staff write
 //! - `deferral`: which messages wait until the quiet hours end
 
 mod autolink;
@@ -31,24 +31,27 @@ use std::sync::Arc;
 
 use booking::ids::{EntryId, HoldId, LinkId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
+use booking::orders::{Order, Ticket};
 use documents::fonts::Fonts;
 
 pub use bank_transfer::BankTransfer;
 pub use content::examples::newest_sold_order;
 pub use deferral::held_until;
-pub use email::{Email, LOGO_ID, PendingEmail, PlainText, QR_ID};
+pub use email::{Email, LOGO_ID, POSTER_ID, PendingEmail, PlainText, QR_ID};
 pub use previews::TemplateCheckError;
 pub use refund_amounts::is_cancellation;
 pub use rendering::{InvalidTemplate, builtin_template};
 pub use short::ShortMessage;
 pub use templates::{TemplateError, block_names, variable_names};
 
-/// Creates the secret tokens in links. Each token grants access to its bearer.
+/// Creates the secret tokens in links, and the codes of tickets. Each grants access to its bearer.
 pub trait LinkSigner: Send + Sync {
     /// The token that opens the order placed with this hold.
     fn order_token(&self, hold: HoldId) -> String;
     /// The token that opens a transferred ticket, until it is transferred again.
     fn ticket_token(&self, ticket: TicketId, generation: u16) -> String;
+    /// The content of a ticket's QR code, signed with the organization's key number `key`.
+    fn ticket_code(&self, key: u16, order: &Order, ticket: &Ticket) -> Option<String>;
     /// The token that sets a password, accepts an invitation or confirms an address.
     fn account_token(&self, link: LinkId) -> String;
     /// The token that opens a waitlist entry, and proves that its bearer received the e-mail.
@@ -72,7 +75,7 @@ pub enum Links {
 #[derive(Clone)]
 pub struct Composer {
     base_url: Arc<str>,
-    /// The fonts for rendering attached invoices.
+    /// The fonts for rendering attached tickets and invoices.
     fonts: Arc<Fonts>,
     signer: Arc<dyn LinkSigner>,
     /// The prefixes of the phone numbers that get no links.

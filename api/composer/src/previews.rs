@@ -50,7 +50,7 @@ impl Composer {
         let content = EmailContent::for_message(self, state, &message, Links::Hidden, state.now_ms())?;
         let branding = Branding::new(state, Some(id.organization));
         let (rendered, _) = render_email(state, &message, &content, &branding);
-        Some(Email::lay_out(content, &branding, rendered))
+        Some(Email::lay_out(content, &branding, rendered).with_sample_codes())
     }
 
     /// Renders an unsent announcement as one recipient would see it.

@@ -10,13 +10,13 @@ use translations::EmailText;
 
 use crate::branding::Branding;
 use crate::content::EmailContent;
-use crate::layout;
+use crate::layout::blocks;
 use crate::templates::{PLACEHOLDERS, TemplateError, render, values, values_with_placeholders};
 
 /// An e-mail after its template has been applied, but before layout.
 pub(crate) struct RenderedEmail {
     pub(crate) subject: String,
-    /// Contains placeholders for the showtimes, the cost breakdown and the button.
+    /// Contains placeholders for the blocks, such as the showtimes and the button.
     pub(crate) text: String,
     /// The output of the organization's own HTML template, which replaces the standard layout.
     pub(crate) html: Option<String>,
@@ -60,14 +60,17 @@ impl RenderedEmail {
         let html = if template.html.trim().is_empty() {
             None
         } else {
-            let logo = branding.logo.as_ref().map(layout::logo).unwrap_or_default();
-            let blocks = [
-                ("shows", layout::showtimes(content)),
-                ("sums", layout::totals(content)),
-                ("button", layout::button(content, branding)),
-                ("logo", logo),
+            let all = [
+                ("shows", blocks::showtimes(content) + &blocks::tickets(content)),
+                ("sums", blocks::totals(content)),
+                ("button", blocks::button(content, branding)),
+                ("visit", blocks::sections(content.visit.iter().chain(&content.refunds), branding)),
+                ("logo", branding.logo.as_ref().map(blocks::logo).unwrap_or_default()),
+                ("poster", blocks::poster(content)),
+                ("footer", blocks::contact(content) + &blocks::legal(content)),
             ];
-            let available = blocks.into_iter().filter(|(name, _)| *name == "logo" || values.contains_key(name));
+            let is_only_html = |name: &str| PLACEHOLDERS.iter().all(|(in_text, _)| *in_text != name);
+            let available = all.into_iter().filter(|(name, _)| is_only_html(name) || values.contains_key(name));
             let available: Vec<_> = available.map(|(name, markup)| (name, Value::from_safe_string(markup))).collect();
             values.extend(available);
             Some(render(&template.html, &values, true).map_err(in_part("html"))?)

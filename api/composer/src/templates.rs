@@ -21,10 +21,10 @@ const DEPTH_MAX: usize = 50;
 /// Rendering fails if the output exceeds this size, which is five times that of the longest HTML template.
 const OUTPUT_BYTES_MAX: usize = 512 * 1024;
 
-/// Placeholders for the showtimes, the cost breakdown and the button in rendered text. They are private-use characters,
-/// which do not occur in ordinary text.
-pub(crate) const PLACEHOLDERS: [(&str, char); 3] =
-    [("shows", '\u{e000}'), ("sums", '\u{e001}'), ("button", '\u{e002}')];
+/// Placeholders in rendered text for the showtimes with the tickets, the cost breakdown, the button and the
+/// information for visitors. They are private-use characters, which do not occur in ordinary text.
+pub(crate) const PLACEHOLDERS: [(&str, char); 4] =
+    [("shows", '\u{e000}'), ("sums", '\u{e001}'), ("button", '\u{e002}'), ("visit", '\u{e003}')];
 
 #[derive(Debug, Clone)]
 pub(crate) enum TemplateValue {
@@ -86,7 +86,7 @@ pub fn variable_names(occasion: Occasion) -> impl Iterator<Item = &'static str> 
         Occasion::Reminder => &["doors", "entrance", "travel", "access"],
         Occasion::SaleOpens => &["opens"],
         Occasion::Refund => &["order", "amount", "reason", "cash", "late"],
-        Occasion::PaymentFailed => &["order"],
+        Occasion::PaymentFailed => &["order", "declined", "cancelled"],
         Occasion::Transferred => &["giver"],
         Occasion::Moved => &["order", "planned", "reason"],
         Occasion::Postponed | Occasion::Cancelled => &["order", "reason"],
@@ -104,9 +104,15 @@ pub fn variable_names(occasion: Occasion) -> impl Iterator<Item = &'static str> 
         .chain(more.iter().copied())
 }
 
-/// The names of the blocks (showtimes, cost breakdown, button) that an occasion's templates can insert.
+/// The names of the blocks that an occasion's templates can insert.
 pub fn block_names(occasion: Occasion) -> impl Iterator<Item = &'static str> {
-    PLACEHOLDERS.into_iter().map(|(name, _)| name).filter(move |name| *name != "sums" || occasion == Occasion::Tickets)
+    PLACEHOLDERS.into_iter().map(|(name, _)| name).filter(move |name| match *name {
+        "sums" => occasion == Occasion::Tickets,
+        "visit" => {
+            matches!(occasion, Occasion::Tickets | Occasion::Transferred | Occasion::Reseated | Occasion::Reminder)
+        }
+        _ => true,
+    })
 }
 
 pub(crate) type Values = BTreeMap<&'static str, Value>;

@@ -5,6 +5,7 @@ use booking::catalogue::{ShowtimeDetails, ShowtimeState, VenueDetails};
 use booking::orders::Order;
 
 use crate::escape::{calendar, fold};
+use crate::format::Formatter;
 use crate::showtime_view::ShowtimeView;
 use crate::time::timestamp;
 
@@ -114,7 +115,9 @@ fn write_entry(
     let showtime = &view.showtime;
     let event = state.event(showtime.event)?;
     let valid_tickets = order.tickets.iter().filter(|ticket| ticket.part == part && ticket.is_valid());
-    let places: Vec<String> = valid_tickets.map(|ticket| view.label(ticket.place)).collect();
+    let formatter = Formatter::for_language(order.buyer.language.as_deref());
+    let places = formatter.format_places(view, valid_tickets.map(|ticket| ticket.place));
+    let reference = format!("{}: {}", formatter.texts.booking_reference, order.booking_reference());
     let venue = state.venue(view.plan.venue)?;
     let history_times = order.history.iter().map(|(at_ms, ..)| *at_ms);
     let changes = [showtime.changed_at_ms, event.changed_at_ms].into_iter().chain(state.venue_changed_at_ms(venue.id));
@@ -125,7 +128,7 @@ fn write_entry(
         showtime: &showtime.details,
         venue: &venue.details,
         title: &event.details.title,
-        description: places.iter().map(String::as_str).chain([&*showtime.details.reason]).collect(),
+        description: places.iter().map(String::as_str).chain([reference.as_str(), &*showtime.details.reason]).collect(),
         category: "",
         // The buyer has no valid tickets left for this showtime, so the entry is cancelled whatever the showtime's
         // state.

@@ -1,6 +1,6 @@
-//! Fonts for PDFs: font fallback, bidirectional ordering, and transliteration of characters that no font has. The
-//! binary embeds Latin, Greek, Cyrillic and musical symbols. Fonts for other scripts come from a folder that the
-//! operator configures.
+//! Fonts for PDFs: font fallback, bidirectional ordering, and replacing characters that no font has. The binary
+//! embeds Latin, Greek, Cyrillic and musical symbols. Fonts for other scripts come from a folder that the operator
+//! configures.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -14,6 +14,9 @@ use unicode_bidi::ParagraphBidiInfo;
 const FOLDER_BYTES_MAX: usize = 128 << 20;
 /// The width assumed for a character without a glyph, as a fraction of the font size.
 const MISSING_GLYPH_WIDTH: f32 = 0.6;
+
+/// Printed in place of characters that no font has and that have no readable Latin spelling.
+pub(crate) const OMISSION: &str = "[…]";
 
 /// A font, loaded both for embedding in PDFs and for measuring text.
 struct LoadedFont {
@@ -168,6 +171,38 @@ fn is_invisible(c: char) -> bool {
         | '\u{fe00}'..='\u{fe0f}' | '\u{feff}')
 }
 
+/// Whether a character is an emoji, without which the text around it still reads the same.
+fn is_decoration(c: char) -> bool {
+    matches!(c, '\u{200c}' | '\u{200d}' | '\u{20e3}' | '\u{fffe}' | '\u{ffff}' | '\u{1f000}'..='\u{1faff}'
+        | '\u{e0020}'..='\u{e007f}')
+}
+
+/// Whether a character can be spelt in Latin letters without knowing the word. That rules out scripts that omit vowels,
+/// such as Arabic, Hebrew and those of India, and Chinese characters, whose sound depends on the language.
+fn has_latin_spelling(c: char) -> bool {
+    matches!(c,
+        // Latin, Greek and Cyrillic with their accents, and Armenian.
+        '\u{a0}'..='\u{58f}' | '\u{1d00}'..='\u{1fff}' | '\u{a720}'..='\u{a7ff}'
+        // Georgian, kana and Hangul.
+        | '\u{10a0}'..='\u{10ff}' | '\u{1c90}'..='\u{1cbf}' | '\u{3040}'..='\u{30ff}' | '\u{ac00}'..='\u{d7a3}'
+        // Punctuation, currencies, numerals, plain arrows and the minus sign.
+        | '\u{2000}'..='\u{2194}' | '\u{2212}' | '\u{3000}'..='\u{3002}' | '\u{e3f}'
+        // Ligatures, and full-width and ornamental Latin letters.
+        | '\u{fb00}'..='\u{fb06}' | '\u{ff01}'..='\u{ff5e}' | '\u{1d400}'..='\u{1d7ff}')
+}
+
+/// Appends what is printed for a run of characters that no font has.
+fn push_replacement(missing: &str, out: &mut String) {
+    let meaningful: String = missing.chars().filter(|c| !is_decoration(*c)).collect();
+    if meaningful.chars().all(has_latin_spelling) {
+        out.push_str(&any_ascii::any_ascii(&meaningful.replace('฿', "THB ")));
+    } else if out.trim_end().ends_with(OMISSION) {
+        out.truncate(out.trim_end().len());
+    } else {
+        out.push_str(OMISSION);
+    }
+}
+
 impl Fonts {
     /// Loads the embedded fonts, followed by those in `folder` as fallbacks.
     pub fn load(folder: Option<&Path>) -> Self {
@@ -198,29 +233,26 @@ impl Fonts {
         text
     }
 
-    /// Transliterates the characters that no font has, and removes invisible ones. Returns `true` if nothing had to be
-    /// transliterated.
+    /// Replaces the characters that no font has: with Latin letters where those are readable, and otherwise with
+    /// [`OMISSION`]. Emoji beside other text, and invisible characters, are left out. Returns `true` if the fonts had
+    /// every visible character.
     pub(crate) fn transliterate(&self, text: &mut String) -> bool {
         let (mut out, mut missing, mut is_unchanged) = (String::with_capacity(text.len()), String::new(), true);
-        let latin = |missing: &mut String, out: &mut String| {
-            let latin = any_ascii::any_ascii(missing);
-            // A missing combining mark is dropped, but a whole word becomes `?` rather than disappearing.
-            let is_lost = !missing.is_empty() && latin.trim().is_empty() && (out.is_empty() || out.ends_with(' '));
-            out.push_str(if is_lost { "?" } else { latin.trim() });
-            missing.clear();
-        };
         for c in text.chars().filter(|c| !is_invisible(*c)) {
             let c = if c.is_control() { ' ' } else { c };
             let joins = matches!(c, '\u{200c}' | '\u{200d}');
             if joins && missing.is_empty() || self.plain.find(c).is_some() {
-                latin(&mut missing, &mut out);
+                push_replacement(&std::mem::take(&mut missing), &mut out);
                 out.push(c);
             } else {
                 missing.push(c);
                 is_unchanged = false;
             }
         }
-        latin(&mut missing, &mut out);
+        push_replacement(&missing, &mut out);
+        if !is_unchanged {
+            out = if out.trim().is_empty() { OMISSION.to_owned() } else { out.trim().to_owned() };
+        }
         *text = out;
         is_unchanged
     }
@@ -294,22 +326,25 @@ mod tests {
     }
 
     #[test]
-    fn unsupported_characters_are_transliterated() {
+    fn unsupported_characters_are_spelt_readably_or_marked() {
         let fonts = Fonts::load(None);
-        for (text, latin) in [
+        for (text, printed) in [
             ("Ana თბილისი", "Ana tbilisi"),
-            ("中文 Abend", "ZhongWen Abend"),
-            ("שלום, עולם", "slvm, 'vlm"),
+            ("さくら", "sakura"),
+            ("中文 Abend", "[…] Abend"),
+            ("علي حسن", "[…]"),
+            ("נועה Levi", "[…] Levi"),
+            ("∞", "[…]"),
+            ("Carnival 🎭", "Carnival"),
+            ("👩\u{200d}🎤", "[…]"),
+            ("฿120.00", "THB 120.00"),
             ("\u{202e}Ada\u{0}L.", "Ada L."),
-            ("\u{10ffff}", "?"),
+            ("\u{10ffff}", "[…]"),
         ] {
-            let mut transliterated = text.to_owned();
-            assert_eq!(
-                (fonts.transliterate(&mut transliterated), transliterated.as_str()),
-                (text.contains("Ada"), latin),
-                "{text}"
-            );
+            let mut result = text.to_owned();
+            assert_eq!((fonts.transliterate(&mut result), result.as_str()), (text.contains("Ada"), printed), "{text}");
         }
+        assert_eq!(with_hebrew().printable("שלום Levi"), "שלום Levi");
     }
 
     #[test]

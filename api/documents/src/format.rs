@@ -1,10 +1,12 @@
 //! Formats dates, amounts and seats in a buyer's language, for tickets, wallet passes, messages and the queue page.
 
 use booking::money::Money;
+use booking::orders::TicketPlace;
 use jiff::Zoned;
-use translations::Tickets;
+use translations::{Tickets, fill};
 
 use crate::money::format_decimal;
+use crate::showtime_view::ShowtimeView;
 use crate::time::{self, ambiguous_time_suffix};
 
 /// The ticket texts and formats of one language.
@@ -22,44 +24,162 @@ impl Formatter {
     /// Formats a seat's section, row and number as they appear on the venue's signs.
     pub fn format_seat(self, signs: Option<[&str; 3]>) -> Option<String> {
         let [section, row, seat] = signs?;
-        Some(self.texts.formats.seat.replace("{section}", section).replace("{row}", row).replace("{seat}", seat))
+        Some(self.format_row(section, row, &[seat]))
     }
 
-    /// Formats an amount as the currency code and a decimal number, such as `EUR 45.05`.
+    /// Formats seats of one row, such as `Stalls, Row A, Seats 7 and 8`.
+    fn format_row(self, section: &str, row: &str, seats: &[&str]) -> String {
+        let formats = &self.texts.formats;
+        let (pattern, list) = match seats {
+            [] | [_] => (formats.seat, seats.concat()),
+            [others @ .., last] => (formats.seats, [others.join(", ").as_str(), formats.list_end, *last].concat()),
+        };
+        fill(pattern, &[("section", section), ("row", row), ("seat", &list), ("seats", &list)])
+    }
+
+    /// Formats a seat, or the name of an area.
+    pub fn format_place(self, view: &ShowtimeView, place: TicketPlace) -> String {
+        self.format_seat(view.seat_label_parts(place)).unwrap_or_else(|| view.label(place))
+    }
+
+    /// Formats places with one line for each row of seats, followed by one for each area with its count.
+    pub fn format_places(self, view: &ShowtimeView, places: impl Iterator<Item = TicketPlace>) -> Vec<String> {
+        let mut rows: Vec<([&str; 2], Vec<&str>)> = Vec::new();
+        let mut others: Vec<(String, usize)> = Vec::new();
+        for place in places {
+            if let Some([section, row, seat]) = view.seat_label_parts(place) {
+                match rows.iter_mut().find(|(known, _)| *known == [section, row]) {
+                    Some((_, seats)) => seats.push(seat),
+                    None => rows.push(([section, row], vec![seat])),
+                }
+            } else {
+                let label = view.label(place);
+                match others.iter_mut().find(|(known, _)| *known == label) {
+                    Some((_, count)) => *count += 1,
+                    None => others.push((label, 1)),
+                }
+            }
+        }
+        // Shorter labels first puts numbers in their order.
+        for (_, seats) in &mut rows {
+            seats.sort_unstable_by_key(|seat| (seat.len(), *seat));
+        }
+        let rows = rows.into_iter().map(|([section, row], seats)| self.format_row(section, row, &seats));
+        let others = others.into_iter().map(|(label, n)| if n > 1 { format!("{n} × {label}") } else { label });
+        rows.chain(others).collect()
+    }
+
+    /// Formats an amount as browsers do on the web pages, such as `€1,045.05` or `1.045,05 €`.
     pub fn format_money(self, money: Money) -> String {
-        format!(
-            "{} {}",
-            money.currency,
-            format_decimal(money.amount, money.currency).replace('.', self.texts.formats.decimal_point)
-        )
+        let formats = &self.texts.formats;
+        let decimal = format_decimal(money.amount, money.currency);
+        let mut number = decimal.trim_start_matches('-').replace('.', formats.decimal_point);
+        let mut at = number.find(formats.decimal_point).unwrap_or(number.len());
+        while at > 3 {
+            at -= 3;
+            number.insert_str(at, formats.thousands_separator);
+        }
+        let code = money.currency.to_string();
+        let mut symbols = formats.currency_symbols.split(',').filter_map(|entry| entry.split_once('='));
+        let symbol = symbols.find(|(known, _)| *known == code).map_or(code.as_str(), |(_, symbol)| symbol);
+        // A code is set off from the digits that follow it, and a sign such as `€` is not.
+        let needs_gap = formats.money.contains("{currency}{number}")
+            && symbol.ends_with(|c: char| c.is_ascii_alphabetic() || c == '.');
+        let currency = [symbol, if needs_gap { "\u{a0}" } else { "" }].concat();
+        let sign = if money.amount < 0 { "-" } else { "" };
+        format!("{sign}{}", fill(formats.money, &[("currency", &currency), ("number", &number)]))
     }
 
     /// Formats a Unix time in ms as a full date and time in `zone`. An invalid zone gives UTC, marked as such.
     pub fn format_time_in_zone(self, ms: u64, zone: &str) -> String {
-        let time_zone = time::real_time_zone(zone).unwrap_or(jiff::tz::TimeZone::UTC);
-        let at = i64::try_from(ms).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
-        at.map_or_else(String::new, |at| self.format_zoned(&at.to_zoned(time_zone)) + &ambiguous_time_suffix(ms, zone))
+        zoned(ms, zone).map_or_else(String::new, |at| self.format_zoned(&at) + &ambiguous_time_suffix(ms, zone))
+    }
+
+    /// Formats the day of a Unix time in ms, such as `Mon 1 Mar 2027`.
+    pub fn format_short_date(self, ms: u64, zone: &str) -> String {
+        let formats = &self.texts.formats;
+        let format = |at: Zoned| format_date(formats.short_date, formats.short_weekdays, formats.short_months, &at);
+        zoned(ms, zone).map(format).unwrap_or_default()
+    }
+
+    /// Formats the time of day of a Unix time in ms, such as `19:05`.
+    pub fn format_clock(ms: u64, zone: &str) -> String {
+        zoned(ms, zone).map_or_else(String::new, |at| clock(&at) + &ambiguous_time_suffix(ms, zone))
     }
 
     /// Formats a date with its weekday and time of day, such as `Monday, 1 March 2027, 19:05`.
     pub fn format_zoned(self, at: &Zoned) -> String {
         let formats = &self.texts.formats;
-        let name = |names: &[&'static str], number: i8| {
-            usize::try_from(number).ok().and_then(|n| names.get(n)).copied().unwrap_or_default()
-        };
-        formats
-            .date_time
-            .replace("{weekday}", name(formats.weekdays, at.weekday().to_monday_zero_offset()))
-            .replace("{day}", &at.day().to_string())
-            .replace("{month}", name(formats.months, at.month() - 1))
-            .replace("{year}", &at.year().to_string())
-            .replace("{time}", &format!("{:02}:{:02}", at.hour(), at.minute()))
+        format_date(formats.date_time, formats.weekdays, formats.months, at)
     }
+}
+
+fn zoned(ms: u64, zone: &str) -> Option<Zoned> {
+    let at = jiff::Timestamp::from_millisecond(i64::try_from(ms).ok()?).ok()?;
+    Some(at.to_zoned(time::real_time_zone(zone).unwrap_or(jiff::tz::TimeZone::UTC)))
+}
+
+fn clock(at: &Zoned) -> String {
+    format!("{:02}:{:02}", at.hour(), at.minute())
+}
+
+fn format_date(pattern: &str, weekdays: &[&'static str], months: &[&'static str], at: &Zoned) -> String {
+    let name = |names: &[&'static str], number: i8| {
+        usize::try_from(number).ok().and_then(|n| names.get(n)).copied().unwrap_or_default()
+    };
+    pattern
+        .replace("{weekday}", name(weekdays, at.weekday().to_monday_zero_offset()))
+        .replace("{day}", &at.day().to_string())
+        .replace("{month}", name(months, at.month() - 1))
+        .replace("{year}", &at.year().to_string())
+        .replace("{time}", &clock(at))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// The web UI is tested on the same cases.
+    #[test]
+    fn amounts_seats_and_words_read_as_on_the_web_pages() {
+        let cases: serde_json::Value =
+            serde_json::from_str(include_str!("../../../ui/src/i18n/wording-cases.json")).unwrap();
+        let list = |name: &str| cases[name].as_array().unwrap().clone();
+        for language in ["en", "de", "tr"] {
+            let formatter = Formatter::for_language(Some(language));
+            for case in list("amounts") {
+                let currency = case["currency"].as_str().unwrap().parse().unwrap();
+                let money = Money { amount: case["amount"].as_i64().unwrap(), currency };
+                assert_eq!(formatter.format_money(money), case[language].as_str().unwrap());
+            }
+            for case in list("seats") {
+                let text = |name: &str| case[name].as_str().unwrap();
+                let seats: Vec<&str> =
+                    case["numbers"].as_array().unwrap().iter().map(|seat| seat.as_str().unwrap()).collect();
+                assert_eq!(formatter.format_row(text("section"), text("row"), &seats), text(language));
+            }
+            let receipt = &translations::for_language(Some(language)).messages.receipt;
+            let words = [
+                ("discount", receipt.discount),
+                ("fees", receipt.fees),
+                ("including", receipt.included_tax),
+                ("total", receipt.total),
+                ("ticket.number", formatter.texts.ticket_number),
+            ];
+            for (key, word) in words {
+                assert_eq!(word, cases["words"][key][language].as_str().unwrap());
+            }
+        }
+    }
+
+    #[test]
+    fn short_dates_are_localized() {
+        let dates = ["en", "de", "tr"].map(|language| {
+            Formatter::for_language(Some(language)).format_short_date(1_792_895_400_000, "Europe/Vienna")
+        });
+        assert_eq!(dates, ["Sun 25 Oct 2026", "So., 25. Okt. 2026", "25 Eki 2026 Paz"]);
+        assert_eq!(Formatter::format_clock(1_792_895_400_000, "Europe/Vienna"), "03:30");
+    }
 
     #[test]
     fn dates_are_localized() {

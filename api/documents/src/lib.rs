@@ -21,7 +21,7 @@
 //! - `time`: time zones and local times
 //! - `money`: amounts as decimal text
 //! - `escape`: text in HTML, XML and iCalendar
-//! - `fonts`: font fallback and transliteration
+//! - `fonts`: font fallback, and characters that no font has
 //! - `pdf_page`: text and rectangles on an A4 page
 
 pub mod accounting;

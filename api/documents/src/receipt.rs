@@ -7,6 +7,9 @@ use booking::prices::places::PricedPlaces;
 
 use crate::showtime_view::ShowtimeView;
 
+/// The name of the unnamed fees of price tiers in the API. The pages and e-mails translate it.
+pub const TIER_FEES: &str = "Fees";
+
 /// The sum of all fees with the same name.
 #[derive(Debug)]
 pub struct Fee {
@@ -32,7 +35,7 @@ pub struct Receipt {
     /// The sum of the prices before discounts.
     pub subtotal: i64,
     pub discount: i64,
-    /// The unnamed fees of price tiers are listed as `Fees`.
+    /// The unnamed fees of price tiers are listed as [`TIER_FEES`].
     pub fees: Vec<Fee>,
     pub taxes: Vec<Tax>,
     pub total: i64,
@@ -66,7 +69,7 @@ impl Receipt {
         self.total += places.total();
         for (charge, amount) in places.breakdown(&view.prices) {
             match charge {
-                Charge::TierFee => self.add_fee("Fees", amount),
+                Charge::TierFee => self.add_fee(TIER_FEES, amount),
                 Charge::Fee(fee) => {
                     let name = view.prices.fees.get(usize::from(fee)).map_or("", |fee| &fee.name);
                     self.add_fee(name, amount);

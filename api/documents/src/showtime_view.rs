@@ -57,6 +57,10 @@ impl ShowtimeView {
         self.prices_version == places.prices && self.plan.id == places.plan && places.voucher().is_none()
     }
 
+    pub fn prices(&self) -> &Prices {
+        &self.prices
+    }
+
     pub fn voucher(&self) -> Option<&str> {
         self.voucher.as_deref()
     }
@@ -77,6 +81,13 @@ impl ShowtimeView {
         let tier_name = self.prices.tier(tier).and_then(|tier| name(&tier.name));
         let type_name = self.prices.ticket_type(tier, ticket_type).and_then(|found| name(&found.name));
         [tier_name, type_name].into_iter().flatten().collect::<Vec<_>>().join(", ")
+    }
+
+    /// What buyers call a kind of ticket: its ticket type, such as "Child", or its tier if that has no types.
+    pub fn ticket_type_name(&self, tier: u16, ticket_type: u16) -> &str {
+        let type_name = self.prices.ticket_type(tier, ticket_type).map(|found| &*found.name);
+        let tier_name = self.prices.tier(tier).map(|found| &*found.name);
+        type_name.filter(|name| !name.is_empty()).or(tier_name).unwrap_or_default()
     }
 
     /// The id of the seat at this index in the plan, or an empty string if there is none.

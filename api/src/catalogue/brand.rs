@@ -2,10 +2,10 @@
 //! it.
 
 use axum::extract::State as AxumState;
-use booking::State;
 use booking::command::UpdateOrganization;
 use booking::ids::OrganizationId;
-use booking::organizations::{Brand, Organization, Texts};
+use booking::organizations::{Brand, Organization, Seller, Texts};
+use booking::{Added, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -18,7 +18,7 @@ use crate::http::write_request::LargeWriteRequest;
 use crate::http::{conditional, patch};
 use crate::selling::wallets::{self, PlatformJson};
 
-/// The size limit of an update: enough for four texts of 20,000 characters in any script.
+/// The size limit of an update: enough for four texts of 20,000 characters and the legal notice in any script.
 const TEXTS_BYTES_MAX: usize = 512 * 1024;
 
 /// Your own texts for the site's pages; leave one empty to use the built-in text. Texts consist of paragraphs, and of
@@ -35,6 +35,48 @@ struct TextsJson {
     terms: Box<str>,
     #[schema(value_type = String, max_length = 20_000)]
     privacy: Box<str>,
+}
+
+/// Who sells the tickets. Shown in the legal notice, on every page, in the widget and in e-mails.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Seller)]
+pub(crate) struct SellerJson {
+    /// The legal name, with the legal form.
+    #[schema(value_type = String, min_length = 1, max_length = 200)]
+    name: Box<str>,
+    /// Up to eight lines.
+    #[schema(value_type = String, min_length = 1, max_length = 500)]
+    address: Box<str>,
+    #[serde(default)]
+    #[schema(value_type = String, max_length = 200)]
+    represented_by: Box<str>,
+    /// The register and the number in it.
+    #[serde(default)]
+    #[schema(value_type = String, max_length = 200)]
+    register: Box<str>,
+    #[serde(default)]
+    #[schema(value_type = String, max_length = 64)]
+    vat_id: Box<str>,
+    #[serde(default)]
+    #[schema(value_type = String, max_length = 64)]
+    phone: Box<str>,
+    /// Further text for the legal notice, in the form of `texts`.
+    #[serde(default)]
+    #[schema(value_type = String, max_length = 5_000)]
+    text: Box<str>,
+}
+
+impl SellerJson {
+    pub(crate) fn new(seller: &Seller) -> Self {
+        let Seller { name, address, represented_by, register, vat_id, phone, text } = seller.clone();
+        Self { name, address, represented_by, register, vat_id, phone, text }
+    }
+
+    fn into_seller(self) -> Seller {
+        let Self { name, address, represented_by, register, vat_id, phone, text } = self;
+        Seller { name, address, represented_by, register, vat_id, phone, text }
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -58,6 +100,8 @@ pub(crate) struct BrandBody {
     /// Shown above the programme and in link previews.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     poster: Option<EventImageBody>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    seller: Option<SellerJson>,
 }
 
 /// An organization's public profile.
@@ -83,7 +127,7 @@ pub fn parse_colour(text: &str) -> Option<[u8; 3]> {
 
 impl BrandBody {
     fn new(organization: &Organization) -> Self {
-        let Brand { accent, logo, email, texts, poster } = &organization.brand;
+        let Brand { accent, logo, email, texts, poster, seller } = &organization.brand;
         Self {
             name: organization.name.clone(),
             accent: accent.map(|rgb| format!("#{}", hex::encode(rgb))),
@@ -96,6 +140,7 @@ impl BrandBody {
                 privacy: texts.privacy.clone(),
             },
             poster: poster.as_ref().map(EventImageBody::new),
+            seller: seller.as_deref().map(SellerJson::new),
         }
     }
 
@@ -106,7 +151,8 @@ impl BrandBody {
         let TextsJson { help, accessibility, terms, privacy } = self.texts;
         let texts = Texts { help, accessibility, terms, privacy };
         let [logo, poster] = [self.logo, self.poster].map(|image| image.map(EventImageBody::into_event_image));
-        Ok((self.name, Brand { accent, logo, email: self.email, texts, poster }))
+        let seller = Added(self.seller.map(|seller| Box::new(seller.into_seller())));
+        Ok((self.name, Brand { accent, logo, email: self.email, texts, poster, seller }))
     }
 }
 

@@ -42,6 +42,8 @@ pub(crate) struct ListQuery {
     pub(crate) state: Option<String>,
     /// A substring of the buyer's name or e-mail address (orders).
     pub(crate) buyer: Option<String>,
+    /// A booking reference or ticket number, as it was typed (orders).
+    pub(crate) booking_reference: Option<String>,
     /// Filters by venue (showtimes).
     pub(crate) venue: Option<String>,
     /// Filters by event (orders, showtimes).
@@ -147,6 +149,7 @@ impl ListQuery {
             ("code", self.code.is_some()),
             ("state", self.state.is_some()),
             ("buyer", self.buyer.is_some()),
+            ("booking_reference", self.booking_reference.is_some()),
             ("event", self.event.is_some()),
             ("venue", self.venue.is_some()),
             ("email", self.email.is_some()),

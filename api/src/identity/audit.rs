@@ -57,7 +57,7 @@ pub(crate) struct AuditEntryJson {
     /// What was done.
     action: &'static str,
     object: Box<str>,
-    /// The current name, if the object is a user.
+    /// The current name of a user, the booking reference of an order, or the number of a ticket.
     object_name: Option<Box<str>>,
     /// Name of the object at that time, or a member's new role.
     name: Box<str>,
@@ -76,7 +76,18 @@ pub(crate) fn actor_name(state: &State, actor: Actor) -> Option<Box<str>> {
     state.actor_name(actor).map(Into::into)
 }
 
-/// The current names of the actor and, if it is a user, of the object.
+/// The name by which people know a user, an order or a ticket.
+fn object_name(state: &State, object: &str) -> Option<Box<str>> {
+    if let Ok(order) = object.parse() {
+        return Some(state.booking_reference(order)?.to_string().into());
+    }
+    if let Ok(ticket) = object.parse() {
+        return Some(state.order_of_ticket(ticket)?.ticket_number(ticket).to_string().into());
+    }
+    Some(state.user(object.parse().ok()?)?.name.clone())
+}
+
+/// The current names of the actor and of the object.
 type Names = (Option<Box<str>>, Option<Box<str>>);
 
 /// Converts audit entries to JSON. The state is locked only to look up names; hashing happens afterwards, so that it
@@ -84,13 +95,12 @@ type Names = (Option<Box<str>>, Option<Box<str>>);
 fn entries_json(app: &App, entries: &[Arc<AuditEntry>]) -> Vec<AuditEntryJson> {
     let names: Vec<Names> = {
         let state = app.cluster.state();
-        let user = |entry: &AuditEntry| Some(state.user(entry.object.parse().ok()?)?.name.clone());
-        entries.iter().map(|entry| (actor_name(&state, entry.actor), user(entry))).collect()
+        entries.iter().map(|entry| (actor_name(&state, entry.actor), object_name(&state, &entry.object))).collect()
     };
     entries.iter().zip(names).map(|(entry, names)| entry_json(entry, names)).collect()
 }
 
-fn entry_json(entry: &AuditEntry, (actor_name, user_name): Names) -> AuditEntryJson {
+fn entry_json(entry: &AuditEntry, (actor_name, object_name): Names) -> AuditEntryJson {
     let origin = entry.origin.as_deref();
     AuditEntryJson {
         number: entry.id.number,
@@ -99,7 +109,7 @@ fn entry_json(entry: &AuditEntry, (actor_name, user_name): Names) -> AuditEntryJ
         actor_name,
         action: entry.action.name(),
         object: entry.object.clone(),
-        object_name: user_name,
+        object_name,
         name: entry.name.clone(),
         count: entry.count,
         address: origin.and_then(|origin| origin.address).map(|address| address.to_string()),

@@ -33,10 +33,40 @@ struct TicketCost<'a> {
     /// Taxes added to the price; absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     tax: Option<MoneyJson>,
+    /// In an active hold, the ticket types that this place can have; absent if there is no choice.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    ticket_types: Vec<TypeChoice<'a>>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = TicketTypeChoice)]
+struct TypeChoice<'a> {
+    id: &'a str,
+    name: &'a str,
+    #[serde(skip_serializing_if = "str::is_empty")]
+    description: &'a str,
+    /// With the fees and taxes of one ticket, before discounts.
+    price: MoneyJson,
+}
+
+/// The public ticket types of a line's tier, and the line's own type, at the prices of `at_ms`.
+fn type_choices<'a>(view: &'a ShowtimeView, places: &PricedPlaces, line: &Line, at_ms: u64) -> Vec<TypeChoice<'a>> {
+    let prices = view.prices();
+    let Some(tier) = prices.tier(line.tier) else { return Vec::new() };
+    let offered = (0_u16..).zip(&tier.types).filter(|(index, kind)| !kind.hidden || *index == line.ticket_type);
+    if offered.clone().count() < 2 {
+        return Vec::new();
+    }
+    let choices = offered.map(|(index, kind)| {
+        let price = if index == line.ticket_type { line.price } else { kind.price_at(at_ms) };
+        let price = MoneyJson::new(prices.ticket_total(line.tier, price), places.currency);
+        TypeChoice { id: &kind.id, name: &kind.name, description: &kind.description, price }
+    });
+    choices.collect()
 }
 
 impl<'a> TicketCost<'a> {
-    fn new(view: &'a ShowtimeView, places: &PricedPlaces, line: u16) -> Self {
+    fn new(view: &'a ShowtimeView, places: &PricedPlaces, line: u16, choices_at_ms: Option<u64>) -> Self {
         let zero = Line { tier: u16::MAX, ticket_type: 0, quantity: 0, price: 0, discount: 0, fees: 0, tax: 0 };
         let line = places.line(line).copied().unwrap_or(zero);
         let money = |amount| MoneyJson::new(amount, places.currency);
@@ -48,6 +78,7 @@ impl<'a> TicketCost<'a> {
             discount: unless_zero(line.discount),
             fees: money(line.fees),
             tax: unless_zero(line.tax),
+            ticket_types: choices_at_ms.map_or_else(Vec::new, |at_ms| type_choices(view, places, &line, at_ms)),
         }
     }
 }
@@ -76,20 +107,29 @@ pub(crate) struct AreaJson<'a> {
     cost: TicketCost<'a>,
 }
 
-pub(crate) fn seats<'a>(view: &'a ShowtimeView, places: &PricedPlaces) -> Vec<SeatJson<'a>> {
+/// With `choices_at_ms`, each place lists the ticket types that it can be changed to, at the prices of that time.
+pub(crate) fn seats<'a>(
+    view: &'a ShowtimeView,
+    places: &PricedPlaces,
+    choices_at_ms: Option<u64>,
+) -> Vec<SeatJson<'a>> {
     let seat = |s: &booking::prices::places::PricedSeat| SeatJson {
         id: view.seat(s.seat),
         label: view.plan.label(s.seat),
         attributes: view.plan.seats.get(s.seat as usize).into_iter().flat_map(Seat::attribute_names).collect(),
-        cost: TicketCost::new(view, places, s.line),
+        cost: TicketCost::new(view, places, s.line, choices_at_ms),
     };
     places.seats.iter().map(seat).collect()
 }
 
-pub(crate) fn areas<'a>(view: &'a ShowtimeView, places: &PricedPlaces) -> Vec<AreaJson<'a>> {
+pub(crate) fn areas<'a>(
+    view: &'a ShowtimeView,
+    places: &PricedPlaces,
+    choices_at_ms: Option<u64>,
+) -> Vec<AreaJson<'a>> {
     let area = |a: &booking::prices::places::PricedArea| {
         let (area, label) = view.area(a.area);
-        AreaJson { area, label, quantity: a.quantity, cost: TicketCost::new(view, places, a.line) }
+        AreaJson { area, label, quantity: a.quantity, cost: TicketCost::new(view, places, a.line, choices_at_ms) }
     };
     places.areas.iter().map(area).collect()
 }

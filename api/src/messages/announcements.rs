@@ -14,7 +14,7 @@ use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::editor::inline_logo;
+use super::editor::inline_pictures;
 use crate::app::App;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{ListQuery, Page, SortParam, page};
@@ -232,7 +232,7 @@ pub(crate) async fn preview(
     let example = match example {
         None => None,
         Some(email) => {
-            let html = inline_logo(&app, email.html, email.logo).await;
+            let html = inline_pictures(&app, &email).await;
             Some(ExampleJson { text: email.text, html, subject: email.subject })
         }
     };

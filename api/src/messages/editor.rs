@@ -11,8 +11,8 @@ use booking::ids::{OrderId, OrganizationId};
 use booking::keys::Scope;
 use booking::messages::templates::{Language, Occasion, Template, TemplateContent, TemplateId};
 use composer::{
-    Email, InvalidTemplate, LOGO_ID, TemplateCheckError, TemplateError, block_names, builtin_template,
-    newest_sold_order, variable_names,
+    Email, InvalidTemplate, TemplateCheckError, TemplateError, block_names, builtin_template, newest_sold_order,
+    variable_names,
 };
 use raft::{Cluster, CommandResult};
 use serde::{Deserialize, Serialize};
@@ -362,12 +362,16 @@ pub(crate) async fn preview(
     ApiResponse::ok(&PreviewJson { from: email.from, order, to, subject: email.subject, text: email.text })
 }
 
-/// Makes an e-mail's HTML viewable in a browser, which cannot resolve `cid:` references, by inlining the logo as a data
-/// URL.
-pub(super) async fn inline_logo(app: &App, html: String, logo: Option<[u8; 32]>) -> String {
-    let Some(logo) = logo else { return html };
-    let picture = images::load_file(app, logo).await.unwrap_or_default();
-    html.replace(&format!("cid:{LOGO_ID}"), &format!("data:image/jpeg;base64,{}", STANDARD.encode(&picture)))
+/// An e-mail's HTML for a browser, which cannot resolve `cid:` references: the pictures are inlined as data URLs.
+pub(super) async fn inline_pictures(app: &App, email: &Email) -> String {
+    let inline = |html: String, id: &str, kind: &str, bytes: &[u8]| {
+        html.replace(&format!("cid:{id}"), &format!("data:image/{kind};base64,{}", STANDARD.encode(bytes)))
+    };
+    let mut html = email.html.clone();
+    for (id, file) in email.stored_pictures() {
+        html = inline(html, id, "jpeg", &images::load_file(app, file).await.unwrap_or_default());
+    }
+    email.codes.iter().fold(html, |html, (id, png)| inline(html, id, "png", png))
 }
 
 #[utoipa::path(get, path = "/api/v1/organizations/{organization}/templates/{occasion}/{language}/page",
@@ -381,7 +385,7 @@ pub(crate) async fn page(
     request: ReadRequest,
 ) -> Result<([(HeaderName, HeaderValue); 1], ApiResponse), Problem> {
     let Preview { email, .. } = build_preview(&app, path, &request).await?;
-    let html = inline_logo(&app, email.html, email.logo).await;
+    let html = inline_pictures(&app, &email).await;
     let policy = (header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(PREVIEW_CSP));
     Ok(([policy], ApiResponse::bytes("text/html; charset=utf-8", html.into())))
 }

@@ -2,10 +2,12 @@
 
 use booking::ids::{EntryId, HoldId, LinkId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
+use booking::orders::{Order, Ticket};
 use composer::LinkSigner;
 
 use crate::http::tokens::Tokens;
 use crate::selling::queues::tickets;
+use crate::selling::tickets::sign;
 
 impl LinkSigner for Tokens {
     fn order_token(&self, hold: HoldId) -> String {
@@ -14,6 +16,10 @@ impl LinkSigner for Tokens {
 
     fn ticket_token(&self, ticket: TicketId, generation: u16) -> String {
         self.ticket(ticket, generation)
+    }
+
+    fn ticket_code(&self, key: u16, order: &Order, ticket: &Ticket) -> Option<String> {
+        sign(self, key, order, ticket)
     }
 
     fn account_token(&self, link: LinkId) -> String {

@@ -133,8 +133,8 @@ pub(crate) struct OrderMessageJson {
     way: ChannelJson,
     /// `tickets`, `refund`, `payment_failed`, `passed_on` (to a ticket's new holder), `void` (to the holder of a
     /// cancelled ticket), `reseated`, `moved`, `postponed`, `cancelled` (the showtime), `reminder`, `thanks`, `message`
-    /// (by staff), `transfer`, `gift_voucher`, `invoice`, `orders` (links that the buyer requested) or `trial` (a test
-    /// of a template).
+    /// (by staff), `transfer`, `gift_voucher`, `withdrawal`, `invoice`, `orders` (links that the buyer requested) or
+    /// `trial` (a test of a template).
     about: &'static str,
     /// Says more than `about`: `credit_note` or `payment_reminder` for an `invoice`, and `cancellation` for a `refund`
     /// in which nothing goes back to the buyer.
@@ -169,6 +169,7 @@ fn order_message_json(state: &State, message: &Message) -> OrderMessageJson {
         MessageKind::Refund(..) | MessageKind::RefundByGiftOrBank(..) => "refund",
         MessageKind::BankTransfer(..) => "transfer",
         MessageKind::Gift(_) => "gift_voucher",
+        MessageKind::Withdrawal(..) => "withdrawal",
         MessageKind::Invoice(..) | MessageKind::InvoiceDue(..) => "invoice",
         MessageKind::PaymentFailed(_) => "payment_failed",
         MessageKind::TicketTransferred(..) => "passed_on",

@@ -91,6 +91,13 @@ async fn user_registers_signs_in_and_out() {
     assert!(out.header("set-cookie").contains("Max-Age=0"));
     phone.request(&node, "GET", "/api/v1/account", &Value::Null).await.problem(401, "token-missing");
     ada.request(&node, "GET", "/api/v1/account", &Value::Null).await.expect(200);
+    for (browser, signed_in) in [(&phone, false), (&ada, true)] {
+        let status = browser.request(&node, "GET", "/api/v1/sessions/status", &Value::Null).await;
+        assert_eq!(
+            (status.expect(200), status.header("cache-control")),
+            (json!({ "signed_in": signed_in }), "no-store")
+        );
+    }
     // A forged cookie grants no access, and does not break public routes.
     for forged in ["usher_session=nonsense", &ada.cookie.replace("uss_", "usl_"), &format!("{}x", ada.cookie)] {
         let forged = Browser { cookie: forged.to_owned() };

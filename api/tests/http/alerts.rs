@@ -92,7 +92,7 @@ async fn alert_with_unsubscribe_path(node: &Node, email: &str) -> (Arc<Message>,
     let rendered = node.email(&mail).unwrap();
     let link = rendered.unsubscribe.unwrap();
     assert!(
-        rendered.text.ends_with(&format!("Unsubscribe: {link}")) && rendered.html.contains(&link),
+        rendered.text.contains(&format!("Unsubscribe: {link}\n")) && rendered.html.contains(&link),
         "{}",
         rendered.text
     );

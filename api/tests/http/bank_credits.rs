@@ -267,7 +267,8 @@ async fn a_line_without_a_reference_suggests_the_order_for_which_its_amount_was_
     let record = shop.record(&order, TICKET_PRICE).await;
     shop.record(&shop.order("1-2").await, 1_000).await;
     let file = csv(&[("Ada", "Theatre", "46.50")]).replace("2024-03-11", record["booked"].as_str().unwrap());
-    let expected = json!([{ "order": id(&order), "buyer": "Ada", "recorded": true }]);
+    let expected = json!([{ "order": id(&order), "booking_reference": order["booking_reference"], "buyer": "Ada",
+        "recorded": true }]);
     assert_eq!(shop.preview(file.clone()).await["lines"][0]["suggestions"], expected);
     let long_ago = shop.preview(csv(&[("Ada", "Theatre", "46.50")])).await;
     assert_eq!(long_ago["lines"][0]["suggestions"], Value::Null);
@@ -279,6 +280,26 @@ async fn a_line_without_a_reference_suggests_the_order_for_which_its_amount_was_
     assert_eq!((shop.received().await, shop.has_promised_return(&order)), (TICKET_PRICE + 1_000, false));
     let another = shop.preview(file.replace("Ada;Theatre", "Ben;Concert")).await;
     assert_eq!(another["lines"][0]["suggestions"], Value::Null);
+}
+
+#[tokio::test]
+async fn a_line_with_a_booking_reference_suggests_its_order_until_that_is_paid() {
+    let shop = Shop::open().await;
+    shop.order("1-1").await;
+    for order in [shop.order("1-2").await, shop.invoice(&["2-1"]).await] {
+        let quoted = order["booking_reference"].as_str().unwrap();
+        let file = |text: &str| csv(&[("Grace", text, "46.50")]);
+        let expected = json!([{ "order": id(&order), "booking_reference": quoted, "buyer": order["buyer"]["name"],
+            "recorded": false }]);
+        let (joined, spaced) = (quoted.replace('-', "").to_lowercase(), quoted.replace('-', " "));
+        for text in [format!("Tickets {quoted}/{quoted}"), joined, format!("Ref.{spaced} thanks")] {
+            assert_eq!(shop.preview(file(&text)).await["lines"][0]["suggestions"], expected, "{text}");
+        }
+        shop.import(file(quoted)).await;
+        shop.decide(&shop.credit("unmatched").await, json!({ "order": id(&order) })).await.expect(200);
+        let again = shop.preview(csv(&[("Hedy", quoted, "10.00")])).await;
+        assert_eq!(again["lines"][0]["suggestions"], Value::Null);
+    }
 }
 
 #[tokio::test]

@@ -122,7 +122,8 @@ async fn an_invoice_number_pays_its_invoice_if_the_amount_fits() {
     }
     let credits = shop.credits().await;
     let suggested = |text: &str| &credits.iter().find(|credit| credit["text"] == text).unwrap()["suggestions"];
-    let sixth = json!([{ "order": invoices[5]["id"], "buyer": "School", "invoice": "R-00006", "recorded": false }]);
+    let sixth = json!([{ "order": invoices[5]["id"], "booking_reference": invoices[5]["booking_reference"],
+        "buyer": "School", "invoice": "R-00006", "recorded": false }]);
     assert_eq!([suggested("Invoice 6"), suggested("R-00006")], [&sixth; 2]);
     assert_eq!([suggested("6 tickets"), suggested("Invoice R-00001 again")], [&Value::Null; 2]);
 }

@@ -107,7 +107,7 @@ async fn till_totals_add_up_and_do_not_change_after_closing() {
         "{table}"
     );
     let journal = file(&node, "/ledger").await;
-    assert!(journal.contains(",Cash in or out,,Cash,Stamps,,EUR,,6.00,,,Foyer,first key,,,,,1,,,\r\n"), "{journal}");
+    assert!(journal.contains(",Cash in or out,,Cash,Stamps,,EUR,,6.00,,,Foyer,first key,,,,,1,,,,\r\n"), "{journal}");
 }
 
 #[tokio::test]

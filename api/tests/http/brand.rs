@@ -37,6 +37,22 @@ async fn branding_is_changed_by_staff_and_visible_to_all() {
         .problem(404, "not-found");
 }
 
+#[tokio::test]
+async fn sellers_details_are_public_and_need_a_name_and_an_address() {
+    let node = Node::start().await;
+    let all = node.staff("GET", "/api/v1/organizations", &Value::Null).await.expect(200);
+    let path = format!("/api/v1/organizations/{}", all["items"][0]["id"].as_str().unwrap());
+    let seller = json!({"seller": {"name": "Studio Ltd", "address": "1 Tallow Lane\nLeeds"}});
+    node.staff("PATCH", &path, &seller).await.expect(200);
+    node.staff("PATCH", &path, &json!({"seller": {"vat_id": "GB1"}})).await.expect(200);
+    for field in ["name", "address"] {
+        node.staff("PATCH", &path, &json!({"seller": {field: ""}})).await.problem(422, "rule-violated");
+    }
+    let seen = node.buyer("GET", &path, &Value::Null).await.expect(200);
+    assert_eq!(json!([seen["seller"]["name"], seen["seller"]["vat_id"]]), json!(["Studio Ltd", "GB1"]));
+    assert_eq!(node.staff("PATCH", &path, &json!({"seller": null})).await.expect(200).get("seller"), None);
+}
+
 /// Large responses are compressed, by the node or by a proxy. Either way the `ETag` must still identify the same
 /// version.
 #[tokio::test]

@@ -45,11 +45,11 @@ async fn a_refund_offers_only_money_that_was_received() {
     let payout = json!({ "refund": refund["id"], "tenders": [{ "method": "cash" }] });
     post(&node, &format!("{unpaid}/payouts"), payout).await.problem(409, "conflict");
     let mail = mail_texts(&node, "ada").await;
-    assert!(mail.contains("taken EUR 93.00 off your invoice") && !mail.contains("collect"), "{mail}");
+    assert!(mail.contains("taken €93.00 off your invoice") && !mail.contains("collect"), "{mail}");
 
     post(&node, &format!("{part_paid}/refunds"), json!({})).await.expect(201);
     let mail = mail_texts(&node, "ben").await;
-    assert!(mail.contains("taken EUR 83.00 off") && mail.contains("EUR 10.00") && !mail.contains("93.00"), "{mail}");
+    assert!(mail.contains("taken €83.00 off") && mail.contains("€10.00") && !mail.contains("93.00"), "{mail}");
 }
 
 /// The newest e-mail about a refund of the order at `path`.
@@ -85,12 +85,12 @@ async fn a_refund_mail_is_true_when_it_is_sent_and_stays_as_it_was() {
 
     // Only 60.00 was paid, so 33.00 of the refund comes off the invoice.
     post(&node, &format!("{payment}/reversal"), json!({ "reason": "Typo", "tenders": cash(6_000) })).await.expect(201);
-    assert_mail(&node, &waiting, &["Your refund", "EUR 33.00 off", "EUR 13.50", "collect", "nothing left"], &["46.50"]);
+    assert_mail(&node, &waiting, &["Your refund", "€33.00 off", "€13.50", "collect", "nothing left"], &["46.50"]);
     let payment = last_posting(&node, &format!("{order}/payments")).await;
     post(&node, &format!("{payment}/reversal"), json!({ "reason": "Wrong order" })).await.expect(201);
-    let says = ["Your cancellation", "shown below", "EUR 46.50 off", "still have EUR 46.50 to pay"];
+    let says = ["Your cancellation", "shown below", "€46.50 off", "still have €46.50 to pay"];
     assert_mail(&node, &waiting, &says, &["efund", "collect"]);
-    assert_mail(&node, &sent, &["Your refund", "EUR 46.50", "collect"], &["invoice"]);
+    assert_mail(&node, &sent, &["Your refund", "€46.50", "collect"], &["invoice"]);
     assert!(file(&node, "/orders.csv?language=en").await.contains("Partly cancelled"));
 }
 

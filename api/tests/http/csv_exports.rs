@@ -52,6 +52,7 @@ async fn spreadsheet_export_is_localized() {
         "0.00",
         "",
         "",
+        order["booking_reference"].as_str().unwrap(),
     ];
     assert_eq!((line[0], &line[2..]), (id(&order).as_str(), &expected[..]));
     assert_eq!(line[1].len(), "2099-01-01 20:00".len(), "{}", line[1]);
@@ -64,6 +65,7 @@ async fn spreadsheet_export_is_localized() {
         for (line, (ticket, place)) in lines[1..].iter().zip([(0, "Hall 1-1"), (1, "Hall 1-2")]) {
             assert_eq!((line[1], line[3]), (order["tickets"][ticket]["id"].as_str().unwrap(), state));
             assert_eq!(line[8..14], ["Play", "2099-01-01 20:00", place, "All", "EUR", "46,50"]);
+            assert_eq!(json!(line[16..]), json!([order["booking_reference"], order["tickets"][ticket]["number"]]));
         }
     }
 
@@ -109,7 +111,8 @@ async fn ticket_export_has_one_row_per_ticket() {
         "placed_at": order["placed_at"], "event": fixture.event, "title": "Play", "showtime": fixture.showtime,
         "starts_at": first["starts_at"], "place": "1-1", "area": "", "label": "Hall 1-1", "tier": "t1", "ticket_type": "",
         "currency": "EUR", "price_minor": "4650", "name": "'=1+1", "email": "ada@example.org", "holder_name": "",
-        "holder_email": "", "inside_since": "", "code": first["code"]});
+        "holder_email": "", "inside_since": "", "code": first["code"],
+        "booking_reference": order["booking_reference"], "number": first["number"]});
     assert_eq!(all[0], expected);
     assert_eq!((&all[1]["state"], &all[1]["code"]), (&json!("void"), &json!("")));
     for (query, expected_tickets) in [

@@ -154,7 +154,8 @@ async fn a_signed_door_list_names_its_showtime_organization_and_time() {
         (&json!(door.fixture.showtime), &order["organization"])
     );
     let sold = &order["tickets"][0];
-    let listed = json!([{"ticket": sold["id"], "label": sold["label"], "generation": 0, "inside": false}]);
+    let listed = json!([{"ticket": sold["id"], "number": sold["number"], "label": sold["label"], "generation": 0,
+        "inside": false}]);
     assert_eq!(payload["tickets"], listed);
     assert!(payload["index"].is_u64() && payload["at"].is_string() && payload["cursor"].is_null(), "{payload}");
     // The signature is verified with an independent library in `tests/clients/tickets.py`.

@@ -2,14 +2,18 @@
 
 use std::sync::Arc;
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use booking::command::ReportMessage;
 use booking::ids::MessageId;
 use booking::messages::Message;
 use booking::{Command, Request};
+use documents::qr::QrMatrix;
 use serde_json::{Value, json};
 
 use raft::SystemClock;
 
+use crate::images::{png, upload};
 use crate::support::{Fixture, Node, id};
 
 /// Sells places to Ada, whose language is German.
@@ -41,13 +45,14 @@ async fn the_ticket_email_is_in_the_buyers_language_and_links_to_the_order() {
     let fixture = Fixture::build(&node).await;
     let order = sell(&node, &fixture, &["1-1", "1-2"]).await;
     let email = node.email(&newest_message(&node)).unwrap();
-    assert_eq!((&*email.from, &*email.subject), ("House", "Ihre Tickets: Play"));
+    assert_eq!((&*email.from, &email.reply_to), ("House", &None));
+    assert_eq!(email.subject, format!("Ihre Tickets: Play ({})", order["booking_reference"].as_str().unwrap()));
     for part in [
         "Guten Tag Ada <b>,",
         "Donnerstag, 1. Januar 2099, 20:00",
         "House",
         "Hall, Reihe 1, Platz 1",
-        "Summe: EUR 93,00",
+        "Summe: 93,00\u{a0}€",
     ] {
         assert!(email.text.contains(part), "{part} is not in {}", email.text);
     }
@@ -72,6 +77,71 @@ async fn the_ticket_email_is_in_the_buyers_language_and_links_to_the_order() {
         assert_eq!(list["items"].as_array().unwrap().len(), expected_count, "{state}");
     }
     node.staff("GET", "/api/v1/mails?state=lost", &Value::Null).await.problem(400, "malformed-request");
+}
+
+/// The PNG of the code that currently admits with a ticket.
+async fn code_png(node: &Node, ticket: &Value) -> Vec<u8> {
+    let ticket = node.staff("GET", &format!("/api/v1/tickets/{}", id(ticket)), &Value::Null).await.expect(200);
+    QrMatrix::encode(ticket["code"].as_str().unwrap()).unwrap().png().unwrap()
+}
+
+#[tokio::test]
+async fn the_ticket_email_works_without_its_link_and_says_how_to_reach_the_seller() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let poster = upload(&node, &node.key, "poster", "image/png", png(90, 120, 10)).await.expect(201);
+    let event = json!({"images": [{"image": poster["id"], "alt": "A stage"}],
+        "refunds": {"until_minutes_before_start": 1_440}});
+    let event = node.staff("PATCH", &format!("/api/v1/events/{}", fixture.event), &event).await.expect(200);
+    let organization = event["organization"].as_str().unwrap();
+    let seller = json!({"name": "Haus GmbH", "address": "Ring 1\n1010 Wien", "vat_id": "ATU1", "phone": "+43 1 234"});
+    let brand = json!({"email": "kasse@house.example", "seller": seller});
+    node.staff("PATCH", &format!("/api/v1/organizations/{organization}"), &brand).await.expect(200);
+    let order = sell(&node, &fixture, &["1-1", "1-2"]).await;
+    let reference = order["booking_reference"].as_str().unwrap();
+
+    let email = node.email(&newest_message(&node)).unwrap();
+    assert_eq!(email.reply_to.as_deref(), Some("kasse@house.example"));
+    for part in [
+        reference,
+        order["tickets"][1]["number"].as_str().unwrap(),
+        "+43 1 234",
+        "Verkäufer: Haus GmbH, Ring 1, 1010 Wien · USt-IdNr. ATU1",
+        "Mittwoch, 31. Dezember 2098, 20:00",
+        "kein Widerrufsrecht",
+        &format!("http://localhost/terms?of={organization}"),
+    ] {
+        assert!(email.text.contains(part) && email.html.contains(part), "{part} is not in {}", email.text);
+    }
+    assert!(!email.text.contains("Fees") && !email.html.contains("src=\"http"), "{}", email.html);
+    assert!(node.cluster.file(email.poster.unwrap()).await.unwrap().unwrap().starts_with(b"\xff\xd8"));
+    let codes = [code_png(&node, &order["tickets"][0]).await, code_png(&node, &order["tickets"][1]).await];
+    assert!(email.codes.iter().map(|(_, code)| code).eq(&codes));
+    let (name, pdf) = email.tickets.unwrap();
+    assert_eq!((name, pdf.starts_with(b"%PDF")), (format!("tickets-{reference}.pdf"), true));
+
+    // A preview shows a real order, but never its codes.
+    let preview = format!("/api/v1/organizations/{organization}/templates/tickets/de/page");
+    let page = String::from_utf8(node.staff("GET", &preview, &Value::Null).await.body).unwrap();
+    assert!(page.contains(reference) && page.contains("data:image/png") && !page.contains("cid:"), "{page}");
+    assert!(codes.iter().all(|code| !page.contains(&STANDARD.encode(code))));
+}
+
+#[tokio::test]
+async fn the_code_of_a_transferred_ticket_goes_only_to_its_holder() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let order = sell(&node, &fixture, &["1-1", "1-2"]).await;
+    let to_buyer = newest_message(&node);
+    let [kept, given] = [&order["tickets"][0], &order["tickets"][1]];
+    let ben = json!({"name": "Ben", "email": "ben@example.org"});
+    node.staff("POST", &format!("/api/v1/tickets/{}/transfer", id(given)), &ben).await.expect(200);
+    for (message, ticket) in [(to_buyer, kept), (newest_message(&node), given)] {
+        let email = node.email(&message).unwrap();
+        let codes: Vec<_> = email.codes.into_iter().map(|(_, code)| code).collect();
+        assert!(codes == [code_png(&node, ticket).await], "{}", message.to);
+        assert_eq!(email.tickets.unwrap().0, format!("ticket-{}.pdf", ticket["number"].as_str().unwrap()));
+    }
 }
 
 #[tokio::test]
@@ -153,7 +223,7 @@ async fn emails_to_a_holder_reveal_nothing_else_about_the_order() {
         let email = node.email(mail).unwrap();
         assert_eq!(email.subject, "Ihr Ticket wurde storniert: Play");
         assert!(email.text.contains(place) && email.text.contains("gilt am Einlass nicht mehr"), "{}", email.text);
-        for secret in [others, "Platz 3", "EUR", "Ada", "/o/"] {
+        for secret in [others, "Platz 3", "€", "Ada", "/o/"] {
             assert!(!email.text.contains(secret) && !email.html.contains(secret), "{secret} is in {}", email.text);
         }
         assert_eq!(email.calendar, None);
@@ -181,7 +251,12 @@ async fn showtime_change_emails_reflect_the_current_state() {
     let moved = change(json!({"starts_at": "2099-01-02T19:00:00Z", "reason": "The singer is ill"})).await;
     let email = node.email(&moved).unwrap();
     assert_eq!(email.subject, "Neuer Termin: Play");
-    for part in ["für Donnerstag, 1. Januar 2099, 20:00 geplant", "Freitag, 2. Januar", "Grund: The singer is ill"] {
+    for part in [
+        "für Donnerstag, 1. Januar 2099, 20:00 geplant",
+        "Freitag, 2. Januar",
+        "Grund: The singer is ill",
+        "erhalten den vollen Preis zurück",
+    ] {
         assert!(email.text.contains(part), "{part} is not in {}", email.text);
     }
     let cancelled = change(json!({"state": "cancelled"})).await;

@@ -142,7 +142,7 @@ async fn venue_notes_appear_in_the_api_emails_and_pdf_tickets() {
     let order = id(&node.staff("POST", "/api/v1/orders", &order).await.expect(201));
     let mail = node.cluster.state().messages_from(MessageId(0)).next_back().unwrap().clone();
     let mail = node.email(&mail).unwrap();
-    assert!(mail.text.contains("Eingang: <b>Side</b> door, from 18:30\n\nAnfahrt und Parken: Tram 5"), "{}", mail.text);
+    assert!(mail.text.contains("Eingang: <b>Side</b> door, from 18:30\nAnfahrt und Parken: Tram 5"), "{}", mail.text);
     assert!(mail.html.contains("&lt;b&gt;Side") && !mail.html.contains("<b>Side"), "{}", mail.html);
     let key = format!("Bearer {}", node.key);
     let headers = [("authorization", &*key), ("accept", "application/pdf")];

@@ -58,6 +58,7 @@ async fn no_data_of_one_organization_is_visible_to_another() {
         assert_eq!(response.status, 404, "{method} {path}");
     }
     let places = json!({"places": ["2-1"]});
+    node.with_token(other_key, "PATCH", &format!("/api/v1/holds/{}", id(&second)), &places).await.expect(404);
     let path = format!("/api/v1/showtimes/{}/blocks", ours.showtime);
     node.with_token(other_key, "POST", &path, &places).await.problem(404, "not-found");
     let mut showtime_body = crate::support::showtime(&ours.plan);

@@ -7,8 +7,21 @@ use crate::people::hold;
 use crate::support::{Fixture, Node, TestResponse, id, plan};
 
 /// Query parameters that accept any text.
-const FREE_TEXT: [&str; 12] =
-    ["buyer", "category", "city", "code", "email", "language", "note", "object", "place", "q", "tag", "to"];
+const FREE_TEXT: [&str; 13] = [
+    "booking_reference",
+    "buyer",
+    "category",
+    "city",
+    "code",
+    "email",
+    "language",
+    "note",
+    "object",
+    "place",
+    "q",
+    "tag",
+    "to",
+];
 
 /// A list or export route, with its documented query parameters.
 struct ListRoute {

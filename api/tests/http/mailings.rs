@@ -75,7 +75,7 @@ async fn an_announcement_is_previewed_and_sent_once_per_person() {
         "Hello ada,",
         "We open late",
         "Bring <b>tea</b>.",
-        "Hall, row 1, seat 1\nHall, row 1, seat 2",
+        "Hall, Row 1, Seat 1\nHall, Row 1, Seat 2",
         "Entrance: North",
     ] {
         assert!(text.contains(part), "{part} is not in {text}");
@@ -184,14 +184,14 @@ async fn ticket_holders_get_a_reminder_before_and_thanks_after_the_show() {
     assert_eq!(to, ["ada@example.org", "ben@example.org", "cy@example.org", "dan@example.org"]);
     let [ada, ben, cy, dan] = [0, 1, 2, 3].map(|nth| node.email(&reminders[nth]).unwrap().text);
     for part in
-        ["Hello ada,", "Tuesday, 25 November 2025, 20:00", "Doors open at 19:15", "row 1, seat 1", "row 2, seat 1"]
+        ["Hello ada,", "Tuesday, 25 November 2025, 20:00", "Doors open at 19:15", "Row 1, Seat 1", "Row 2, Seat 1"]
     {
         assert!(ada.contains(part), "{part} is not in {ada}");
     }
     assert!(ada.contains(&format!("/o/{}#uht_", id(&second))) && ada.contains("Entrance: North"), "{ada}");
     assert!(ben.contains(&format!("/o/{}#uht_", id(&bens))), "{ben}");
-    assert!(dan.contains("Hello Dan,") && dan.contains("row 1, seat 4") && !dan.contains("row 1, seat 5"), "{dan}");
-    assert!(cy.contains("row 1, seat 5") && !cy.contains("row 1, seat 4"), "{cy}");
+    assert!(dan.contains("Hello Dan,") && dan.contains("Row 1, Seat 4") && !dan.contains("Row 1, Seat 5"), "{dan}");
+    assert!(cy.contains("Row 1, Seat 5") && !cy.contains("Row 1, Seat 4"), "{cy}");
     // A queued reminder is dropped if its order is refunded.
     node.staff("POST", &format!("/api/v1/orders/{}/refunds", id(&bens)), &json!({})).await.expect(201);
     assert_eq!(node.email(&reminders[1]), None);

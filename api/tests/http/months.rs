@@ -101,6 +101,9 @@ async fn a_closed_month_and_its_download_never_change() {
         "100,00 \"S\" 8200 990 3101",
     ];
     assert_eq!(rows, expected);
+    let reference = order["booking_reference"].as_str().unwrap();
+    assert!(batch[2][13].ends_with(&format!(" {reference}\"")), "{:?}", batch[2]);
+    assert!(files["journal-2027-01.csv"].contains(&format!(",{reference}\r\n")), "{files:?}");
     assert!(files["journal-2027-01.csv"].contains(",7%,7.00,,first key,Play,2027-03-01 20:00,100.00,"), "{files:?}");
 
     call(&node, "PATCH", &format!("/events/{event}"), json!({ "title": "Renamed" })).await.expect(200);

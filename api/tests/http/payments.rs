@@ -31,6 +31,7 @@ fn parse_webhook(call: &RawWebhook<'_>) -> Result<ProviderEvent, WebhookError> {
         "declined" => PaymentEvent::Declined { reason: "no money".into(), page: None },
         "authorised" => PaymentEvent::Authorised { amount },
         "captured" => PaymentEvent::Captured { amount },
+        "cancelled" => PaymentEvent::Cancelled { reason: "the capture was declined".into() },
         _ => return Ok(ProviderEvent::Ignored),
     };
     let report = ReportPayment { organization, order, intent: Some("pi_1".into()), event: fact };
@@ -115,6 +116,38 @@ async fn an_order_is_pending_and_keeps_its_places_until_captured() {
     let now = shop.get_order(&order).await;
     assert_eq!(steps(&now), "placed declined authorised paid");
     assert_eq!(now["tickets"], paid["tickets"]);
+}
+
+#[tokio::test]
+async fn the_token_in_the_return_url_shows_only_the_state_and_a_masked_address() {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let node = &shop.node;
+    for (place, last_event, outcome) in [("1-1", "captured", "paid"), ("1-2", "cancelled", "failed")] {
+        let hold = node.buyer("POST", &shop.fixture.holds_path(), &json!({"places": [place]})).await.expect(201);
+        let hold_token = hold["token"].as_str().unwrap();
+        let mut body = provider_order_body(&hold);
+        body["payment"]["return_url"] = json!("http://localhost/done?payment={PAYMENT_STATUS_TOKEN}");
+        let order = node.with_token(hold_token, "POST", "/api/v1/orders", &body).await.expect(201);
+        let stored = node.cluster.state().order(id(&order).parse().unwrap()).cloned().unwrap();
+        let return_url = stored.online().unwrap().request().unwrap().return_url.unwrap();
+        let token = return_url.strip_prefix("http://localhost/done?payment=").unwrap();
+        let path = format!("/api/v1/payment-status?token={token}");
+
+        shop.send_webhook(&order, "created").await.expect(200);
+        shop.send_webhook(&order, "authorised").await.expect(200);
+        let status = node.buyer("GET", &path, &Value::Null).await.expect(200);
+        assert_eq!(status, json!({"state": "pending", "email": "a•••@example.com"}));
+        shop.send_webhook(&order, last_event).await.expect(200);
+        assert_eq!(node.buyer("GET", &path, &Value::Null).await.expect(200)["state"], outcome);
+
+        let unsigned = format!("{}{}", token.split_at(31).0, "A".repeat(43));
+        for wrong in [unsigned.as_str(), hold_token, ""] {
+            let path = format!("/api/v1/payment-status?token={wrong}");
+            node.buyer("GET", &path, &Value::Null).await.problem(404, "not-found");
+        }
+        let order_path = format!("/api/v1/orders/{}", id(&order));
+        assert_ne!(node.with_token(token, "GET", &order_path, &Value::Null).await.status, 200);
+    }
 }
 
 #[tokio::test]
@@ -250,6 +283,17 @@ async fn an_unpaid_order_lapses_and_a_late_payment_revives_it() {
     shop.send_webhook(&order, "authorised").await.expect(200);
     shop.send_webhook(&order, "captured").await.expect(200);
     assert_eq!(shop.get_order(&order).await["state"], "paid");
+}
+
+#[tokio::test]
+async fn the_email_about_a_declined_capture_does_not_blame_the_time() {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let (_, order) = shop.order(&json!(["1-1"])).await;
+    shop.send_webhook(&order, "authorised").await.expect(200);
+    shop.send_webhook(&order, "cancelled").await.expect(200);
+    let mails = shop.node.staff("GET", "/api/v1/mails", &Value::Null).await.expect(200);
+    let text = mails["items"][0]["text"].as_str().unwrap();
+    assert!(text.contains("Your payment didn’t go through") && !text.contains("in time"), "{text}");
 }
 
 #[tokio::test]

@@ -66,8 +66,11 @@ async fn the_advertised_price_is_the_price_paid() {
     let child = json!({"places": [{"id": "1-1", "ticket_type": "child"}]});
     let alone = node.buyer("POST", &fixture.holds_path(), &child).await.expect(201);
     assert_eq!(alone["total"], prices["from"]);
+    let mut place = alone["places"][0].clone();
+    let choices = place.as_object_mut().unwrap().remove("ticket_types").unwrap();
+    assert_eq!(choices.as_array().unwrap().len(), 2, "the hidden type is not offered: {choices}");
     assert_eq!(
-        alone["places"][0],
+        place,
         json!({"id": "1-1", "label": "Hall 1-1", "tier": "t1", "ticket_type": "child", "price": eur(1999),
             "fees": eur(150), "tax": eur(151)})
     );

@@ -1,5 +1,5 @@
-//! Public listings of the programme: schema.org data, calendar, Atom feed, sitemap and event page. Text written by
-//! staff is escaped in all of them.
+//! Public listings of the programme: schema.org data, calendar, Atom feed and sitemap. Text written by staff is
+//! escaped in all of them.
 
 use std::sync::Arc;
 
@@ -117,21 +117,14 @@ async fn public_listings_show_the_programme_and_escape_text() {
     assert!(feed.contains("<title>Faust &amp; &lt;/script&gt;&lt;b&gt;; &quot;x&quot;, \\n</title>"), "{feed}");
     let sitemap = get_public_text(&node, "/sitemap.xml", "application/xml").await;
     assert_well_formed(&sitemap);
-    assert!(sitemap.contains(&format!("<loc>http://localhost/events/{}</loc>", fixture.event)));
-
-    let page = get_public_text(&node, &format!("/events/{}", fixture.event), "text/html").await;
-    assert_eq!(page.matches("</script>").count(), 1);
-    let data = page.split("<script type=\"application/ld+json\">").nth(1).unwrap().split("</script>").next().unwrap();
-    assert_eq!(serde_json::from_str::<Value>(data).unwrap(), graph);
-    for raw in ["<b", "<i>", "<hr>"] {
-        assert!(!page.contains(raw), "{raw}");
-    }
-    assert!(page.contains("2099-07-01 20:00") && !page.contains("noindex"));
+    let url = format!("http://localhost/events/faust-script-b-x-n-{}", fixture.event);
+    assert!(sitemap.contains(&format!("<loc>{url}</loc>")), "{sitemap}");
+    assert!(feed.contains(&url) && unfolded.contains(&url));
+    assert_eq!((&first["url"], &first["offers"]["url"]), (&json!(url), &json!(url)));
 
     for all in [&calendar, &feed, &sitemap] {
         assert!(!all.contains("Secret") && !all.contains("Quiet") && !all.contains(&unlisted));
     }
-    assert!(get_public_text(&node, &format!("/events/{unlisted}"), "text/html").await.contains("noindex"));
 }
 
 #[tokio::test]

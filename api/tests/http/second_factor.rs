@@ -107,7 +107,7 @@ async fn code_guessing_is_rate_limited_and_an_operator_can_reset_the_factor() {
     node.staff("POST", reset, &json!({"email": "nobody@example.org"})).await.problem(404, "not-found");
     node.staff("POST", reset, &json!({"email": email})).await.expect(204);
     node.staff("POST", reset, &json!({"email": email})).await.problem(409, "conflict");
-    assert_eq!(latest_link(&node, email).await.1["subject"], "Your second factor was turned off");
+    assert_eq!(latest_link(&node, email).await.1["subject"], "Two-step verification was turned off");
     sign_in(&node, email, None).await.expect(201);
 }
 

@@ -43,7 +43,7 @@ async fn owner_saves_previews_and_activates_a_template() {
     let before = node.staff("GET", &tickets, &Value::Null).await;
     let original = before.expect(200);
     assert_eq!((&original["wording"], &original["own"]), (&original["original"], &json!(false)));
-    assert_eq!(original["original"]["subject"], "Your tickets: {{ event }}");
+    assert_eq!(original["original"]["subject"], "Your tickets: {{ event }} ({{ order }})");
 
     let own = template_body(
         "See you at {{ event }}!",
@@ -59,7 +59,7 @@ async fn owner_saves_previews_and_activates_a_template() {
     // Buyer input stays plain text on one line, and is not evaluated as a template.
     sell(&node, &fixture, "1-1", "Ada\n<b>{{ house }}</b>").await;
     let sent = node.email(&newest_message(&node)).unwrap();
-    assert_eq!(sent.subject, "Your tickets: Play", "nobody gets a draft");
+    assert!(sent.subject.starts_with("Your tickets: Play ("), "nobody gets a draft");
     let preview = node.staff("GET", &format!("{tickets}/preview"), &Value::Null).await.expect(200);
     assert_eq!((&preview["subject"], &preview["to"]), (&json!("See you at Play!"), &json!("ada@example.org")));
     let activated = node.staff("POST", &format!("{tickets}/use"), &Value::Null).await.expect(200);
@@ -67,7 +67,7 @@ async fn owner_saves_previews_and_activates_a_template() {
 
     let email = node.email(&newest_message(&node)).unwrap();
     assert_eq!((&*email.from, &*email.subject), ("House", "See you at Play!"));
-    for part in ["Dear Ada <b>{{ house }}</b>,\n\nPlay\n", "Seats: Hall, row 1, seat 1\n", "\n\n--\n\nHouse"] {
+    for part in ["Dear Ada <b>{{ house }}</b>,\n\nPlay\n", "Seats: Hall, Row 1, Seat 1\n", "\n\n--\n\nHouse"] {
         assert!(email.text.contains(part), "{part:?} is not in {}", email.text);
     }
     assert!(email.html.contains("Dear Ada &lt;b&gt;{{ house }}&lt;/b&gt;,"), "{}", email.html);
@@ -77,7 +77,7 @@ async fn owner_saves_previews_and_activates_a_template() {
     assert_eq!(audit_entries["items"][0]["object"], "tickets/en");
 
     assert_eq!(node.staff("DELETE", &tickets, &Value::Null).await.expect(200), original);
-    assert_eq!(node.email(&newest_message(&node)).unwrap().subject, "Your tickets: Play");
+    assert_eq!(node.email(&newest_message(&node)).unwrap().subject, sent.subject);
 }
 
 #[tokio::test]
@@ -125,7 +125,7 @@ async fn broken_template_falls_back_to_the_default_and_is_flagged() {
     let mut pending = node.pending_email(&newest_message(&node)).unwrap();
     api::report_broken_template(&node.cluster, pending.broken_template.take().unwrap()).await;
     let email = pending.finish();
-    assert_eq!(email.subject, "Your tickets: Play");
+    assert!(email.subject.starts_with("Your tickets: Play ("), "{}", email.subject);
     assert!(email.text.contains("Hello Ada,"), "{}", email.text);
     let path = format!("/api/v1/organizations/{organization}/templates/tickets/en");
     let flagged = node.staff("GET", &path, &Value::Null).await.expect(200);

@@ -105,7 +105,7 @@ async fn transfer_is_imported_once_and_only_for_its_own_organization() {
     let counts =
         |summary: Value| json!(["credits", "known", "paid", "short", "unmatched", "debits"].map(|name| &summary[name]));
     assert_eq!(counts(shop.transfer(&order, "40,00").await), json!([2, 0, 0, 1, 1, 1]));
-    assert!(shop.last_email(&order).text.contains("remaining EUR 6.50"));
+    assert!(shop.last_email(&order).text.contains("remaining €6.50"));
     assert_eq!(counts(shop.transfer(&order, "40,00").await), json!([2, 2, 0, 0, 0, 1]));
     assert_eq!(shop.transfer(&order, "10,00").await["to_return"], 1);
     let paid =
@@ -127,6 +127,65 @@ async fn transfer_is_imported_once_and_only_for_its_own_organization() {
 
     let problem = shop.import(&shop.node.key, "%PDF-1.7").await.problem(422, "rule-violated");
     assert!(problem["detail"].as_str().unwrap().contains("PDF"), "{problem}");
+}
+
+#[tokio::test]
+async fn unpaid_buyers_and_reservations_are_told_of_a_new_date() {
+    let shop = Shop::open().await;
+    let order = shop.order(&shop.hold("1-1").await, json!({ "method": "transfer" })).await.expect(201);
+    let reservation = json!({ "hold": shop.hold("1-2").await.0, "name": "Zoë", "email": "zoe@example.org" });
+    shop.post("/reservations", reservation).await.expect(201);
+    let showtime = format!("/api/v1/showtimes/{}", shop.fixture.showtime);
+    shop.node
+        .staff("PATCH", &showtime, &json!({ "starts_at": "2099-01-02T19:00:00Z", "reason": "Illness" }))
+        .await
+        .expect(200);
+    for (to, advice) in
+        [("ada", order["transfer"]["reference"].as_str().unwrap()), ("zoe", "reserved for the new date")]
+    {
+        // The messages are queued by a later `Tick` command.
+        let text = loop {
+            let index = shop.node.cluster.state().index();
+            let mails = shop.get(&format!("/mails?to={to}&sort=newest")).await;
+            if mails["items"][0]["subject"] == "New date: Play" {
+                break mails["items"][0]["text"].as_str().unwrap().to_owned();
+            }
+            shop.node.wait_past_index(index).await;
+        };
+        for part in ["Thursday, 1 January 2099, 20:00", "Friday, 2 January 2099, 20:00", "Illness", advice] {
+            assert!(text.contains(part), "{part} is not in {text}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn withdrawal_needs_the_link_from_the_buyers_email_and_is_acknowledged() {
+    let shop = Shop::open().await;
+    let organization = shop.get(&format!("/events/{}", shop.fixture.event)).await["organization"].clone();
+    let settings = json!({ "offered": true, "currency": "EUR", "amounts": [], "min": 1_000, "max": 20_000 });
+    shop.node.staff("PUT", "/api/v1/gift-shop", &settings).await.expect(200);
+    let body =
+        json!({ "organization": organization, "amount": 6_000, "buyer": buyer(), "payment": { "method": "transfer" } });
+    let order = shop.node.buyer("POST", "/api/v1/gift-orders", &body).await.expect(201)["order"].clone();
+    shop.transfer(&order, "60,00").await;
+    let link = format!("/withdraw?order={}#", id(&order));
+    assert!(shop.last_email(&order).text.contains(&link), "the voucher comes with the link");
+
+    let asked = shop.node.buyer("POST", "/api/v1/withdrawal-links", &json!({ "email": "Ada@example.org" })).await;
+    assert_eq!(asked.status, 202);
+    let text = shop.last_email(&order).text;
+    let token = text.split_once(&link).unwrap().1.split_whitespace().next().unwrap();
+    let path = format!("/api/v1/orders/{}/withdrawal", id(&order));
+    shop.node.buyer("POST", &path, &Value::Null).await.problem(401, "token-missing");
+    let (_, other_token) = shop.hold("1-1").await;
+    assert!(shop.node.with_token(&other_token, "POST", &path, &Value::Null).await.status.is_client_error());
+
+    let done = shop.node.with_token(token, "POST", &path, &Value::Null).await.expect(200);
+    assert_eq!(json!([done["state"], done["gift"]["withdrawal"]["state"]]), json!(["refunded", "withdrawn"]));
+    let messages: Vec<_> = shop.node.cluster.state().messages_of_order(id(&order).parse().unwrap()).cloned().collect();
+    let emails = messages.iter().filter_map(|message| shop.node.email(message));
+    let texts: Vec<String> = emails.map(|email| email.text).collect();
+    assert!(texts.iter().any(|text| text.contains("I hereby withdraw")), "{texts:?}");
 }
 
 #[tokio::test]
@@ -166,7 +225,7 @@ async fn a_voucher_is_bought_spent_and_refunded_to_and_its_code_cannot_be_guesse
     let refunded = shop.post(&format!("/orders/{}/refunds", id(&rest)), json!({ "to_gift_voucher": true })).await;
     let credited = json!([{ "code": code, "amount": { "amount": TICKET_PRICE, "currency": "EUR" } }]);
     assert_eq!(refunded.expect(201)["refunds"][0]["credited"], credited);
-    assert!(shop.last_email(&rest).text.contains(&format!("EUR 46.50 on the gift voucher {code}")));
+    assert!(shop.last_email(&rest).text.contains(&format!("€46.50 on the gift voucher {code}")));
 
     let balance = async |code: &str| {
         shop.node.buyer("POST", "/api/v1/gift-balance", &json!({ "organization": organization, "code": code })).await

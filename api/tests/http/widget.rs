@@ -138,6 +138,8 @@ async fn a_site_reads_and_holds_only_for_the_organization_that_listed_it() {
             assert!(!open || response.status == 200, "{method} {path}");
         }
     }
+    let change = preflight(&node, OURS, "PATCH", &format!("/api/v1/holds/{}", id(&placed))).await;
+    assert!(is_readable(&change, OURS) && change.header("access-control-allow-methods").contains("PATCH"));
     assert!(!is_readable(&preflight(&node, THEIRS, "POST", &ours.holds_path()).await, THEIRS));
     assert!(!is_readable(&get(&node, THEIRS, &showtime.replace("sht_", "sht%5F")).await, THEIRS));
 
@@ -187,7 +189,8 @@ async fn the_widget_learns_whether_its_site_is_listed() {
     let path = format!("/api/v1/events/{}/widget", ours.event);
     let brand = format!("/api/v1/organizations/{organization}");
     node.staff("PATCH", &brand, &json!({"accent": "#0b6b4f"})).await.expect(200);
-    let settings = json!({"title": "Play", "accent": "#0b6b4f", "nodes": ["http://localhost"]});
+    let settings =
+        json!({"title": "Play", "accent": "#0b6b4f", "nodes": ["http://localhost"], "organization": organization});
     assert_eq!(get(&node, OURS, &path).await.expect(200), settings);
     for origin in [THEIRS, UNLISTED, "null"] {
         let response = get(&node, origin, &path).await;

@@ -227,4 +227,5 @@ actions! {
     JoinTokenUsed = "join_token_used",
     MailServerSet = "mail_server_set",
     MailServerTurnedOff = "mail_server_turned_off",
+    HoldChanged = "hold_changed",
 }

@@ -197,6 +197,10 @@ pub(crate) fn hold_overridden(c: &command::PlaceHold) -> Option<Draft> {
     Some(entry(*organization, Action::HoldOverridden, c.showtime).named(&used.join(", ")))
 }
 
+pub(crate) fn hold_changed(state: &State, c: &command::ChangeHold) -> Option<Draft> {
+    hold_overridden(&c.wanted).or_else(|| hold(state, c.organization?, c.wanted.id, Action::HoldChanged))
+}
+
 pub(crate) fn role_name(role: Option<Role>) -> &'static str {
     Role::NAMES.iter().find(|(candidate, _)| Some(*candidate) == role).map_or("", |(_, name)| name)
 }

@@ -78,6 +78,7 @@ pub(crate) fn check_open(state: &State, command: &Command) -> Result<(), Rejecti
     let sells = matches!(
         command,
         Command::PlaceHold(_)
+            | Command::ChangeHold(_)
             | Command::PlaceOrder(_)
             | Command::Reserve(_)
             | Command::OfferSeats(_)

@@ -10,9 +10,10 @@ use crate::books::invoices::{Invoice, InvoiceLine, Party};
 use crate::books::items::TaxSum;
 use crate::command::IssueInvoice;
 use crate::money::Currency;
-use crate::orders::Order;
+use crate::orders::{BookingReference, Order};
 use crate::prices::calculation::{included_tax, share};
 use crate::state::State;
+use crate::{Added, rules_version};
 
 /// The codes of ISO 3166-1.
 const COUNTRY_CODES: &str = "AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ \
@@ -68,6 +69,8 @@ pub struct InvoiceDetails {
     pub exemption_reason: Box<str>,
     /// The buyer's own order number; may be empty.
     pub purchase_order: Box<str>,
+    /// Older invoices name the order by its id instead.
+    pub booking_reference: Added<BookingReference, 10>,
     /// `None` if the organization had no bank account in the invoice's currency.
     pub account: Option<InvoiceAccount>,
     /// For a credit note, when its invoice was issued.
@@ -232,6 +235,7 @@ pub(super) fn collect(
         seller_country,
         exemption_reason: reason.unwrap_or_default(),
         purchase_order: c.purchase_order.0.clone().unwrap_or_default(),
+        booking_reference: Added(state.follows(rules_version::BOOKING_REFERENCES).then(|| order.booking_reference())),
         account: account.map(|account| InvoiceAccount {
             holder: account.holder.clone(),
             iban: account.iban.clone(),

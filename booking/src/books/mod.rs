@@ -8,6 +8,7 @@
 //! - `corrections`, `posting_ids`: reversing what staff recorded by hand, and changing its payment method.
 //! - `tills`: a clerk's session at a desk, and its closing.
 //! - `gifts`, `shop`: gift vouchers; buying and spending them online.
+//! - `withdrawal`: withdrawing from the online purchase of a gift voucher.
 //! - `chargebacks`: payments lost in disputes.
 //! - `gift_changes`: blocking, replacing and voiding gift vouchers.
 //! - `register`: the desk of an organization that takes payments at another cash register.
@@ -45,6 +46,7 @@ pub(crate) mod settlement;
 pub mod shop;
 pub mod tenders;
 pub mod tills;
+pub mod withdrawal;
 
 pub use order_postings::LedgerBackfill;
 

@@ -168,3 +168,17 @@ pub struct OrderGift {
     pub buyer: Buyer,
     pub pay: PayRest,
 }
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WithdrawOrder {
+    pub order: OrderId,
+    /// `None` for the buyer, whose token `api` has checked.
+    pub organization: Option<OrganizationId>,
+    /// The id for the refund, if the order was paid.
+    pub refund: RefundId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SendWithdrawalLinks {
+    pub email: Box<str>,
+}

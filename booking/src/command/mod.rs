@@ -60,7 +60,8 @@ pub use bank::{
 };
 pub use books::{
     CloseTill, DeskPaymentInput, IssueInvoice, MoveCash, NewGift, OpenTill, OrderGift, Overrides, PayInvoice, PayOut,
-    ReissueTickets, Reserve, SellGift, SetGiftShop, SetInvoicing, SetReportSchedule, TenderInput,
+    ReissueTickets, Reserve, SellGift, SendWithdrawalLinks, SetGiftShop, SetInvoicing, SetReportSchedule, TenderInput,
+    WithdrawOrder,
 };
 pub use catalogue::{
     CreateEvent, CreateShowtime, CreateShowtimes, CreateVenue, DeleteEvent, DeletePlan, DeleteShowtime, DeleteVenue,
@@ -371,6 +372,15 @@ impl PlaceHold {
             _ => 1,
         }
     }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeHold {
+    /// The organization of a staff caller; `None` if the caller has the hold's token.
+    pub organization: Option<OrganizationId>,
+    /// All places that the hold `wanted.id` is to have. Without a voucher code the hold keeps its voucher, and an empty
+    /// code removes it.
+    pub wanted: PlaceHold,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

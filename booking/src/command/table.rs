@@ -39,8 +39,9 @@ use crate::plan::Plan;
 use crate::queues::JoinOutcome;
 use crate::reply::{Erased, GrantStatus, ImportTotals, LinkOutcome, NewVouchers, Reserved, SendProgress, Ticked};
 use crate::rules_version::{
-    BACKUPS, BOOKS, BRIEFINGS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, FIRST_RULES_VERSION as FIRST, HOLDER_TRANSFERS,
-    MAIL_SERVER, MERCHANTS, MESSAGES, QUEUES, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, WAITLISTS,
+    BACKUPS, BOOKS, BRIEFINGS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES,
+    HOLDER_TRANSFERS, MAIL_SERVER, MERCHANTS, MESSAGES, QUEUES, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, WAITLISTS,
+    WITHDRAWALS,
 };
 use crate::tasks::Task;
 use crate::tick;
@@ -930,5 +931,23 @@ commands! {
         rule: messages::mail_server::change(state, cx, c)?,
         since: MAIL_SERVER, priority: InProgress, weight: 1,
         audit: messages::mail_server::audit(c),
+    }
+    /// Replaces the places of an active hold, without freeing those that stay.
+    156 ChangeHold(Box<ChangeHold>) -> Arc<Hold> {
+        rule: holds::change::change(state, cx, actor, c)?,
+        since: HOLD_CHANGES, priority: InProgress, weight: c.wanted.weight().max(4),
+        audit: drafts::hold_changed(state, c),
+    }
+    /// Withdraws from the purchase of a gift voucher.
+    157 WithdrawOrder(WithdrawOrder) -> Arc<Order> {
+        rule: books::withdrawal::withdraw(state, cx, actor, c)?,
+        since: WITHDRAWALS, priority: InProgress, weight: 1,
+        audit: entry(c.organization?, A::OrderCancelled, c.order),
+    }
+    /// E-mails a buyer the links for withdrawing.
+    158 SendWithdrawalLinks(SendWithdrawalLinks) -> () {
+        rule: books::withdrawal::send_links(state, cx, c)?,
+        since: WITHDRAWALS, priority: New, weight: 1,
+        audit: None,
     }
 }

@@ -157,6 +157,7 @@ fn extra_channels(kind: &MessageKind) -> Option<(ContactId, [bool; 2])> {
         | MessageKind::QueueLink(..)
         | MessageKind::BankTransfer(..)
         | MessageKind::Gift(_)
+        | MessageKind::Withdrawal(..)
         | MessageKind::RefundByGiftOrBank(..)
         | MessageKind::Invoice(..)
         | MessageKind::InvoiceDue(..)

@@ -7,7 +7,7 @@ use crate::holds::{FromBlock, check_seats};
 use crate::inventory::Inventory;
 use crate::orders::TicketPlace;
 use crate::prices::places::{PricedPlaces, PricedPlacesBuilder, Unit};
-use crate::prices::{PriceTier, TicketType};
+use crate::prices::{PriceTier, Prices, TicketType};
 use crate::rejection::{Rejection, Resource, Violation};
 use crate::vouchers::redemption::Redemption;
 use crate::{best_available, limits, orphans};
@@ -24,6 +24,34 @@ pub(super) struct Chooser<'a> {
     /// Lifts the quantity limits per order and per ticket type, for a group sale.
     pub(super) is_group: bool,
     pub(super) redemption: Option<&'a Redemption>,
+    /// `None` for a new hold.
+    pub(super) previous: Option<PreviousPlaces<'a>>,
+}
+
+/// The places of a hold that is being changed, with the version of the prices that they were held at.
+#[derive(Clone, Copy)]
+pub(super) struct PreviousPlaces<'a> {
+    pub(super) places: &'a PricedPlaces,
+    pub(super) prices: &'a Prices,
+}
+
+impl PreviousPlaces<'_> {
+    /// Gives a unit its earlier price if the hold had that place with that ticket type. Each of the `remaining` units
+    /// is matched once, so further places in an area cost the current price.
+    fn keep_price(self, remaining: &mut Vec<Unit>, mut unit: Unit, current: &Prices) -> Unit {
+        let type_id = current.ticket_type(unit.tier, unit.ticket_type).map(|found| &found.id);
+        let is_same = |old: &Unit| {
+            old.place == unit.place && self.prices.ticket_type(old.tier, old.ticket_type).map(|t| &t.id) == type_id
+        };
+        if let Some(at) = remaining.iter().position(is_same) {
+            unit.price = remaining.swap_remove(at).price;
+        }
+        unit
+    }
+
+    fn has_exactly(self, seats: &[u32]) -> bool {
+        self.places.seats.len() == seats.len() && self.places.seats.iter().all(|held| seats.contains(&held.seat))
+    }
 }
 
 pub(super) struct Choice {
@@ -63,7 +91,7 @@ impl Chooser<'_> {
             self.check_types(&places)?;
         }
         // Only explicitly chosen seats are checked; best available applies the orphan rule itself.
-        if !self.is_staff {
+        if !self.is_staff && !self.previous.is_some_and(|previous| previous.has_exactly(&c.seats)) {
             orphans::check(self.inventory, self.showtime, &c.seats)?;
         }
         Ok(Choice { places, from_block: self.places_from_block(&seats, &areas) })
@@ -120,6 +148,9 @@ impl Chooser<'_> {
     /// Calls `emit` with each place and its ticket type. Places that are only available through the voucher are marked
     /// `covered`.
     fn units(&self, c: &PlaceHold, seats: &[u32], emit: &mut dyn FnMut(Unit)) -> Result<(), Rejection> {
+        let mut remaining: Vec<Unit> = self.previous.map_or_else(Vec::new, |held| held.places.units().collect());
+        let prices = &self.showtime.details.prices;
+        let mut emit = |unit| emit(self.previous.map_or(unit, |held| held.keep_price(&mut remaining, unit, prices)));
         // `seats` lists the explicitly chosen seats first, then those from the best-available search.
         let types = c.best.iter().flat_map(|b| &b.types);
         let mut best_types = types.flat_map(|t| std::iter::repeat_n(&*t.ticket_type, t.quantity as usize));

@@ -1,5 +1,5 @@
 //! Holds: places kept for a buyer until a deadline. This file places, extends, releases and expires them. `choice`
-//! validates and prices the requested places.
+//! validates and prices the requested places, and `change` replaces those of an active hold.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use crate::inventory::{Inventory, PlaceSet, PlaceState, Transition};
 use crate::keys::Scope;
 use crate::payments::reports;
 use crate::prices::places::PricedPlaces;
-use crate::queues::allowances;
+use crate::queues::{QueuePosition, allowances};
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::reply::Ticked;
 use crate::state::{Context, State};
@@ -27,6 +27,7 @@ use crate::vouchers::redemption::Redemption;
 use crate::waitlist::joining;
 use crate::{blocks, limits, reservations, time};
 
+pub(crate) mod change;
 mod choice;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -159,16 +160,25 @@ pub(crate) fn unblocked_places<'a>(
     PlaceSet { seats, areas }
 }
 
-pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceHold) -> Result<Arc<Hold>, Rejection> {
-    let (overrides, entrance) = match c.access.as_deref() {
+/// The staff overrides or the queue position that a request brings. Rejects overrides by another organization.
+fn overrides_and_entrance(
+    state: &State,
+    showtime: ShowtimeId,
+    c: &PlaceHold,
+) -> Result<(Overrides, Option<QueuePosition>), Rejection> {
+    Ok(match c.access.as_deref() {
         None => (Overrides::default(), None),
         Some(Access::Queue(entrance)) => (Overrides::default(), Some(*entrance)),
         Some(Access::Staff { organization, overrides }) => {
-            let showtime = state.showtime(c.showtime).filter(|showtime| showtime.organization == *organization);
+            let showtime = state.showtime(showtime).filter(|showtime| showtime.organization == *organization);
             showtime.ok_or(Rejection::NotFound(Resource::Showtime))?;
             (*overrides, None)
         }
-    };
+    })
+}
+
+pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &PlaceHold) -> Result<Arc<Hold>, Rejection> {
+    let (overrides, entrance) = overrides_and_entrance(state, c.showtime, c)?;
     expire_due(state, cx, c.showtime);
     let showtime = state.showtime(c.showtime).cloned().ok_or(Rejection::NotFound(Resource::Showtime))?;
     check_on_sale_with(state, &showtime, cx.now_ms, overrides)?;
@@ -188,6 +198,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         is_seller: state.may(actor, showtime.organization, Scope::Sell),
         is_group: overrides.group,
         redemption: redemption.as_ref(),
+        previous: None,
     };
     let Choice { places, from_block } = chooser.choose(c)?;
     if let Some(allowance) = allowance {
@@ -238,8 +249,16 @@ pub(crate) fn price_offer(
     wanted: &PlaceHold,
     now_ms: u64,
 ) -> Result<PricedPlaces, Rejection> {
-    let chooser =
-        Chooser { inventory, showtime, now_ms, is_staff: true, is_seller: false, is_group: false, redemption: None };
+    let chooser = Chooser {
+        inventory,
+        showtime,
+        now_ms,
+        is_staff: true,
+        is_seller: false,
+        is_group: false,
+        redemption: None,
+        previous: None,
+    };
     chooser.choose(wanted).map(|choice| choice.places)
 }
 

@@ -175,6 +175,7 @@ fn create_order(
         account: None,
         payee: Added(None),
         updated_at_ms: Added(None),
+        reference_attempt: Added(None),
     };
     let codes = codes(&order, by_showtime);
     let imported = Imported { organization: c.organization, codes, notified: false };

@@ -22,6 +22,7 @@ use crate::waitlist::Waitlist;
 
 mod accounts;
 mod audit;
+mod booking_references;
 mod books;
 mod change_feed;
 mod contacts;
@@ -50,6 +51,7 @@ pub fn check(state: &State) -> Vec<String> {
     check_prices(state, &mut broken);
     check_vouchers(state, &mut broken);
     broken.extend(money::check(state));
+    broken.extend(booking_references::check(state));
     broken.extend(books::check(state));
     broken.extend(accounts::check(state));
     broken.extend(issuer::check(state));

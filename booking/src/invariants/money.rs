@@ -62,7 +62,8 @@ fn check_sums(order: &Order) -> Option<&'static str> {
         OrderState::Paid => received == total && refunded == 0,
         OrderState::PartlyRefunded | OrderState::Refunded => {
             let all_fees_back = order.refunds.iter().all(|refund| !refund.keeps_fees);
-            let all = order.state == OrderState::Refunded && all_fees_back;
+            // A withdrawal does not refund the part of a gift voucher that was spent.
+            let all = order.state == OrderState::Refunded && all_fees_back && order.withdrawn_at_ms().is_none();
             received == total && refunded <= total && (!all || refunded == total)
         }
         // Any money received for an order that was never completed is refunded.

@@ -355,7 +355,7 @@ impl Inventory {
         }
     }
 
-    fn set_scratch_cells(&mut self, seats: &[u32], cell: Cell) {
+    pub(crate) fn set_scratch_cells(&mut self, seats: &[u32], cell: Cell) {
         for seat in seats {
             let chunk = self.cells.get_mut(*seat as usize / CELLS_PER_RECORD);
             if let Some(slot) = chunk.and_then(|c| Arc::make_mut(c).get_mut(*seat as usize % CELLS_PER_RECORD)) {
@@ -394,6 +394,17 @@ impl Inventory {
     /// The counts for each category, indexed like the plan's categories.
     pub fn by_category(&self) -> &[Counts] {
         &self.by_category
+    }
+
+    /// Whether the category has a free place that is neither a wheelchair space nor a companion seat.
+    pub fn has_free_general_place(&self, category: u16) -> bool {
+        let free =
+            self.by_category.get(usize::from(category)).map_or(0, |counts| counts.get(PlaceState::Free)) as usize;
+        let accessible = &self.layout.accessible_seats;
+        let is_free_here = |seat: u32| {
+            self.plan.seats.get(seat as usize).is_some_and(|s| s.category == category) && self.is_free(seat)
+        };
+        free > accessible.len() || (free > 0 && free > accessible.iter().filter(|seat| is_free_here(**seat)).count())
     }
 
     /// The counts for each section, indexed like the plan's sections.

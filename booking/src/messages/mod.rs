@@ -30,6 +30,7 @@ use serde::{Deserialize, Serialize};
 use crate::accounts::LinkPurpose;
 use crate::bank::{IbanChange, transfers};
 use crate::books::schedule::ScheduledReport;
+use crate::books::withdrawal::WithdrawalMessage;
 use crate::change::Change;
 use crate::command::{ReportMessage, RetryMessage};
 use crate::contacts::{self, Channel, ContactId};
@@ -41,7 +42,7 @@ use crate::rejection::{Conflict, Rejection, Resource};
 use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
 use crate::waitlist::WaitlistMessageKind;
-use crate::{limits, reservations, text};
+use crate::{limits, reservations, rules_version, text};
 use showtime::{ScheduleChange, ScheduleMessage};
 use templates::{Occasion, TemplateId};
 
@@ -106,6 +107,8 @@ pub enum MessageKind {
     QueueLink(ShowtimeId, Option<Box<str>>),
     /// Tells an owner that buyers now pay into another bank account.
     IbanChanged(Box<IbanChange>),
+    /// About withdrawing from the purchase of a gift voucher.
+    Withdrawal(OrderId, WithdrawalMessage),
 }
 
 impl MessageKind {
@@ -136,6 +139,7 @@ impl MessageKind {
             | Self::TicketsVoided(order, _)
             | Self::BankTransfer(order, _)
             | Self::Gift(order)
+            | Self::Withdrawal(order, _)
             | Self::RefundByGiftOrBank(order, _)
             | Self::Invoice(order, _)
             | Self::InvoiceDue(order, _)
@@ -143,6 +147,13 @@ impl MessageKind {
             Self::Showtime(update) => Some(update.order),
             Self::Reminder(item) | Self::Thanks(item) | Self::Announcement(item) => Some(item.order),
         }
+    }
+
+    /// Whether the message is for somebody to whom a ticket was transferred, rather than for the order's buyer.
+    fn is_for_holder(&self) -> bool {
+        matches!(self, Self::TicketTransferred(..) | Self::TicketsVoided(..) | Self::Reseated(_, Some(_)))
+            || matches!(self, Self::Showtime(update) if update.ticket.is_some())
+            || self.mailing_item().is_some_and(|item| item.ticket.is_some())
     }
 
     /// The organization on whose behalf the message is sent; `None` for the cluster's own messages.
@@ -173,6 +184,7 @@ impl MessageKind {
             | Self::Thanks(_)
             | Self::BankTransfer(..)
             | Self::Gift(_)
+            | Self::Withdrawal(..)
             | Self::RefundByGiftOrBank(..)
             | Self::Invoice(..)
             | Self::InvoiceDue(..)
@@ -220,6 +232,7 @@ impl MessageKind {
             | Self::IbanChanged(_)
             | Self::BankTransfer(..)
             | Self::Gift(_)
+            | Self::Withdrawal(..)
             | Self::RefundByGiftOrBank(..)
             | Self::Invoice(..)
             | Self::InvoiceDue(..)
@@ -269,6 +282,7 @@ impl MessageKind {
             | Self::IbanChanged(_)
             | Self::BankTransfer(..)
             | Self::Gift(_)
+            | Self::Withdrawal(..)
             | Self::RefundByGiftOrBank(..)
             | Self::Invoice(..)
             | Self::InvoiceDue(..)
@@ -409,15 +423,46 @@ fn set_delivery(state: &mut State, cx: &mut Context, id: MessageId, delivery: De
     cx.changes.push(Change::MessageChanged(id));
 }
 
-/// Removes an order's contact and the messages about the order that went to its buyer.
+/// Removes an order's contact and the messages about the order that went to its buyer, also at an earlier address.
 pub(crate) fn erase(state: &mut State, cx: &mut Context, order: &Order) {
     contacts::updates::remove(state, cx, ContactId::Order(order.id));
-    let is_to_buyer =
-        |to: &str| Channel::from_recipient(to) != Channel::Email || text::is_same_address(to, &order.buyer.email);
-    let to_buyer = state.messages_of_order(order.id).filter(|message| is_to_buyer(&message.to));
+    let includes_earlier_addresses = state.follows(rules_version::OUTBOX_ERASURE);
+    let to_buyer = state.messages_of_order(order.id).filter(|message| {
+        message.channel() != Channel::Email
+            || text::is_same_address(&message.to, &order.buyer.email)
+            || (includes_earlier_addresses && !message.kind.is_for_holder())
+    });
     let to_buyer: Vec<MessageId> = to_buyer.map(|message| message.id).collect();
     for id in to_buyer {
-        state.messages.outbox.remove(&mut cx.journal, id);
+        remove(state, cx, id);
+    }
+}
+
+/// Removes all messages about an order, including those to past and present holders of its tickets.
+pub(crate) fn erase_all_of_order(state: &mut State, cx: &mut Context, order: OrderId) {
+    let all: Vec<MessageId> = state.messages_of_order(order).map(|message| message.id).collect();
+    for id in all {
+        remove(state, cx, id);
+    }
+}
+
+/// Removes an organization's e-mails to an address, and the messages on any channel about that person's waitlist
+/// `entries`. Scans the outbox, which [`limits::MESSAGES_MAX`] bounds.
+pub(crate) fn erase_address(
+    state: &mut State,
+    cx: &mut Context,
+    organization: OrganizationId,
+    email: &str,
+    entries: &[EntryId],
+) {
+    let is_theirs = |message: &&Arc<Message>| {
+        let is_about_entry = matches!(&message.kind, MessageKind::Waitlist(entry, _) if entries.contains(entry));
+        message.organization == Some(organization) && (is_about_entry || text::is_same_address(&message.to, email))
+    };
+    let theirs: Vec<MessageId> =
+        state.messages_from(MessageId(0)).filter(is_theirs).map(|message| message.id).collect();
+    for id in theirs {
+        remove(state, cx, id);
     }
 }
 

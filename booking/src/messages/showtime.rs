@@ -1,6 +1,6 @@
-//! Notifies all ticket holders when a showtime is rescheduled, postponed or cancelled, a bounded number per tick and by
-//! ascending order id. The progress is stored with the showtime, so a new leader can continue. A further schedule
-//! change restarts the notifications, so that no outdated message is queued.
+//! Notifies all buyers and ticket holders when a showtime is rescheduled, postponed or cancelled, a bounded number per
+//! tick and by ascending order id. The progress is stored with the showtime, so a new leader can continue. A further
+//! schedule change restarts the notifications, so that no outdated message is queued.
 
 use std::collections::BTreeSet;
 
@@ -9,9 +9,10 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::showtimes::set_notifying;
 use crate::catalogue::{Showtime, ShowtimeDetails, ShowtimeState};
 use crate::ids::{OrderId, ShowtimeId, TicketId};
-use crate::limits;
 use crate::messages::{self, MessageKind};
+use crate::orders::OrderState;
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 /// A change to a showtime's schedule. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -71,10 +72,16 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
     };
     let rest = OrderId(progress.up_to.0.saturating_add(1))..=OrderId(u128::MAX);
     let (mut messages, mut up_to, mut visited) = (Vec::new(), progress.up_to, 0);
+    // A cancellation ends unpaid orders, and their buyers get the message about that instead.
+    let notifies_unpaid = progress.kind != ScheduleChange::Cancelled && state.follows(rules_version::SCHEDULE_NOTICES);
     let mut orders = state.orders_of_showtime_within(id, rest);
     while messages.len() < limits::MESSAGES_PER_TICK_MAX && visited < limits::MESSAGES_PER_TICK_MAX {
         let Some(order) = orders.next() else { break };
         (up_to, visited) = (order.id, visited + 1);
+        if notifies_unpaid && order.state == OrderState::Pending {
+            let message = ScheduleMessage { showtime: id, order: order.id, ticket: None, kind: progress.kind };
+            messages.push((order.buyer.email.clone(), message));
+        }
         let is_this_showtime = |part: u16| order.parts.get(usize::from(part)).is_some_and(|part| part.showtime == id);
         let mut notified = BTreeSet::new();
         for ticket in order.tickets.iter().filter(|ticket| ticket.is_valid() && is_this_showtime(ticket.part)) {

@@ -145,6 +145,7 @@ impl OrderDraft<'_> {
             account: None,
             payee: Added(None),
             updated_at_ms: Added(None),
+            reference_attempt: Added(None),
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::orders::{Buyer, Order, OrderStep, add_step, answers, change, placing}
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
-use crate::{limits, messages, text};
+use crate::{limits, messages, rules_version, text};
 
 /// Applies the changes in the command, and records each in the order's history.
 pub(crate) fn update(
@@ -120,6 +120,9 @@ pub(crate) fn erase_personal_data(
         messages::erase(state, cx, before);
         credits::erase(state, cx, before.id);
         anonymize(&mut after);
+    }
+    if matches!(holders, EraseHolders::All) && state.follows(rules_version::OUTBOX_ERASURE) {
+        messages::erase_all_of_order(state, cx, before.id);
     }
     for holder in after.tickets.iter_mut().filter_map(|ticket| ticket.holder.as_mut()) {
         let is_selected = match holders {

@@ -10,7 +10,7 @@ use crate::ids::{OrderId, OrganizationId, PlanId, ShowtimeId, TicketId};
 use crate::orders::buyers::BuyerIndex;
 use crate::orders::pending::PendingIndex;
 use crate::orders::takings::Takings;
-use crate::orders::{Order, Ticket};
+use crate::orders::{BookingReference, Order, Ticket};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
 use crate::store::deadlines::{Deadlines, Due};
@@ -26,6 +26,9 @@ owner!(Orders { all: Order });
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct OrderIndex {
     by_organization: ChunkMap<(OrganizationId, OrderId), ()>,
+    by_reference: ChunkMap<(BookingReference, OrderId), ()>,
+    /// References that several orders have, because they were placed before the rules checked references.
+    pub(super) duplicate_references: ChunkMap<BookingReference, ()>,
     by_showtime: ChunkMap<(ShowtimeId, OrderId), ()>,
     by_ticket: ChunkMap<TicketId, OrderId>,
     /// How many order parts refer to each plan, including those of ended orders.
@@ -57,6 +60,16 @@ impl Index<Order> for OrderIndex {
 impl OrderIndex {
     fn update(&mut self, before: Option<&Order>, after: Option<&Order>) {
         self.by_organization.replace_entries(organization_entries(before), organization_entries(after));
+        // Computing a reference costs a hash, and hardly any change affects it.
+        if before.map(|order| *order.reference_attempt) != after.map(|order| *order.reference_attempt) {
+            for (order, present) in [(before, false), (after, true)] {
+                let Some(order) = order else { continue };
+                let reference = order.booking_reference();
+                self.by_reference.set((reference, order.id), (), present);
+                let is_duplicate = self.with_reference(reference).nth(1).is_some();
+                self.duplicate_references.set(reference, (), is_duplicate);
+            }
+        }
         self.by_showtime.replace_entries(showtime_entries(before), showtime_entries(after));
         self.by_ticket.replace_entries(ticket_entries(before), ticket_entries(after));
         if plans(before).ne(plans(after)) {
@@ -68,6 +81,11 @@ impl OrderIndex {
         self.takings.update(before, after);
         self.pending.update(before, after);
         self.attendances.update(before, after);
+    }
+
+    /// The orders of any organization that have this reference, oldest first.
+    pub(super) fn with_reference(&self, reference: BookingReference) -> impl DoubleEndedIterator<Item = OrderId> {
+        self.by_reference.range((reference, OrderId(0))..=(reference, OrderId(u128::MAX))).map(|((_, id), ())| *id)
     }
 }
 
@@ -118,6 +136,22 @@ impl State {
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         let range = (organization, *ids.start())..=(organization, *ids.end());
         self.orders.all.index().by_organization.range(range).filter_map(|((_, id), ())| self.orders.all.get(id))
+    }
+
+    /// An organization's orders with this booking reference, oldest first. There is at most one once the rules check
+    /// references and the duplicates among older orders have been replaced.
+    pub fn orders_by_reference(
+        &self,
+        organization: OrganizationId,
+        reference: BookingReference,
+    ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
+        let orders = self.orders.all.index().with_reference(reference).filter_map(|id| self.orders.all.get(&id));
+        orders.filter(move |order| order.organization == organization)
+    }
+
+    /// The booking reference of an order that another record refers to; `None` if the order has been deleted.
+    pub fn booking_reference(&self, order: OrderId) -> Option<BookingReference> {
+        self.order(order).map(|order| order.booking_reference())
     }
 
     /// The orders with places at a showtime, oldest first.

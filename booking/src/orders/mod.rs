@@ -7,6 +7,7 @@
 //! - `placing`, `draft`: creating an order from holds, and setting up its payment
 //! - `ownership`: holding, selling, releasing and retaking an order's places
 //! - `tickets`: issuing tickets
+//! - `booking_reference`: the short names of orders and tickets that people see
 //! - `editing`: later edits, and erasing personal data
 //! - `buyers`: finding and counting the orders of one buyer
 //! - `answers`: buyers' answers to the questions of events
@@ -33,6 +34,7 @@ use crate::refunds::Refund;
 use crate::store::shared::Shared;
 
 pub mod answers;
+pub(crate) mod booking_reference;
 mod buyers;
 pub(crate) mod draft;
 pub(crate) mod editing;
@@ -47,6 +49,7 @@ pub mod takings;
 pub mod tickets;
 
 pub use answers::OrderQuestion;
+pub use booking_reference::{BookingReference, ParseReferenceError, TicketNumber};
 pub use index::DeadlineCursor;
 pub(crate) use index::Orders;
 pub(crate) use mutations::{add_step, change, insert, remove};
@@ -174,6 +177,8 @@ pub enum OrderStep {
     PayoutReversed(RefundId),
     /// The payment method of the sale, a payment or a payout was changed.
     MethodChanged,
+    /// The buyer withdrew from the purchase of a gift voucher.
+    Withdrawn,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -208,6 +213,9 @@ pub struct Order {
     ///
     /// [`State::updated_at_ms`]: crate::State::updated_at_ms
     pub updated_at_ms: Added<u64, 9>,
+    /// The attempt that gave the order its booking reference, stored only if the first one gave a reference that
+    /// another order had. Use [`Order::booking_reference`] to read the reference.
+    pub reference_attempt: Added<u8, 10>,
 }
 
 impl Order {

@@ -6,11 +6,12 @@ use crate::change::Change;
 use crate::command::Actor;
 use crate::contacts::{self, ContactId};
 use crate::ids::OrderId;
-use crate::orders::{Order, OrderStep};
+use crate::orders::{Order, OrderStep, booking_reference};
 use crate::state::{Context, State};
 use crate::{imports, limits, merchants, rules_version};
 
-pub(crate) fn insert(state: &mut State, cx: &mut Context, order: Order) -> Arc<Order> {
+pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> Arc<Order> {
+    *order.reference_attempt = booking_reference::unused_attempt(state, order.id);
     let order = Arc::new(order);
     state.orders.all.insert(&mut cx.journal, order.id, order.clone());
     cx.changes.push(Change::OrderChanged(order.id));

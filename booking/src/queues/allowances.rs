@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::Showtime;
 use crate::command::Actor;
-use crate::holds::HoldState;
+use crate::holds::{Hold, HoldState};
 use crate::ids::{HoldId, ShowtimeId};
 use crate::keys::Scope;
 use crate::orders::Order;
@@ -147,6 +147,35 @@ impl Allowance {
         state.queues.claims.insert(&mut cx.journal, hold, Arc::new(Claim { places, ..self.claim }));
         Ok(())
     }
+}
+
+/// Counts a changed hold with its new number of places, or rejects the change if that exceeds the allowance. A hold
+/// from an admission keeps it after the turn has ended. Any other hold needs an allowance only in order to grow.
+pub(crate) fn hold_changed(
+    state: &mut State,
+    cx: &mut Context,
+    showtime: &Showtime,
+    actor: Actor,
+    entrance: Option<QueuePosition>,
+    hold: &Hold,
+    places: u32,
+) -> Result<(), Rejection> {
+    let claim = state.queues.claims.get(&hold.id).map(|claim| **claim);
+    let available = if places <= hold.places.count() {
+        None
+    } else if let Some(claim @ Claim { serial, admission: Some((line, position, _)), .. }) = claim {
+        let taken = state.queues.claims.index().get(serial, Counter::Position(line, position));
+        Some(Allowance { claim, left: showtime.details.max_places_per_order.saturating_sub(taken) })
+    } else {
+        allowance(state, showtime, actor, entrance, cx.now_ms)?
+    };
+    if let Some(Allowance { claim: new, left }) = available {
+        let own = claim.filter(|old| (old.serial, old.admission) == (new.serial, new.admission));
+        return Allowance { claim: new, left: left + own.map_or(0, |old| old.places) }
+            .spend(state, cx, hold.id, places);
+    }
+    state.queues.claims.update(&mut cx.journal, hold.id, |claim| claim.places = places);
+    Ok(())
 }
 
 /// Returns the places of an ended hold to the allowance, unless the hold became an order.

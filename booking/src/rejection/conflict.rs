@@ -223,4 +223,7 @@ reasons! {
     TimeOutOfRange => "the time must be between 1970 and 9999",
     SalesClosed => "sales are closed until an operator opens them, because the box office was restored from a backup",
     SalesAlreadyOpen => "sales are already open",
+    NoRightOfWithdrawal => "only the purchase of a gift voucher can be withdrawn from, not that of tickets for a date",
+    NothingToWithdraw => "this order has already been cancelled or refunded",
+    WithdrawalTooLate => "the period for withdrawing from this purchase is over",
 }

@@ -276,7 +276,10 @@ impl State {
 /// When the idempotency record for a caller's key expires, in ms, and whether the record is long-lived. Records of hold
 /// commands are short-lived; all others are kept for a day.
 fn idempotency_expiry(command: &Command, reply: &Result<Reply, Rejection>, now_ms: u64) -> (u64, bool) {
-    let is_hold = matches!(command, Command::PlaceHold(_) | Command::ExtendHold(_) | Command::ReleaseHold(_));
+    let is_hold = matches!(
+        command,
+        Command::PlaceHold(_) | Command::ChangeHold(_) | Command::ExtendHold(_) | Command::ReleaseHold(_)
+    );
     if !is_hold {
         return (now_ms + limits::IDEMPOTENCY_MS, true);
     }

@@ -3,6 +3,7 @@
 use super::{Meta, State};
 use crate::bank::{credits, reminders};
 use crate::books::{balance, order_postings, schedule};
+use crate::orders::booking_reference;
 use crate::store::record::RecordKey;
 use crate::{alerts, example, holds, privacy, queues, refunds, reservations, time};
 
@@ -31,6 +32,7 @@ impl State {
             || self.next_showtime_to_notify().is_some()
             || self.extra_dates.next_in_progress().is_some()
             || order_postings::is_backfilling(self)
+            || booking_reference::next_duplicate(self).is_some()
             || balance::is_due(self)
             || queues::purging::is_due(self)
             || time::repair::is_due(self)

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use crate::blocks::Block;
 use crate::catalogue::Showtime;
-use crate::holds::Hold;
+use crate::holds::{FromBlock, Hold};
 use crate::ids::{OrganizationId, VoucherId};
 use crate::money::Currency;
 use crate::orders::{Buyer, OrderPart};
@@ -70,6 +70,36 @@ impl Redemption {
         let block = voucher.details.block.and_then(|id| state.block(id));
         let block = block.filter(|b| b.showtime == showtime.id).cloned();
         Ok(Some(Self { voucher, block }))
+    }
+
+    /// Looks up the voucher for a hold that is being changed. Without a code the hold keeps the voucher `held`, and
+    /// with an empty code it has none. A voucher that is kept stays valid for the hold even if it has ended since.
+    /// The hold's own use, and the places that it took from the block, count as available.
+    pub(crate) fn for_change(
+        state: &State,
+        showtime: &Showtime,
+        held: Option<VoucherId>,
+        from_block: Option<&FromBlock>,
+        code: Option<&str>,
+        now_ms: u64,
+    ) -> Result<Option<Self>, Rejection> {
+        let is_kept = |voucher: &&Arc<Voucher>| code.is_none_or(|code| voucher.code.eq_ignore_ascii_case(code));
+        let mut redemption = if let Some(voucher) = held.and_then(|id| state.voucher(id)).filter(is_kept) {
+            let mut voucher = (**voucher).clone();
+            Arc::make_mut(&mut voucher.details).max_uses = None;
+            let block = from_block.map(|from| from.block).or(voucher.details.block).and_then(|id| state.block(id));
+            let block = block.filter(|block| block.showtime == showtime.id).cloned();
+            Some(Self { voucher: Arc::new(voucher), block })
+        } else {
+            Self::for_hold(state, showtime, code.filter(|code| !code.is_empty()), now_ms)?
+        };
+        if let Some(block) = redemption.as_mut().and_then(|redemption| redemption.block.as_mut())
+            && let Some(from) = from_block.filter(|from| from.serial == block.serial && !from.areas.is_empty())
+        {
+            let block = Arc::make_mut(block);
+            block.areas = block.areas.iter().chain(&from.areas).copied().collect();
+        }
+        Ok(redemption)
     }
 
     /// Whether the voucher unlocks a hidden ticket type.

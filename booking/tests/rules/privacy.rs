@@ -1,14 +1,18 @@
 //! A buyer's personal data is erased on request, or when the retention period after their last show ends. The sales
 //! remain.
 
-use booking::command::{EraseBuyer, PlaceOrder, SetRetention};
-use booking::ids::{OrderId, OrganizationId, ShowtimeId};
+use booking::command::{
+    ChangeContact, ContactChange, EraseBuyer, LeaveWaitlist, PlaceOrder, SetRetention, UpdateOrder,
+};
+use booking::contacts::ContactId;
+use booking::ids::{EntryId, MessageId, OrderId, OrganizationId, ShowtimeId};
 use booking::limits::ORDERS_REWRITTEN_MAX;
 use booking::orders::{Buyer, OrderStep};
 use booking::{Command, Loader, Rejection, Reply, State, invariants};
 
 use super::fixture::{Fixture, SHOP, SHOW_START_MS};
 use super::mailings::{advance_to, buy, showtime_fixture, transfer};
+use super::waitlist::{join, preferences, refund_seats, sold_out};
 
 const MONTH: u64 = 30 * 86_400_000;
 
@@ -51,6 +55,66 @@ fn erasing_removes_an_address_everywhere_and_keeps_the_tickets() {
     let version = after.version;
     erase(&mut fixture, SHOP, "ada@x.org", OrderId(0));
     assert_eq!(fixture.state.order(OrderId(1)).unwrap().version, version);
+    assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());
+}
+
+/// Everybody to whom the outbox has a message, sorted.
+fn outbox_recipients(state: &State) -> Vec<&str> {
+    let mut all: Vec<&str> = state.messages_from(MessageId(0)).map(|message| &*message.to).collect();
+    all.sort_unstable();
+    all.dedup();
+    all
+}
+
+#[test]
+fn erasing_removes_the_messages_to_past_and_present_ticket_holders() {
+    let (mut fixture, showtime) = showtime_fixture(10);
+    buy(&mut fixture, 1, showtime, &[0], "ada@x.org");
+    transfer(&mut fixture, 1, 0, "ben@x.org");
+    transfer(&mut fixture, 1, 0, "Cy@x.org");
+    erase(&mut fixture, SHOP, "ben@x.org", OrderId(0));
+    assert_eq!(outbox_recipients(&fixture.state), ["Cy@x.org", "ada@x.org"]);
+    erase(&mut fixture, SHOP, "cy@x.org", OrderId(0));
+    assert_eq!(outbox_recipients(&fixture.state), ["ada@x.org"]);
+    assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());
+}
+
+#[test]
+fn erasing_a_buyer_removes_the_messages_to_their_earlier_address() {
+    let (mut fixture, showtime) = showtime_fixture(10);
+    buy(&mut fixture, 1, showtime, &[0, 1], "ada@typo.org");
+    transfer(&mut fixture, 1, 0, "ben@x.org");
+    fixture.must(Command::UpdateOrder(Box::new(UpdateOrder {
+        order: OrderId(1),
+        organization: Some(SHOP),
+        expected: None,
+        name: None,
+        email: Some("ada@x.org".into()),
+        phone: None,
+        language: None,
+        note: None,
+        answers: Vec::new(),
+    })));
+    erase(&mut fixture, SHOP, "ada@x.org", OrderId(0));
+    assert_eq!(outbox_recipients(&fixture.state), ["ben@x.org"]);
+}
+
+#[test]
+fn erasing_reaches_finished_waitlist_entries_and_their_text_messages() {
+    let (mut fixture, showtime) = sold_out();
+    join(&mut fixture, 1, showtime, preferences(1));
+    let (id, phone) = (ContactId::Entry(EntryId(1)), "+436641234567");
+    let change = ContactChange::Phone(Some(phone.into()));
+    fixture.must(Command::ChangeContact(Box::new(ChangeContact { id, organization: None, change })));
+    refund_seats(&mut fixture, &[0]);
+    fixture.must(Command::LeaveWaitlist(LeaveWaitlist { id: EntryId(1), organization: None }));
+    let theirs = |state: &State| {
+        outbox_recipients(state).into_iter().filter(|to| *to == "1@example.org" || to.contains(phone)).count()
+    };
+    assert_eq!(theirs(&fixture.state), 2);
+    erase(&mut fixture, SHOP, "1@example.org", OrderId(0));
+    assert_eq!(theirs(&fixture.state), 0);
+    assert!(fixture.state.entry(EntryId(1)).unwrap().buyer.email.is_empty() && fixture.state.contact(id).is_none());
     assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());
 }
 

@@ -16,6 +16,7 @@ use booking::rejection::Conflict;
 use booking::{Actor, Command, Loader, RecordKey, Rejection, Reply, Resource, invariants};
 
 use crate::fixture::{Fixture, KEY, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS, empty_hold, place_hold, plan, sell};
+use crate::hold_changes::change_hold;
 
 const SHOW: ShowtimeId = ShowtimeId(1);
 const PLAN: PlanId = PlanId(1);
@@ -288,6 +289,21 @@ fn admission_allows_the_places_of_one_order() {
     let cancel = CancelOrder { order: OrderId(1), organization: None, refund: RefundId(1), reason: "".into() };
     room.apply(Command::CancelOrder(cancel)).unwrap();
     room.hold(1, 10).unwrap();
+}
+
+#[test]
+fn a_changed_hold_counts_against_its_admission_without_the_queue_ticket() {
+    let mut room = QueueFixture::new(|_| {});
+    room.join_many(0..50);
+    room.advance_to_opening();
+    let first = HoldId(room.hold(1, 4).unwrap());
+    room.hold(1, 3).unwrap();
+    let seats: Vec<u32> = (50..58).collect();
+    assert_eq!(change_hold(&mut room.fixture, first, &seats), Err(Conflict::QueueAllowanceExceeded.into()));
+    change_hold(&mut room.fixture, first, &seats[..7]).unwrap();
+    assert_eq!(room.hold(1, 1), Err(Conflict::QueueAllowanceExceeded.into()));
+    change_hold(&mut room.fixture, first, &seats[..2]).unwrap();
+    room.hold(1, 5).unwrap();
 }
 
 #[test]

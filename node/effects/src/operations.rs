@@ -60,6 +60,15 @@ pub(crate) async fn attempt(cluster: &Cluster, provider: &impl Provider, task: &
     }
 }
 
+/// Adds the booking reference to what the provider's page and receipt say. An order that was placed under older rules
+/// goes without, because an older node may already have sent its description under the same idempotency key.
+fn description(order: &Order, online: &OnlinePayment, titles: Box<str>) -> Box<str> {
+    if online.reference.is_none() {
+        return titles;
+    }
+    format!("{titles} ({})", order.booking_reference()).trim_start().into()
+}
+
 fn new_intent(order: &Order, online: &OnlinePayment) -> NewIntent {
     let request = online.request().unwrap_or_default();
     NewIntent {
@@ -69,7 +78,7 @@ fn new_intent(order: &Order, online: &OnlinePayment) -> NewIntent {
         amount: order.due(),
         return_url: request.return_url,
         token: request.token,
-        description: request.description,
+        description: description(order, online, request.description),
         buyer: BuyerHints {
             email: Some(order.buyer.email.clone()).filter(|email| !email.is_empty()),
             language: order.buyer.language.clone(),

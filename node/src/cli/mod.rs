@@ -91,7 +91,7 @@ impl Globals {
 }
 
 /// Options for one run of a node.
-#[derive(Debug, Clone, Copy, Args)]
+#[derive(Debug, Args)]
 pub(crate) struct NodeArgs {
     /// Let this node stand for election although the end of its log was cut off. Use this only if the voters that do
     /// not answer are lost for good, and only on the node with the longest log. See "Lost a voter after a power cut" in
@@ -101,6 +101,9 @@ pub(crate) struct NodeArgs {
     /// Shut down when standard input ends, for nodes that must not outlive their parent process.
     #[arg(long, hide = true)]
     pub(crate) until_stdin_closes: bool,
+    /// While this file exists, the node's clock lags by the milliseconds in it. The demo uses it to sell in the past.
+    #[arg(long, hide = true)]
+    pub(crate) clock_lag_file: Option<PathBuf>,
 }
 
 #[derive(Debug, Subcommand)]
@@ -219,7 +222,7 @@ fn dispatch(cli: Cli) -> anyhow::Result<()> {
     let globals = cli.globals;
     match cli.command {
         Command::Setup(args) => block_on(Box::pin(setup::run(*args, globals.output()))),
-        Command::Node { config, how } => run::run(&read_config(&config)?, how),
+        Command::Node { config, how } => run::run(&read_config(&config)?, &how),
         Command::MockPsp(args) => {
             run::start_logging(&Log::default())?;
             mock_psp::run(args)

@@ -1,16 +1,19 @@
-//! Builds an e-mail as MIME: plain text and HTML, with a calendar file or an invoice attached. Its `Message-ID` is
+//! Builds an e-mail as MIME: plain text and HTML, with embedded pictures and attached files. Its `Message-ID` is
 //! the same on every node and in every attempt.
 
 use std::time::{Duration, SystemTime};
 
 use bytes::Bytes;
-use composer::{Email, LOGO_ID, QR_ID};
+use composer::{Email, QR_ID};
 use lettre::Address;
 use lettre::address::AddressError;
 use lettre::message::header::{ContentType, ContentTypeErr, HeaderName, HeaderValue};
 use lettre::message::{Attachment, Mailbox, MultiPart, SinglePart};
 
 use super::name;
+
+/// The `Content-ID` and the JPEG file of each of [`Email::stored_pictures`] that could be read.
+pub(crate) type StoredPictures = Vec<(&'static str, Bytes)>;
 
 /// Why an e-mail cannot be built. The error message is stored as the reason for the failed delivery.
 #[derive(Debug, thiserror::Error)]
@@ -26,13 +29,14 @@ pub(super) enum BuildError {
 pub(super) fn build(
     (id, to): (&str, &str),
     email: Email,
-    logo: Option<Bytes>,
+    stored_pictures: StoredPictures,
     sender: &Mailbox,
     reply_to: Option<&Mailbox>,
     now_ms: u64,
 ) -> Result<lettre::Message, BuildError> {
     let to: Address = to.parse()?;
     let name = Some(email.from).filter(|name| !name.is_empty()).or_else(|| sender.name.clone());
+    let organization = email.reply_to.and_then(|address| Some(Mailbox::new(name.clone(), address.parse().ok()?)));
     let mut message = lettre::Message::builder()
         .raw_header(name::header("From", &Mailbox::new(name, sender.email.clone())))
         .to(Mailbox::new(None, to))
@@ -55,15 +59,17 @@ pub(super) fn build(
                 message.raw_header(verbatim_header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".to_owned()));
         }
     }
-    if let Some(reply_to) = reply_to {
+    if let Some(reply_to) = organization.as_ref().or(reply_to) {
         message = message.raw_header(name::header("Reply-To", reply_to));
     }
     let part = |attachment: Attachment, bytes: Vec<u8>, kind: &str| {
         ContentType::parse(kind).map(|kind| attachment.body(bytes, kind))
     };
-    let logo = logo.map(|logo| part(Attachment::new_inline(LOGO_ID.to_owned()), logo.to_vec(), "image/jpeg"));
-    let qr = email.qr.map(|qr| part(Attachment::new_inline(QR_ID.to_owned()), qr, "image/png"));
-    let pictures: Vec<SinglePart> = logo.into_iter().chain(qr).collect::<Result<_, _>>()?;
+    let stored = stored_pictures.into_iter().map(|(id, jpeg)| (id.to_owned(), jpeg.to_vec(), "image/jpeg"));
+    let codes = email.qr.map(|png| (QR_ID.to_owned(), png)).into_iter().chain(email.codes);
+    let pictures = stored.chain(codes.map(|(id, png)| (id, png, "image/png")));
+    let pictures = pictures.map(|(id, bytes, kind)| part(Attachment::new_inline(id), bytes, kind));
+    let pictures: Vec<SinglePart> = pictures.collect::<Result<_, _>>()?;
     let body = if pictures.is_empty() {
         MultiPart::alternative_plain_html(email.text, email.html)
     } else {
@@ -75,8 +81,9 @@ pub(super) fn build(
         let kind = ContentType::parse("text/calendar; charset=utf-8");
         kind.map(|kind| Attachment::new("tickets.ics".to_owned()).body(calendar, kind))
     });
-    let invoice = email.invoice.map(|(name, pdf)| part(Attachment::new(name), pdf, "application/pdf"));
-    let files: Vec<SinglePart> = calendar.into_iter().chain(invoice).collect::<Result<_, _>>()?;
+    let pdfs = email.tickets.into_iter().chain(email.invoice);
+    let pdfs = pdfs.map(|(name, pdf)| part(Attachment::new(name), pdf, "application/pdf"));
+    let files: Vec<SinglePart> = pdfs.chain(calendar).collect::<Result<_, _>>()?;
     let all = if files.is_empty() {
         body
     } else {
@@ -92,25 +99,39 @@ mod tests {
 
     const NOW_MS: u64 = 1_800_000_000_000;
 
-    fn message(to: &str, subject: &str) -> Result<String, BuildError> {
-        message_with(to, subject, None)
-    }
-
-    fn message_with(to: &str, subject: &str, logo: Option<Bytes>) -> Result<String, BuildError> {
-        let email = Email {
+    fn email(subject: &str) -> Email {
+        Email {
             from: "Playhouse".to_owned(),
             subject: subject.to_owned(),
             text: "Zürich".to_owned(),
             html: "<p>Zürich</p>".to_owned(),
             calendar: Some("BEGIN:VCALENDAR\r\n".to_owned()),
-            logo: None,
-            qr: None,
-            invoice: None,
-            unsubscribe: None,
-        };
-        let sender = "Tickets <tickets@example.org>".parse().unwrap();
-        build(("mal_7", to), email, logo, &sender, None, NOW_MS)
+            ..Email::default()
+        }
+    }
+
+    fn message(to: &str, subject: &str) -> Result<String, BuildError> {
+        message_with(to, email(subject), Vec::new())
+    }
+
+    fn message_with(to: &str, email: Email, pictures: StoredPictures) -> Result<String, BuildError> {
+        let [sender, reply_to]: [Mailbox; 2] =
+            ["Tickets <tickets@example.org>", "operator@example.org"].map(|text| text.parse().unwrap());
+        build(("mal_7", to), email, pictures, &sender, Some(&reply_to), NOW_MS)
             .map(|mime| String::from_utf8(mime.formatted()).unwrap())
+    }
+
+    #[test]
+    fn replies_go_to_the_organization_or_else_to_the_configured_address() {
+        for (address, expected) in [
+            (Some("box@playhouse.example"), "Playhouse <box@playhouse.example>"),
+            (Some("box@playhouse.example\r\nBcc: all@example.org"), "operator@example.org"),
+            (None, "operator@example.org"),
+        ] {
+            let email = Email { reply_to: address.map(str::to_owned), ..email("Tickets") };
+            let mime = message_with("ada@example.org", email, Vec::new()).unwrap();
+            assert!(mime.contains(&format!("Reply-To: {expected}\r\n")) && !mime.contains("Bcc"), "{mime}");
+        }
     }
 
     #[test]
@@ -124,35 +145,35 @@ mod tests {
     }
 
     #[test]
-    fn the_logo_is_an_inline_part_next_to_the_html() {
-        let mime = message_with("ada@example.org", "Tickets", Some(Bytes::from_static(b"\xff\xd8\xff"))).unwrap();
+    fn pictures_are_inline_parts_next_to_the_html_and_files_are_attached() {
+        let email = Email {
+            codes: vec![("code-1@usher".to_owned(), b"\x89PNG".to_vec())],
+            tickets: Some(("tickets-K7TM-4QXP.pdf".to_owned(), b"%PDF".to_vec())),
+            ..email("Tickets")
+        };
+        let poster = vec![(composer::POSTER_ID, Bytes::from_static(b"\xff\xd8\xff"))];
+        let mime = message_with("ada@example.org", email, poster).unwrap();
         let at = |what: &str| mime.find(what).unwrap_or_else(|| panic!("{what} is not in {mime}"));
-        let in_order = ["multipart/mixed", "multipart/alternative", "text/plain", "multipart/related", "text/html"];
-        assert!(in_order.windows(2).all(|pair| at(pair[0]) < at(pair[1])), "{mime}");
-        assert!(
-            at("text/html") < at(&format!("Content-ID: <{LOGO_ID}>")) && at("image/jpeg") < at("text/calendar"),
-            "{mime}"
-        );
+        let in_order = [
+            "multipart/mixed",
+            "multipart/alternative",
+            "text/plain",
+            "multipart/related",
+            "text/html",
+            "Content-ID: <poster@usher>",
+            "Content-ID: <code-1@usher>",
+            "attachment; filename=\"tickets-K7TM-4QXP.pdf\"",
+            "text/calendar",
+        ];
+        assert!(in_order.map(at).is_sorted(), "{mime}");
     }
 
     #[test]
     fn unsubscribe_headers_are_set() {
         let link = format!("https://tickets.example.org/unsubscribe/uns_{}", "0".repeat(90));
         let mime = |link: &str| {
-            let email = Email {
-                from: String::new(),
-                subject: "Tickets go on sale".to_owned(),
-                text: "Soon".to_owned(),
-                html: "<p>Soon</p>".to_owned(),
-                calendar: None,
-                logo: None,
-                qr: None,
-                invoice: None,
-                unsubscribe: Some(link.to_owned()),
-            };
-            let sender = "Tickets <tickets@example.org>".parse().unwrap();
-            let mime = build(("mal_7", "ada@example.org"), email, None, &sender, None, NOW_MS).unwrap();
-            String::from_utf8(mime.formatted()).unwrap()
+            let email = Email { unsubscribe: Some(link.to_owned()), ..email("Tickets go on sale") };
+            message_with("ada@example.org", email, Vec::new()).unwrap()
         };
         let one_click = "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n";
         assert!(mime(&link).contains(&format!("List-Unsubscribe: <{link}>\r\n")) && mime(&link).contains(one_click));

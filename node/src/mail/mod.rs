@@ -22,7 +22,6 @@ mod saved;
 use std::time::Duration;
 
 use booking::messages::pauses::PauseCause;
-use bytes::Bytes;
 use composer::Email;
 use effects::{CallError, Quota, RetryPolicy, SendError};
 use lettre::message::Mailbox;
@@ -34,6 +33,7 @@ use tokio::time::timeout;
 
 use crate::config::{self, ConfigErrors, read_private_file};
 use connections::{Connections, close};
+pub(crate) use message::StoredPictures;
 use replies::{Step, classify, leaves_session_usable};
 pub(crate) use saved::{MailerSource, service};
 
@@ -118,8 +118,14 @@ impl Mailer {
     }
 
     /// Sends an e-mail. `id` goes into its `Message-ID`, and `logo` is the organization's logo, if the e-mail shows it.
-    pub(crate) async fn send(&self, id: &str, to: &str, email: Email, logo: Option<Bytes>) -> Result<(), SendError> {
-        let message = message::build((id, to), email, logo, &self.sender, self.reply_to.as_ref(), client::now_ms())
+    pub(crate) async fn send(
+        &self,
+        id: &str,
+        to: &str,
+        email: Email,
+        pictures: StoredPictures,
+    ) -> Result<(), SendError> {
+        let message = message::build((id, to), email, pictures, &self.sender, self.reply_to.as_ref(), client::now_ms())
             .map_err(|error| CallError::Refused(error.to_string()))?;
         let text = message.formatted();
         // Only an address can contain non-ASCII characters; everything else is encoded.
@@ -259,13 +265,9 @@ mod tests {
                     subject: "Tickets".to_owned(),
                     text: "Here".to_owned(),
                     html: "<p>Here</p>".to_owned(),
-                    calendar: None,
-                    logo: None,
-                    qr: None,
-                    invoice: None,
-                    unsubscribe: None,
+                    ..Email::default()
                 };
-                results.push(Box::pin(mailer.send("mal_7", to, email, None)).await);
+                results.push(Box::pin(mailer.send("mal_7", to, email, Vec::new())).await);
             }
         };
         tokio::select! {

@@ -109,7 +109,7 @@ async fn try_server(
     }
     let attempt = Box::pin(async {
         match test {
-            Some(TestEmail { id, to, email }) => mailer.send(&id, &to, email, None).await,
+            Some(TestEmail { id, to, email }) => mailer.send(&id, &to, email, Vec::new()).await,
             None => mailer.check().await,
         }
     });

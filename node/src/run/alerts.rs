@@ -25,7 +25,7 @@ pub(super) async fn run(watch: HealthWatch, mut mailers: MailerSource) {
 
 async fn send_alerts(watch: &HealthWatch, mailer: &Mailer) {
     let send = |id: String, to: String, email| async move {
-        match Box::pin(mailer.send(&id, &to, email, None)).await {
+        match Box::pin(mailer.send(&id, &to, email, Vec::new())).await {
             Ok(()) => true,
             Err(SendError::Message(CallError::Refused(_))) => {
                 tracing::warn!("the mail server refuses the address of an operator, or one in alerts.to");

@@ -2,17 +2,18 @@
 //! gateway does not delay e-mail.
 
 use bytes::Bytes;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use api::{Api, PushConfig, Tokens};
 use booking::contacts::{Channel, phone_number};
 use booking::messages::Message;
-use composer::{Composer, Links, held_until};
+use composer::{Composer, Email, Links, PendingEmail, held_until};
 use effects::{CallError, RetryPolicy, SendError};
 use raft::{Clock, Cluster, SystemClock, Tasks};
 
 use crate::config::{Config, ConfigErrors, Mail, Push};
-use crate::mail::{Mailer, MailerSource};
+use crate::mail::{Mailer, MailerSource, StoredPictures};
 use crate::push::{self, PushOutcome};
 use crate::sms::Gateway;
 
@@ -69,7 +70,7 @@ async fn follow_mail_server(cluster: Cluster, composer: Composer, mut mailers: M
 
 /// Sends e-mails while this node is the leader.
 pub(crate) async fn send_mails(cluster: Cluster, composer: Composer, mailer: Mailer, policy: RetryPolicy) {
-    let sender = &EmailSender { cluster: cluster.clone(), composer, mailer, last_logo: Mutex::default() };
+    let sender = &EmailSender { cluster: cluster.clone(), composer, mailer, last_pictures: Mutex::default() };
     let send = |message: Arc<Message>| async move { sender.send(&message).await };
     tokio::join!(
         effects::send_messages(cluster, Channel::Email, send, held_until, policy),
@@ -77,12 +78,14 @@ pub(crate) async fn send_mails(cluster: Cluster, composer: Composer, mailer: Mai
     );
 }
 
+type HashedFile = ([u8; 32], Bytes);
+
 struct EmailSender {
     cluster: Cluster,
     composer: Composer,
     mailer: Mailer,
-    /// With its hash. All e-mails of a mailing have the same logo, which is then read only once.
-    last_logo: Mutex<Option<([u8; 32], Bytes)>>,
+    /// The last logo and poster, by `Content-ID`. All e-mails of a mailing have the same, which are then read once.
+    last_pictures: Mutex<BTreeMap<&'static str, HashedFile>>,
 }
 
 impl EmailSender {
@@ -97,26 +100,44 @@ impl EmailSender {
             }
         };
         let send = async {
-            let email = pending.finish();
-            let logo = match email.logo {
-                Some(hash) => self.logo(hash).await,
-                None => None,
-            };
-            self.mailer.send(&message.id.to_string(), &message.to, email, logo).await
+            let email = finish(pending).await?;
+            let mut pictures = StoredPictures::new();
+            for (id, hash) in email.stored_pictures() {
+                pictures.extend(self.picture(id, hash).await.map(|bytes| (id, bytes)));
+            }
+            self.mailer.send(&message.id.to_string(), &message.to, email, pictures).await
         };
         tokio::join!(Box::pin(send), Box::pin(report)).0
     }
 
-    /// `None` if no reachable node has the file. The e-mail is then sent without its logo.
-    async fn logo(&self, hash: [u8; 32]) -> Option<Bytes> {
-        let last_logo = || self.last_logo.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, bytes)) = last_logo().as_ref().filter(|(cached, _)| *cached == hash) {
+    /// `None` if no reachable node has the file. The e-mail is then sent without the picture.
+    async fn picture(&self, id: &'static str, hash: [u8; 32]) -> Option<Bytes> {
+        let last_pictures = || self.last_pictures.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, bytes)) = last_pictures().get(id).filter(|(cached, _)| *cached == hash) {
             return Some(bytes.clone());
         }
         let bytes = self.cluster.file(hash).await.ok()??;
-        *last_logo() = Some((hash, bytes.clone()));
+        last_pictures().insert(id, (hash, bytes.clone()));
         Some(bytes)
     }
+}
+
+/// Renders an e-mail's codes and PDFs on a thread of its own, which yields to those that serve buyers. The number of
+/// connections to the mail server limits how many such threads there are.
+async fn finish(pending: PendingEmail) -> Result<Email, SendError> {
+    const NICE_VALUE: i32 = 10;
+    if !pending.has_files_to_render() {
+        return Ok(pending.finish());
+    }
+    let (sender, receiver) = tokio::sync::oneshot::channel();
+    let render = move || {
+        // On Linux this affects only the calling thread. If it fails, the thread merely runs at normal priority.
+        let _ = rustix::process::nice(NICE_VALUE);
+        drop(sender.send(pending.finish()));
+    };
+    let started = std::thread::Builder::new().name("e-mail".to_owned()).spawn(render);
+    started.map_err(|error| CallError::Busy(format!("cannot start a thread for the attachments: {error}")))?;
+    receiver.await.map_err(|_| CallError::Refused("the attachments could not be made".to_owned()).into())
 }
 
 async fn send_texts(cluster: Cluster, composer: Composer, gateway: Gateway, policy: RetryPolicy) {

@@ -11,6 +11,7 @@ mod alerts;
 pub(crate) mod backups;
 mod batched_writer;
 mod joining;
+mod lagging_clock;
 mod logging;
 mod memory;
 mod messages;
@@ -22,9 +23,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
-use api::Api;
+use api::{Api, WallClock};
 use client::StopSignals;
-use raft::{Cluster, Dependencies, Options, Secret, SystemClock, Tasks, TcpNetwork, ThreadExecutor, Timings};
+use raft::{Clock, Cluster, Dependencies, Options, Secret, SystemClock, Tasks, TcpNetwork, ThreadExecutor, Timings};
 use rustix::fs::Mode;
 use storage::OsDisk;
 use tokio::net::TcpListener;
@@ -35,6 +36,7 @@ use crate::cli::NodeArgs;
 use crate::config::{self, Config, Secrets, read_secrets};
 use crate::sync_file_range;
 pub(crate) use joining::audit;
+use lagging_clock::LaggingClock;
 pub(crate) use logging::start as start_logging;
 use memory::{Level, Limit};
 use messages::MessageTransports;
@@ -51,7 +53,7 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 const READY_CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Runs a node until it is asked to stop.
-pub(crate) fn run(config: &Config, args: NodeArgs) -> anyhow::Result<()> {
+pub(crate) fn run(config: &Config, args: &NodeArgs) -> anyhow::Result<()> {
     start_logging(&config.log)?;
     if !sync_file_range::is_disabled() {
         bail!("sync_file_range is not disabled: run the executable as built, without LD_PRELOAD");
@@ -79,14 +81,19 @@ fn runtime(threads: usize) -> std::io::Result<Runtime> {
     Builder::new_multi_thread().worker_threads(threads).thread_name("serve").enable_all().build()
 }
 
-async fn start_raft(config: &Config, secrets: &Secrets, trust_cut_tail: bool) -> anyhow::Result<Cluster> {
+async fn start_raft(
+    config: &Config,
+    secrets: &Secrets,
+    clock: Arc<dyn Clock>,
+    trust_cut_tail: bool,
+) -> anyhow::Result<Cluster> {
     let data = &config.node.data_dir;
     let disk = OsDisk::open(data).with_context(|| format!("node.data_dir = {}", data.display()))?;
     remove_temporary_backups(data);
     let parts = Dependencies {
         disk: Arc::new(disk),
         use_cache: true,
-        clock: Arc::new(SystemClock),
+        clock,
         network: Arc::new(TcpNetwork),
         executor: Arc::new(ThreadExecutor),
     };
@@ -98,9 +105,13 @@ async fn start_raft(config: &Config, secrets: &Secrets, trust_cut_tail: bool) ->
     Ok(cluster)
 }
 
-async fn serve(config: &Config, secrets: &Secrets, args: NodeArgs) -> anyhow::Result<()> {
+async fn serve(config: &Config, secrets: &Secrets, args: &NodeArgs) -> anyhow::Result<()> {
     let mut signals = StopSignals::listen(args.until_stdin_closes)?;
-    let cluster = start_raft(config, secrets, args.trust_cut_tail).await?;
+    let clock: Arc<dyn Clock> = match &args.clock_lag_file {
+        Some(file) => Arc::new(LaggingClock::new(file.clone())),
+        None => Arc::new(SystemClock),
+    };
+    let cluster = start_raft(config, secrets, Arc::clone(&clock), args.trust_cut_tail).await?;
     let (provider, payments) = crate::payments::set_up(&config.payments, &config.home_url())?.unzip();
     let accounts = crate::payments::own_accounts(&config.payments, &config.home_url())?;
     let stripe = accounts.clone().map(|accounts| -> Arc<dyn api::payments::Gateway> { accounts });
@@ -110,7 +121,8 @@ async fn serve(config: &Config, secrets: &Secrets, args: NodeArgs) -> anyhow::Re
     let google_wallet = Some(wallets.google());
     let backups = backups::Backups::set_up(config);
     let backup = backups.clone().map(|backups| -> Arc<dyn api::BackupService> { Arc::new(backups) });
-    let api_config = api::Config { payments, stripe, google_wallet, backup, ..api_config(config, secrets) };
+    let clock = WallClock(clock);
+    let api_config = api::Config { payments, stripe, google_wallet, backup, clock, ..api_config(config, secrets) };
     let api = Api::new(api_config, cluster.clone())?;
     let listen = config.http.listen;
     let listener = TcpListener::bind(listen).await.with_context(|| format!("http.listen = {listen}"))?;

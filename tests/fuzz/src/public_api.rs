@@ -280,6 +280,12 @@ fn writes() -> Vec<(&'static str, String, &'static str, String)> {
             r#"{"best_available":{"quantity":2},"areas":[{"id":"GA","quantity":1}]}"#.to_owned(),
         ),
         ("POST", format!("/api/v1/holds/{hold}/extend"), buyer, String::new()),
+        (
+            "PATCH",
+            format!("/api/v1/holds/{hold}"),
+            buyer,
+            r#"{"best_available":{"quantity":1},"voucher":""}"#.to_owned(),
+        ),
         ("DELETE", format!("/api/v1/holds/{hold}"), buyer, String::new()),
         (
             "POST",

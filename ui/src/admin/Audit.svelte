@@ -92,7 +92,7 @@
         <li data-deed={deed.action}>
           <span class="num dim">{date(deed.at, zone, { dateStyle: 'short', timeStyle: 'medium' })}</span>
           <span>{sentence(deed)}
-            <span class="small dim">{[deed.address, deed.request_id && say('request', { id: deed.request_id })].filter(Boolean).join(' · ')}</span><br />
+            <span class="small dim">{[/^(ord|tkt)_/.test(deed.object) && deed.object_name, deed.address, deed.request_id && say('request', { id: deed.request_id })].filter(Boolean).join(' · ')}</span><br />
             <button class="button quiet small" type="button" onclick={() => find({ ...none, of: asked.of, actor: deed.actor })}>{tell('audit.by')}</button>
             {#if deed.object}<button class="button quiet small" type="button" onclick={() => find({ ...none, of: asked.of, object: deed.object })}>{tell('audit.same')}</button>{/if}
             {#if deed.object.startsWith('ord_')}<a class="button quiet small" href="/admin/order/{deed.object}">{tell('sale.order')}</a>{/if}

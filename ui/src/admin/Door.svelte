@@ -25,6 +25,7 @@
   import { american, oldReadings, readings } from './scanned';
   import { organization } from './session.svelte';
   import { allowSound, signal } from './signal';
+  import { ticketNumberOf } from './ticket-number';
   import { type StaffKey, tell } from './words';
 
   let { id }: { id: string } = $props();
@@ -38,8 +39,8 @@
   /** What a code says that was read as another than it is: on a keyboard with other letters, for example. */
   const MISREAD: string[] = ['verdict.forged', 'verdict.unreadable', 'verdict.not_listed', 'verdict.no.code'];
 
-  /** `seat`: of the ticket, as a node or the list calls it; its number where neither knows it. */
-  type Found = { scanned?: Schemas['Scanned']; seat?: string; number?: string; word: StaffKey; ok: boolean };
+  /** `seat`: of the ticket, as a node or the list calls it. */
+  type Found = { scanned?: Schemas['Scanned']; seat?: string; word: StaffKey; ok: boolean };
   type Verdict = Found & { at: string; text: string };
   // The page is made anew for each showtime.
   // svelte-ignore state_referenced_locally
@@ -148,7 +149,10 @@
         if (isRight || !found) found = next;
         if (isRight) break;
       }
-      for (const reading of found ? [] : oldReadings(text, pressed)) {
+      const number = ticketNumberOf(text);
+      if (number) found = await decide(number, { ticket: number });
+      // A code from another ticket system may look like a ticket number.
+      for (const reading of !found || (number && !found.seat) ? oldReadings(text, pressed) : []) {
         const next = await decide(reading);
         if (!MISREAD.includes(next.word)) {
           found = next;
@@ -164,8 +168,8 @@
     busy = false;
   }
   /** What a node says of a code, or the list if none answers. */
-  async function decide(text: string): Promise<Found> {
-    const body = { ...(scanOf(text) ?? { code: text }), way, gate: gate.trim() } as Schemas['ScanBody'];
+  async function decide(text: string, what = scanOf(text) ?? { code: text }): Promise<Found> {
+    const body = { ...what, way, gate: gate.trim() } as Schemas['ScanBody'];
     try {
       const scanned = await ask(body);
       if (scanned.ok && scanned.ticket) offline.passed(scanned.ticket.id, way);
@@ -174,8 +178,8 @@
     } catch (error) {
       if (!offline.ready || !isAway(problemOf(error))) throw error;
       offline.away = true;
-      const { word, label, ticket } = await offline.scan(text, body, way);
-      return { word: `verdict.${word}`, ok: word === 'admitted' || word === 'left', ...(label ? { seat: label } : ticket ? { number: ticket } : {}) };
+      const { word, label } = await offline.scan(text, body, way);
+      return { word: `verdict.${word}`, ok: word === 'admitted' || word === 'left', ...(label ? { seat: label } : {}) };
     }
   }
   /** Asks a node, unless it is known that none answers and there is a list to go on by. */
@@ -210,7 +214,6 @@
       <div><strong>{tell(last.word)}</strong>
         {#if last.seat}<span class="seat" translate="no">{last.seat}</span>{/if}
         {#if of?.ticket?.holder?.name ?? of?.buyer}<span>{of?.ticket?.holder?.name ?? of?.buyer}</span>{/if}
-        {#if last.number}<span class="num number">{last.number}</span>{/if}
         {#if of?.since}<span><Filled text={tell('verdict.since')} time={time(of.since, one.zone)} />{of.gate ? `, ${of.gate}` : ''}</span>{/if}
         {#if of?.verdict === 'wrong_showtime' && of.ticket}<span>{dayShort(of.ticket.starts_at, one.zone)}, <Exact text={time(of.ticket.starts_at, one.zone)} /></span>{/if}</div>
     {:else}<div><strong>{tell('door.ready')}</strong></div>{/if}

@@ -10,6 +10,8 @@
   import MessageSettings from './audience/MessageSettings.svelte';
   import Head from './frame/Head.svelte';
   import Refusal from './Refusal.svelte';
+  import { toDraft, toSeller } from './seller/draft';
+  import SellerFields from './seller/SellerFields.svelte';
   import { organization } from './session.svelte';
   import { tell } from './words';
 
@@ -28,6 +30,7 @@
   let own = $state(false);
   let accent = $state(CURTAIN);
   let texts: Record<(typeof TEXTS)[number], string> = $state({ help: '', accessibility: '', terms: '', privacy: '' });
+  let seller = $state(toDraft());
   let nobody = $state(false);
   const work = new Work();
   let saved = $state(false);
@@ -36,6 +39,7 @@
     if (!answer.data) return;
     brand = answer.data;
     version = answer.response.headers.get('etag') ?? '';
+    seller = toDraft(brand.seller);
     own = !!brand.accent;
     accent = brand.accent ?? CURTAIN;
     for (const name of TEXTS) texts[name] = brand.texts?.[name] ?? '';
@@ -65,7 +69,7 @@
       saved = false;
       if (!brand) return;
       const shown = (image: Schemas['EventImage'] | null | undefined) => (image ? { image: image.image, alt: image.alt ?? '' } : null);
-      const body = { name: brand.name.trim(), email: (brand.email ?? '').trim(), accent: own ? accent : null, logo: shown(brand.logo), poster: shown(brand.poster), texts };
+      const body = { name: brand.name.trim(), email: (brand.email ?? '').trim(), accent: own ? accent : null, logo: shown(brand.logo), poster: shown(brand.poster), texts, seller: toSeller(seller) };
       const asked = client.PATCH('/api/v1/organizations/{organization}', { params: { path: { organization: brand.id } }, headers: { 'if-match': version }, body });
       await given(asked);
       take(await asked);
@@ -83,6 +87,7 @@
   <form class="slip stack" onsubmit={(e) => { e.preventDefault(); void save(); }}>
     <label class="field"><span>{tell('looks.name')}</span><input bind:value={brand.name} required maxlength="200" /></label>
     <label class="field"><span>{tell('looks.email')}</span><input type="email" bind:value={brand.email} maxlength="200" /></label>
+    <SellerFields bind:seller />
     <fieldset class="stack">
       <legend class="rule"><h2>{tell('looks.accent')}</h2></legend>
       <p class="small dim">{tell('looks.accent.hint')}</p>

@@ -22,6 +22,7 @@
   import Payments from './orders/Payments.svelte';
   import PayOut from './orders/PayOut.svelte';
   import RecordPayment from './orders/RecordPayment.svelte';
+  import RecordWithdrawal from './orders/RecordWithdrawal.svelte';
   import RecordTransfer from './orders/RecordTransfer.svelte';
   import Reprint from './orders/Reprint.svelte';
   import Receipts from './receipts/Receipts.svelte';
@@ -58,7 +59,7 @@
   const preview = new Preview(() => (chosen.length ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees } } : undefined));
   const sum = $derived(preview.amount);
   /** Tickets that have not been paid for are cancelled, not refunded. */
-  const refundLabel = $derived(order?.unpaid ? word('owed.cancel.do', { n: chosen.length }) : tell('refund.do', { n: chosen.length }));
+  const refundLabel = $derived(!chosen.length ? word(order?.unpaid ? 'orders.cancel_tickets' : 'orders.refund_tickets') : order?.unpaid ? word('owed.cancel.do', { n: chosen.length }) : tell('refund.do', { n: chosen.length }));
   let whole: Schemas['Money'] | undefined = $state.raw();
 
   async function load(): Promise<void> {
@@ -113,11 +114,11 @@
   <Head title={tell('order')} back={list} />
   <Refusal {problem} retry={load} />
 {:else if order}
-  <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {id}" state={order.state} back={list}>
+  <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {order.booking_reference}" state={order.state} back={list}>
     {#snippet sub()}{#each shows as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
     {#if valid.length}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: picked.length || valid.length })}</button>{/if}
   </Head>
-  <p class="row"><State {order} />{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}<span class="dim num">{order.id}</span></p>
+  <p class="row"><State {order} />{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}<span>{tell('orders.number')} <strong class="num"><Exact text={order.booking_reference} /></strong></span></p>
   {#if order.test || order.disputes}{#await import('./payments/OrderNotes.svelte') then { default: OrderNotes }}<OrderNotes {order} onchange={(now) => settled(now, '')} />{/await}{/if}
   {#if order.note}<div class="note"><p class="said">{order.note}</p></div>{/if}
   {#if done}<div class="note good" role="status"><p>{done}</p></div>{/if}
@@ -134,10 +135,10 @@
   {:else}
   <div class="split">
     <div>
-      {#if order.gift}<OrderedGift gift={order.gift} />{:else}<h2 class="rule">{tell('order.tickets')}</h2>{/if}
+      {#if order.gift}<OrderedGift gift={order.gift} /><RecordWithdrawal {order} ondone={(now) => settled(now, word('order.withdrawal.done'))} />{:else}<h2 class="rule">{tell('order.tickets')}</h2>{/if}
       <ul class="plain">
         {#each order.tickets as ticket (ticket.id)}
-          <li><label class="check"><input type="checkbox" value={ticket.id} bind:group={chosen} disabled={ticket.state !== 'valid'} /><span><strong><Exact text={ticket.label} /></strong>{#if ticket.place_tier} <span class="small dim">{ticket.tier} → {ticket.place_tier}</span>{/if}<br /><span class="small dim num">{ticket.id}</span></span></label>
+          <li><label class="check"><input type="checkbox" value={ticket.id} bind:group={chosen} disabled={ticket.state !== 'valid'} /><span><strong><Exact text={ticket.label} /></strong>{#if ticket.place_tier} <span class="small dim">{ticket.tier} → {ticket.place_tier}</span>{/if}<br /><span class="small dim num"><Exact text={ticket.number} /></span></span></label>
             <span class="tag" class:ok={ticket.state === 'valid'}>{ticket.state === 'valid' ? tell('valid') : tell('void')}</span></li>
         {/each}
       </ul>

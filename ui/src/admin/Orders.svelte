@@ -66,7 +66,7 @@
 </nav>
 {#if tab === 'all'}
   <form class="row search" role="search" onsubmit={find}>
-    <label class="field grow"><span>{tell('orders.buyer')}, {tell('orders.number')}</span><input type="search" autocomplete="off" bind:value={wanted.buyer} /></label>
+    <label class="field grow"><span>{word('orders.search')}</span><input type="search" autocomplete="off" bind:value={wanted.buyer} /></label>
     <label class="field"><span>{tell('orders.state')}</span><select bind:value={wanted.state}><option value="">{tell('orders.any')}</option>{#each STATES as one (one)}<option value={one}>{tell(`order.${one}`)}</option>{/each}</select></label>
     <button class="button main">{tell('orders.find')}</button>
     <details open={Boolean(wanted.note || wanted.from || wanted.until)}>

@@ -20,7 +20,6 @@
   import Refusal from './Refusal.svelte';
   import { repeat } from './repeat.svelte';
   import { operates, role } from './session.svelte';
-  import Troubles from './Troubles.svelte';
   import { tell } from './words';
 
   let { id: _ }: { id: string } = $props();
@@ -96,9 +95,10 @@
   {#if staff}<a class="button" href="/admin/programme">{word('programme.today.all')}</a><a class="button" href="/admin/event/new">{word('programme.new')}</a>{/if}
 </Head>
 {#if role() && role() !== 'scanner'}{#await import('./register/RegisterNote.svelte') then { default: RegisterNote }}<RegisterNote />{/await}{/if}
+{#if role() && role() !== 'scanner'}{#await import('./seller/SellerToDo.svelte') then { default: SellerToDo }}<SellerToDo />{/await}{/if}
 {#if operates()}{#await import('./services/ToDo.svelte') then { default: ToDo }}<ToDo />{/await}{/if}
 {#if problem}<Refusal {problem} />{/if}
-<Troubles />
+{#await import('./Troubles.svelte') then { default: Troubles }}<Troubles />{/await}
 {#if staff}<Example ongone={anew} />{/if}
 {#if all && fresh}{#await import('./programme/First.svelte') then { default: First }}<section class="card first"><First onfilled={anew} /></section>{/await}{/if}
 {#if all && (all.length || !fresh)}
@@ -112,7 +112,7 @@
       <dl class="figures">
         {#if sales}
           <div><dt>{word('programme.today.sold')}</dt><dd data-sold-today>{n(sales.tickets)}</dd>{#if sales.tickets}<dd>{word('programme.today.ways', { online: sales.online, desk: sales.desk })}</dd>{/if}</div>
-          {#if sales.paid || sales.cash}<div><dt>{word('programme.today.takings')}</dt><dd><Exact text={sales.paid || n(0)} /></dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}</div>{/if}
+          {#if sales.paid || sales.cash}<div><dt>{word('programme.today.takings')}</dt><dd>{#each (sales.paid || n(0)).split(/ (?=\+)/) as amount (amount)}<div><Exact text={amount} /></div>{/each}</dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}</div>{/if}
         {/if}
         <div><dt>{word('programme.today.week')}</dt><dd>{n(sold(week))}</dd><dd>{word('programme.of', { n: seats(week) })}</dd></div>
         <div><dt>{word('programme.today.filled')}</dt><dd>{Math.floor((sold(week) / Math.max(1, seats(week))) * 100)} %</dd><dd>{word('programme.today.filled.more')}</dd></div>

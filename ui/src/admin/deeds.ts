@@ -28,7 +28,7 @@ const KNOWN: Record<Action, true> = {
   accounting_settings_changed: true, month_closed: true,
   backup_set_up: true, backup_turned_off: true, backup_restored: true, sales_opened: true, set_aside_sent: true,
   join_token_used: true,
-  mail_server_set: true, mail_server_turned_off: true,
+  mail_server_set: true, mail_server_turned_off: true, hold_changed: true,
   wallet_saved: true, wallet_removed: true,
   webhook_created: true, webhook_changed: true, webhook_deleted: true, sites_changed: true,
   showtime_deleted: true, plan_deleted: true, example_made: true, example_removed: true,

@@ -2,6 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { oldCodeHash } from './codes';
 import { base45, claimOf, DoorList } from './door-list';
+import { ticketNumberOf } from './ticket-number';
 
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:';
 const [SHOWTIME, TICKET] = [`sht_${'0'.repeat(25)}5`, `tkt_${'0'.repeat(25)}7`];
@@ -31,7 +32,7 @@ beforeAll(async () => {
 });
 function door(of: { generation?: number; inside?: boolean } = {}): DoorList {
   const list = new DoorList(SHOWTIME);
-  list.learn([{ ticket: TICKET, label: 'Stalls A-1', generation: 0, inside: false, ...of }], [{ kid: '3', x, crv: 'Ed25519', kty: 'OKP', use: 'sig' }]);
+  list.learn([{ ticket: TICKET, number: 'K7TM-4QXP-H3D', label: 'Stalls A-1', generation: 0, inside: false, ...of }], [{ kid: '3', x, crv: 'Ed25519', kty: 'OKP', use: 'sig' }]);
   return list;
 }
 
@@ -51,6 +52,13 @@ test('somebody comes in once, goes out, and comes in again', async () => {
   expect(words).toEqual(['admitted', 'already_inside', 'left', 'not_inside', 'admitted']);
   expect(await door().judge(TICKET, 'in')).toEqual({ word: 'admitted', ticket: TICKET, label: 'Stalls A-1' });
 });
+test('a typed ticket number admits once, and not after the ticket was reissued', () => {
+  const typed = ['k7tm 4qxp h3d', 'Ｋ７ＴＭー４ＱＸＰ–Ｈ３Ｄ', 'zbgs-4qxp-h3u', 'K7TM-4QXP', 'K7TM-4QXP-H30', TICKET];
+  expect(typed.map(ticketNumberOf)).toEqual(['K7TM-4QXP-H3D', 'K7TM-4QXP-H3D', '2865-4QXP-H3V', undefined, undefined, undefined]);
+  const list = door();
+  expect([list, list, door({ generation: 1 })].map((one) => one.judgeNumber('K7TM-4QXP-H3D', 'in').word)).toEqual(['admitted', 'already_inside', 'replaced']);
+  expect(list.judgeNumber('K7TM-4QXP-H3F', 'in').word).toBe('not_listed');
+});
 test('what is wrong is told', async () => {
   const word = async (list: DoorList, of: Parameters<typeof code>[0] = {}) => (await list.judge(await code(of), 'in')).word;
   expect(await word(door(), { spoil: true })).toBe('forged');
@@ -68,7 +76,7 @@ test('a code from another ticket system finds its ticket, once', async () => {
   expect(await oldCodeHash(organization, ' AB 12\n')).toBe('09f74c6cbb882b29d9fd8471721a00a1');
   expect(await oldCodeHash(organization, '0077')).toBe(await oldCodeHash(organization, '77'));
   const list = new DoorList(SHOWTIME);
-  list.learn([{ ticket: TICKET, label: 'Stalls A-1', generation: 0, inside: false, old_code: '09f74c6cbb882b29d9fd8471721a00a1' }], [], organization);
+  list.learn([{ ticket: TICKET, number: 'K7TM-4QXP-H3D', label: 'Stalls A-1', generation: 0, inside: false, old_code: '09f74c6cbb882b29d9fd8471721a00a1' }], [], organization);
   expect((await list.judge('ab12', 'in')).word).toBe('admitted');
   expect(await list.judge('AB12', 'in')).toEqual({ word: 'already_inside', ticket: TICKET, label: 'Stalls A-1' });
   expect((await list.judge('AB13', 'in')).word).toBe('no.code');

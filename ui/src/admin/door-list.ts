@@ -56,6 +56,8 @@ export class DoorList {
   private keys = new Map<number, Uint8Array<ArrayBuffer>>();
   /** Tickets by the hashes of the codes that they had in another ticket system. */
   private old = new Map<string, string>();
+  /** Tickets by their printed numbers. */
+  private numbers = new Map<string, string>();
   private organization = '';
 
   constructor(private readonly showtime: string) {}
@@ -64,6 +66,7 @@ export class DoorList {
   learn(tickets: Schemas['DoorTicket'][], keys: Schemas['TicketKey'][], organization = ''): void {
     this.organization = organization;
     this.old = new Map(tickets.flatMap(({ ticket, old_code }) => (old_code ? [[old_code, ticket]] : [])));
+    this.numbers = new Map(tickets.map(({ ticket, number }) => [number, ticket]));
     this.tickets = new Map(tickets.map(({ ticket, label, generation, inside }) => [ticket, { label, generation, inside }]));
     const raw = (x: string) => Uint8Array.from(atob(x.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
     this.keys = new Map(keys.map(({ kid, x }) => [Number(kid), raw(x)]));
@@ -87,10 +90,20 @@ export class DoorList {
     if (!ticket) return { word: 'no.code' };
     if (claim && !(await this.isOurs(claim))) return { word: 'forged' };
     if (claim && claim.showtime !== this.showtime) return { word: 'wrong_showtime', ticket };
+    return this.admit(ticket, claim?.generation ?? Infinity, way);
+  }
+
+  /** As at a node, a typed number stands for the ticket as it was first issued, so it does not admit with a lost one. */
+  judgeNumber(number: string, way: Schemas['Way']): Found {
+    const ticket = this.numbers.get(number);
+    return ticket ? this.admit(ticket, 0, way) : { word: 'not_listed' };
+  }
+
+  private admit(ticket: string, generation: number, way: Schemas['Way']): Found {
     const of = this.tickets.get(ticket);
     if (!of) return { word: 'not_listed', ticket };
     const { label } = of;
-    if (claim && claim.generation < of.generation) return { word: 'replaced', ticket, label };
+    if (generation < of.generation) return { word: 'replaced', ticket, label };
     if (of.inside === (way === 'in')) return { word: way === 'in' ? 'already_inside' : 'not_inside', ticket, label };
     this.passed(ticket, way);
     return { word: way === 'in' ? 'admitted' : 'left', ticket, label };

@@ -4,7 +4,7 @@ import { onMount } from 'svelte';
 import { client, given, socketNode } from '../api/client';
 import { type Problem, problemOf } from '../api/problem';
 import { Feed, type Socket, type Status } from '../live/feed';
-import { House } from '../seats/house';
+import { FREE, HELD, House } from '../seats/house';
 import { tiersOf } from '../seats/tiers';
 import { readSeats } from '../seats/read';
 import type SeatMap from '../seats/SeatMap.svelte';
@@ -26,6 +26,8 @@ export class LiveHouse {
   /** Bound by the page, if it has one. */
   map: ReturnType<typeof SeatMap> | undefined = $state.raw();
   #counting: ReturnType<typeof setTimeout> | undefined;
+  /** The real states of the seats that `showAsFree` was given. */
+  #spare = new Map<number, number>();
 
   /** `begin` names the section to begin with; else it is the first with seats. */
   constructor(showtime: string, begin?: (house: House) => number | undefined) {
@@ -48,12 +50,26 @@ export class LiveHouse {
     });
   }
 
+  /** Shows these held seats as free, instead of those that were given before, so that whoever holds them can choose them. */
+  showAsFree(house: House, seats: number[]): void {
+    const before = this.#spare;
+    if (seats.length === before.size && seats.every((seat) => before.has(seat))) return;
+    this.#spare = new Map(seats.map((seat) => [seat, before.get(seat) ?? house.states[seat] ?? HELD]));
+    for (const [seat, state] of [...before, ...this.#spare]) this.#set(house, seat, state);
+    // Counting before the first snapshot would say that everything is sold out.
+    if (house.known) this.#recount(house);
+  }
+
+  #set(house: House, seat: number, told: number): void {
+    if (this.#spare.has(seat)) this.#spare.set(seat, told);
+    const state = told === HELD && this.#spare.has(seat) ? FREE : told;
+    if (seat >= house.count || house.states[seat] === state) return;
+    house.states[seat] = state;
+    this.map?.touch(seat);
+  }
+
   #follow(showtime: string, house: House): Feed {
-    const set = (seat: number, state: number) => {
-      if (seat >= house.count || house.states[seat] === state) return;
-      house.states[seat] = state;
-      this.map?.touch(seat);
-    };
+    const set = (seat: number, state: number) => this.#set(house, seat, state);
     const feed = new Feed(showtime, {
       open: (failures) => new WebSocket(`${socketNode(failures)}/api/v1/live`, ['usher.live.v1+binary']) as unknown as Socket,
       snapshot: (index) => readSeats(showtime, house, index),

@@ -7,6 +7,7 @@ import { DoorList, type Found } from './door-list';
 import { keepDoor, type KeptDoor, keptDoor, passedAt } from './kept-door';
 import { addLate, bringIn, type Conflict, conflictsAt, forgetConflicts, type Late, waitingAt } from './late-scans';
 import type { Shown } from './programme';
+import { ticketNumberOf } from './ticket-number';
 
 /** How old the list may be that a door would go on by. */
 const LIST_EVERY_MS = 60_000;
@@ -84,7 +85,7 @@ export class OfflineDoor {
 
   /** Decides by the list, and keeps the scan if somebody goes through. */
   async scan(text: string, scan: Schemas['ScanBody'], way: Schemas['Way']): Promise<Found> {
-    const found = await this.list.judge(text, way);
+    const found = scan.ticket && ticketNumberOf(scan.ticket) ? this.list.judgeNumber(scan.ticket, way) : await this.list.judge(text, way);
     if (found.ticket && (found.word === 'admitted' || found.word === 'left')) {
       addLate(this.showtime, { id: drawn(), at: new Date().toISOString(), scan, ticket: found.ticket, ...(found.label ? { label: found.label } : {}) });
       this.passed(found.ticket, way);

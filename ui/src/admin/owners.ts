@@ -6,7 +6,7 @@ import { HELD } from '../seats/house';
 export type Owner = { order?: Schemas['Order']; ticket?: Schemas['Ticket']; hold?: Schemas['Hold'] };
 
 /** What orders are called: by who bought. */
-export const nameOf = (order: Schemas['Order']): string => order.buyer.name || order.buyer.email || order.id;
+export const nameOf = (order: Schemas['Order']): string => order.buyer.name || order.buyer.email || order.booking_reference;
 
 /** Reads who has it now. `state` is the seat's, as the map has it. */
 export async function ownerOf(showtime: string, place: string, state: number | undefined): Promise<Owner> {

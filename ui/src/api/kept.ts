@@ -4,8 +4,8 @@ import type { Money } from '../i18n/format';
 import { device, store, stored } from './storage';
 
 /** An order for a gift voucher has no showtime: its title is the house's name, and its time is when it was placed. The payment page
-    leads back to it by its `key`. */
-export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string } };
+    leads back to it by its `key`. `expiresAt` (of the hold) and `paysUntil` (of an unpaid order) are cluster times in ms. */
+export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string }; organization?: string; tickets?: number; expiresAt?: number; paysUntil?: number };
 export type Buyer = { name: string; email: string; phone: string };
 
 const KEPT_MAX = 40;

@@ -1602,7 +1602,11 @@ export interface paths {
         delete: operations["delete_holds_hold"];
         options?: never;
         head?: never;
-        patch?: never;
+        /**
+         * Change a hold
+         * @description Send all places that the hold is to have. All or nothing; places that stay are never released and keep their price, and the deadline stays. Without `voucher` the hold keeps its code; `""` removes it.
+         */
+        patch: operations["patch_holds_hold"];
         trace?: never;
     };
     "/api/v1/holds/{hold}/extend": {
@@ -2300,6 +2304,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{order}/withdrawal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Withdraw from the purchase of a gift voucher
+         * @description Within 14 days of payment; see `gift.withdrawal` of the order. Voids the voucher and refunds what is left of it, or cancels an unpaid order. The buyer gets an acknowledgement by e-mail. Withdrawing twice has no effect.
+         */
+        post: operations["post_orders_order_withdrawal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations": {
         parameters: {
             query?: never;
@@ -2880,6 +2904,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/payment-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Ask whether an order was paid
+         * @description For the page that buyers return to from the payment provider, in a browser without the order's token. The token gives no access to the order or its tickets.
+         */
+        get: operations["get_payment-status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/payments/webhook": {
         parameters: {
             query?: never;
@@ -3253,6 +3297,26 @@ export interface paths {
         put?: never;
         /** Sign out */
         post: operations["post_sessions_sign-out"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sessions/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Ask whether you are signed in
+         * @description For pages, whose scripts cannot read the session cookie. Guests get an answer too.
+         */
+        get: operations["get_sessions_status"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4839,6 +4903,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/withdrawal-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request withdrawal links by e-mail
+         * @description Sends links for the gift voucher orders of this address that are still in their withdrawal period. The response does not reveal whether there are any. Up to three e-mails an hour are sent to an address.
+         */
+        post: operations["post_withdrawal-links"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/docs": {
         parameters: {
             query?: never;
@@ -4881,8 +4965,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Open an event's plain HTML page
-         * @description For public events, with schema.org data.
+         * Open an event's page
+         * @description For public events, with schema.org data. The event's `path` is the canonical address, which has the title before the ID. The ID alone works too.
          */
         get: operations["get_page_events_event"];
         put?: never;
@@ -5534,6 +5618,7 @@ export interface components {
         };
         /** @description What a correction would do to an order. */
         BankCreditEffect: {
+            booking_reference: string;
             buyer: string;
             /** @description Whether tickets or a gift voucher were issued. They stay valid. */
             issued: boolean;
@@ -5542,6 +5627,7 @@ export interface components {
             unpaid: components["schemas"]["Money"];
         };
         BankCreditOrder: {
+            booking_reference: string;
             buyer: string;
             id: string;
         };
@@ -5571,6 +5657,7 @@ export interface components {
         /** @enum {string} */
         BankCreditState: "unmatched" | "ignored" | "paid" | "short" | "to_return" | "returned" | "uncertain" | "repeated" | "reversed";
         BankCreditSuggestion: {
+            booking_reference: string;
             buyer: string;
             /** @description The number of the order's invoice, if the credit's text names it. */
             invoice?: string | null;
@@ -5715,6 +5802,7 @@ export interface components {
             logo?: components["schemas"]["EventImage"] | null;
             name: string;
             poster?: components["schemas"]["EventImage"] | null;
+            seller?: components["schemas"]["Seller"] | null;
             /** @description Whether the gift voucher shop is open. Read only. */
             sells_gifts?: boolean | null;
             texts?: components["schemas"]["Texts"];
@@ -5729,6 +5817,7 @@ export interface components {
             logo?: components["schemas"]["EventImage"] | null;
             name: string;
             poster?: components["schemas"]["EventImage"] | null;
+            seller?: components["schemas"]["Seller"] | null;
             texts?: components["schemas"]["Texts"];
         };
         /** @description Members as in `BrandBody`, all optional. */
@@ -5738,6 +5827,7 @@ export interface components {
             logo?: components["schemas"]["EventImage"] | null;
             name?: string;
             poster?: components["schemas"]["EventImage"] | null;
+            seller?: components["schemas"]["Seller"] | null;
             texts?: components["schemas"]["Texts"];
         };
         Briefing: {
@@ -6156,7 +6246,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -6175,7 +6265,7 @@ export interface components {
             /** Format: int64 */
             number: number;
             object: string;
-            /** @description The current name, if the object is a user. */
+            /** @description The current name of a user, the booking reference of an order, or the number of a ticket. */
             object_name?: string | null;
             /** @description SHA-256 hash of the previous entry when this one was written. */
             previous: string;
@@ -6206,6 +6296,7 @@ export interface components {
         /** @description Amounts are in minor units, and negative in a refund. */
         DeskReceipt: {
             at: components["schemas"]["Time"];
+            booking_reference?: string | null;
             clerk?: string | null;
             currency: string;
             /** @description The desk of the till that it counted in. */
@@ -6311,6 +6402,8 @@ export interface components {
             inside: boolean;
             /** @description Section, row and number, or the name of the area. */
             label: string;
+            /** @description The number printed on the ticket. */
+            number: string;
             /** @description For a ticket sold in another ticket system: the first 16 bytes, in hexadecimal, of the SHA-256 hash of the organization's ID, a newline and the old code (without spaces, in lower case, and without leading zeros if it is a number). */
             old_code?: string | null;
             ticket: string;
@@ -6360,6 +6453,8 @@ export interface components {
             /** @description Languages of the performance, as BCP 47 tags. */
             languages?: string[];
             organization: string;
+            /** @description The path of the event's page. It changes with the title, and earlier paths redirect to it. */
+            path: string;
             /** @description Questions for buyers, in this order. Orders keep the questions they were placed with. */
             questions?: components["schemas"]["Question"][];
             refunds?: components["schemas"]["RefundRule"] | null;
@@ -6627,7 +6722,10 @@ export interface components {
             id: string;
             image?: components["schemas"]["EventImage"] | null;
             languages: string[];
+            next_showtime?: components["schemas"]["FoundShowtime"] | null;
             organization: string;
+            /** @description The path of the event's page. */
+            path: string;
             price_from?: components["schemas"]["Money"] | null;
             /** @description Matching showtimes, earliest first, up to ten. */
             showtimes: components["schemas"]["FoundShowtime"][];
@@ -6636,6 +6734,7 @@ export interface components {
             /** @description The matching part of the summary or description, or its beginning. */
             snippet: components["schemas"]["TextPiece"][];
             tags: string[];
+            tickets?: components["schemas"]["TicketsLeft"] | null;
             title: components["schemas"]["TextPiece"][];
         };
         FoundShowtime: {
@@ -6644,6 +6743,7 @@ export interface components {
             price_from?: components["schemas"]["Money"] | null;
             starts_at: components["schemas"]["Time"];
             state: components["schemas"]["ShowtimeState"];
+            tickets: components["schemas"]["TicketsLeft"];
             venue: string;
             venue_name: string;
             /** @description IANA time zone. */
@@ -7871,6 +7971,11 @@ export interface components {
         Order: {
             /** @description The questions and the buyer's answers. */
             asked?: components["schemas"]["Asked"][];
+            /**
+             * @description The name by which customers and staff know the order. It is unique in the organization, never changes, and gives access to nothing.
+             * @example K7TM-4QXP
+             */
+            booking_reference: string;
             buyer: components["schemas"]["Buyer"];
             /** @description Staff only. */
             disputes?: components["schemas"]["Dispute"][];
@@ -7946,7 +8051,7 @@ export interface components {
             zone: string;
         };
         OrderLetter: components["schemas"]["Delivery"] & {
-            /** @description `tickets`, `refund`, `payment_failed`, `passed_on` (to a ticket's new holder), `void` (to the holder of a cancelled ticket), `reseated`, `moved`, `postponed`, `cancelled` (the showtime), `reminder`, `thanks`, `message` (by staff), `transfer`, `gift_voucher`, `invoice`, `orders` (links that the buyer requested) or `trial` (a test of a template). */
+            /** @description `tickets`, `refund`, `payment_failed`, `passed_on` (to a ticket's new holder), `void` (to the holder of a cancelled ticket), `reseated`, `moved`, `postponed`, `cancelled` (the showtime), `reminder`, `thanks`, `message` (by staff), `transfer`, `gift_voucher`, `withdrawal`, `invoice`, `orders` (links that the buyer requested) or `trial` (a test of a template). */
             about: string;
             at: components["schemas"]["Time"];
             /** @description Says more than `about`: `credit_note` or `payment_reminder` for an `invoice`, and `cancellation` for a `refund` in which nothing goes back to the buyer. */
@@ -7982,7 +8087,7 @@ export interface components {
             /** @description For `reseated`: the ticket's previous place. */
             from?: string | null;
             refund?: string | null;
-            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`. */
+            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`. */
             step: string;
             ticket?: string | null;
             to?: string | null;
@@ -7994,6 +8099,7 @@ export interface components {
             code?: string | null;
             message: string;
             value: components["schemas"]["Money"];
+            withdrawal: components["schemas"]["Withdrawal"];
         };
         Organization: {
             created_at?: components["schemas"]["Time"] | null;
@@ -8229,7 +8335,7 @@ export interface components {
              * @example box_office
              */
             method: string;
-            /** @description For the provider: where to send the buyer afterwards; a page of this cluster. */
+            /** @description For the provider: where to send the buyer afterwards; a page of this cluster. `{PAYMENT_STATUS_TOKEN}` in it is replaced with a token for `GET /api/v1/payment-status`. */
             return_url?: string | null;
             /** @description At the box office, instead of `kind`. */
             tenders?: components["schemas"]["TenderBody"][] | null;
@@ -8278,9 +8384,11 @@ export interface components {
             test: boolean;
         };
         PaymentOptions: {
+            discount?: components["schemas"]["Money"] | null;
             due: components["schemas"]["Money"];
             /** @description Only the gift vouchers that are needed. */
             gifts: components["schemas"]["GiftShare"][];
+            receipt: components["schemas"]["Receipt"];
             /** @description Whether the organization has issued gift vouchers. */
             takes_gifts: boolean;
             total: components["schemas"]["Money"];
@@ -8301,6 +8409,12 @@ export interface components {
             last_at: components["schemas"]["Time"];
             /** @description The provider's reason for the latest refusal. */
             reason: string;
+        };
+        PaymentStatus: {
+            /** @description The buyer's masked e-mail address, such as `a•••@example.com`. Absent if it was erased. */
+            email?: string | null;
+            /** @description The order's state: `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`. */
+            state: string;
         };
         PayoutBody: {
             refund: string;
@@ -8495,6 +8609,8 @@ export interface components {
             tax?: components["schemas"]["Money"] | null;
             /** @description ID of the ticket type; absent if the tier has only one. */
             ticket_type?: string | null;
+            /** @description In an active hold, the ticket types that this place can have; absent if there is no choice. */
+            ticket_types?: components["schemas"]["TicketTypeChoice"][];
             tier: string;
         };
         /** @description Problem details (RFC 9457). Which of the optional members there are depends on `code`; its page, `type`, describes them. */
@@ -9028,7 +9144,7 @@ export interface components {
              * @description How many times the ticket was transferred or reissued; only with `ticket`.
              */
             generation?: number;
-            /** @description The ticket's ID, if it was typed in. */
+            /** @description The ticket's number or ID, if it was typed in. */
             ticket?: string | null;
             way?: components["schemas"]["Way"];
         };
@@ -9121,6 +9237,20 @@ export interface components {
              */
             places: number;
         };
+        /** @description Who sells the tickets. Shown in the legal notice, on every page, in the widget and in e-mails. */
+        Seller: {
+            /** @description Up to eight lines. */
+            address: string;
+            /** @description The legal name, with the legal form. */
+            name: string;
+            phone?: string;
+            /** @description The register and the number in it. */
+            register?: string;
+            represented_by?: string;
+            /** @description Further text for the legal notice, in the form of `texts`. */
+            text?: string;
+            vat_id?: string;
+        };
         SendMessage: {
             audience?: components["schemas"]["Audience"];
             subject: string;
@@ -9194,6 +9324,9 @@ export interface components {
             ends_at: components["schemas"]["Time"];
             id: string;
         };
+        SessionStatus: {
+            signed_in: boolean;
+        };
         Sessions: {
             items: components["schemas"]["Session"][];
         };
@@ -9249,6 +9382,7 @@ export interface components {
             starts_at: components["schemas"]["Time"];
             state?: components["schemas"]["ShowtimeState"];
             taxes?: components["schemas"]["Tax"][];
+            tickets: components["schemas"]["TicketsLeft"];
             venue?: string | null;
             waitlist: components["schemas"]["WaitlistSummary"];
             /** @description Warnings about price tier categories that were matched to the plan's although they were spelled differently. Only returned when you save. */
@@ -9665,6 +9799,11 @@ export interface components {
             inside_since?: components["schemas"]["Time"] | null;
             /** @description Section, row and number, or the name of the area. */
             label: string;
+            /**
+             * @description The number printed on the ticket: the order's booking reference and three more characters. It stays the same when the ticket is transferred or reissued.
+             * @example K7TM-4QXP-H3D
+             */
+            number: string;
             order: string;
             /** @description ID of the seat; absent in areas. */
             place?: string | null;
@@ -9732,6 +9871,28 @@ export interface components {
             name: string;
             price: components["schemas"]["Money"];
         };
+        TicketTypeChoice: {
+            description?: string;
+            id: string;
+            name: string;
+            /** @description With the fees and taxes of one ticket, before discounts. */
+            price: components["schemas"]["Money"];
+        };
+        /** @description The tickets that the public can still get. It does not say whether sales are open. */
+        TicketsLeft: {
+            /**
+             * Format: int32
+             * @description How many places are left. Only for a showtime whose status is `few`.
+             */
+            count?: number | null;
+            price_from?: components["schemas"]["Money"] | null;
+            status: components["schemas"]["TicketsStatus"];
+        };
+        /**
+         * @description `available`, `few` (less than a tenth of the places is left) or `sold_out`.
+         * @enum {string}
+         */
+        TicketsStatus: "available" | "few" | "sold_out";
         /** @description Attendance by price tier. */
         TierAttendance: {
             /** Format: int32 */
@@ -10403,8 +10564,23 @@ export interface components {
             accent?: string | null;
             /** @description The cluster's public URLs, to try when a node does not respond. */
             nodes: string[];
+            /** @description The event's organization, for links to its legal notice and terms. */
+            organization: string;
+            seller?: components["schemas"]["Seller"] | null;
             /** @description The event's title. */
             title: string;
+        };
+        /** @description The buyer's right to withdraw from the purchase of a gift voucher. */
+        Withdrawal: {
+            ends_at?: components["schemas"]["Time"] | null;
+            refund?: components["schemas"]["Money"] | null;
+            /** @description `open` or `withdrawn`; or why it is not possible: `expired`, `spent`, `reserved` (by an unpaid order), `being_paid` or `closed` (the order has ended). */
+            state: string;
+            withdrawn_at?: components["schemas"]["Time"] | null;
+        };
+        WithdrawalLinksBody: {
+            /** Format: email */
+            email: string;
         };
         /** @description Use `{{ event }}` for a value, and `{% if reason %}…{% endif %}` for optional parts. */
         Wording: {
@@ -11026,7 +11202,9 @@ export interface components {
         action: string;
         /** @description ID of a user, API key or client */
         actor: string;
-        /** @description Part of the buyer's name or e-mail address */
+        /** @description A booking reference or ticket number, in any case, with or without spaces and dashes */
+        booking_reference: string;
+        /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
         buyer: string;
         /** @description With an `updated_at` at or after this time */
         changed_since: components["schemas"]["Time"];
@@ -13598,6 +13776,30 @@ export interface operations {
             };
         };
     };
+    patch_holds_hold: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the hold */
+                hold: components["parameters"]["hold"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HoldBody"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-13"];
+        };
+    };
     post_holds_hold_extend: {
         parameters: {
             query?: never;
@@ -14126,6 +14328,8 @@ export interface operations {
     get_orders: {
         parameters: {
             query?: {
+                /** @description A booking reference or ticket number, in any case, with or without spaces and dashes */
+                booking_reference?: components["parameters"]["booking_reference"];
                 /** @description Only for this showtime */
                 showtime?: components["parameters"]["showtime"];
                 /** @description Only the current order of this seat; needs `showtime` */
@@ -14134,7 +14338,7 @@ export interface operations {
                 event?: components["parameters"]["event-2"];
                 /** @description Only in this state */
                 state?: components["parameters"]["state"];
-                /** @description Part of the buyer's name or e-mail address */
+                /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
                 buyer?: components["parameters"]["buyer"];
                 /** @description The buyer's whole e-mail address */
                 email?: components["parameters"]["email"];
@@ -14189,6 +14393,8 @@ export interface operations {
     get_orders_csv: {
         parameters: {
             query?: {
+                /** @description A booking reference or ticket number, in any case, with or without spaces and dashes */
+                booking_reference?: components["parameters"]["booking_reference"];
                 /** @description Only for this showtime */
                 showtime?: components["parameters"]["showtime"];
                 /** @description Only the current order of this seat; needs `showtime` */
@@ -14197,7 +14403,7 @@ export interface operations {
                 event?: components["parameters"]["event-2"];
                 /** @description Only in this state */
                 state?: components["parameters"]["state"];
-                /** @description Part of the buyer's name or e-mail address */
+                /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
                 buyer?: components["parameters"]["buyer"];
                 /** @description The buyer's whole e-mail address */
                 email?: components["parameters"]["email"];
@@ -14705,6 +14911,24 @@ export interface operations {
                     "application/pdf": string;
                 };
             };
+        };
+    };
+    post_orders_order_withdrawal: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-8"];
         };
     };
     get_organizations: {
@@ -15821,6 +16045,34 @@ export interface operations {
             };
         };
     };
+    "get_payment-status": {
+        parameters: {
+            query: {
+                /** @description What replaced `{PAYMENT_STATUS_TOKEN}` in the order's `return_url` */
+                token: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The order's state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentStatus"];
+                };
+            };
+        };
+    };
     post_payments_webhook: {
         parameters: {
             query?: never;
@@ -16453,6 +16705,32 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+        };
+    };
+    get_sessions_status: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Whether the request has a valid session */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionStatus"];
+                };
             };
         };
     };
@@ -17793,6 +18071,8 @@ export interface operations {
     get_tickets_csv: {
         parameters: {
             query?: {
+                /** @description A booking reference or ticket number, in any case, with or without spaces and dashes */
+                booking_reference?: components["parameters"]["booking_reference"];
                 /** @description Only for this showtime */
                 showtime?: components["parameters"]["showtime"];
                 /** @description Only the current order of this seat; needs `showtime` */
@@ -17801,7 +18081,7 @@ export interface operations {
                 event?: components["parameters"]["event-2"];
                 /** @description Only in this state */
                 state?: components["parameters"]["state"];
-                /** @description Part of the buyer's name or e-mail address */
+                /** @description Part of the buyer's name or e-mail address, or a whole booking reference */
                 buyer?: components["parameters"]["buyer"];
                 /** @description The buyer's whole e-mail address */
                 email?: components["parameters"]["email"];
@@ -19279,6 +19559,31 @@ export interface operations {
         requestBody?: never;
         responses: {
             /** @description The test is waiting to be sent */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    "post_withdrawal-links": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WithdrawalLinksBody"];
+            };
+        };
+        responses: {
+            /** @description An e-mail will be sent if there are such orders */
             202: {
                 headers: {
                     [name: string]: unknown;

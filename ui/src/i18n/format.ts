@@ -2,7 +2,7 @@
 //! What a browser does not know (a zone that is newer, a language tag of somebody's own) never throws: one date less would be a
 //! page less.
 import decimals from './decimals.json';
-import { language } from './words.svelte';
+import { language, say } from './words.svelte';
 
 export type Money = { amount: number; currency: string };
 
@@ -34,13 +34,16 @@ export function money({ amount, currency }: Money, short = false): string {
   return once(`${language()} ${currency} ${shown}`, format).format(amount / unit);
 }
 
+/** The name of a receipt's fee. The server calls those that an organization has not named "Fees". */
+export const feeName = (name: string): string => (name === 'Fees' ? say('fees') : name);
+
 /** The sum of amounts of one currency. */
 export function sum(values: Money[], currency: string): Money {
   return { amount: values.reduce((all, value) => all + value.amount, 0), currency };
 }
 
 /** Several things in a sentence: "7, 8 and 9". */
-export const list = (words: string[]): string => once(`list ${language()}`, () => new Intl.ListFormat(language())).format(words);
+export const list = (words: string[]): string => once(`list ${language()}`, () => new Intl.ListFormat(language().replace('en', 'en-GB'))).format(words);
 
 /** The visitor's own region of the language, if they have one: an Englishman's evening begins at 19:30. */
 export const locale = (): string => navigator.languages?.find((of) => of.split('-')[0] === language() && or(() => new Intl.Locale(of), undefined)) ?? language();
@@ -82,6 +85,7 @@ export function date(at: string, zone: string, shown: Intl.DateTimeFormatOptions
 export const day = (at: string, zone: string) => date(at, zone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' });
 export const dayShort = (at: string, zone: string) => date(at, zone, { weekday: 'short', day: 'numeric', month: 'short' });
 export const time = (at: string, zone: string) => date(at, zone, { hour: 'numeric', minute: '2-digit' });
+export const dayAndTime = (at: string, zone: string) => `${date(at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, ${time(at, zone)}`;
 
 /** How long something lasts: "5 minutes", or seconds where it is no whole number of them. */
 export function lasting(seconds: number): string {

@@ -9,6 +9,7 @@
   import { client, given, type Schemas } from '../api/client';
   import { noteSignedIn } from '../api/kept';
   import { problemOf } from '../api/problem';
+  import { checkSignedIn } from '../account/session';
   import { day, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -22,8 +23,8 @@
   import { canBeUsed, sign } from '../account/passkeys';
   import SecondFactor from '../account/SecondFactor.svelte';
   import { tell } from '../account/words';
-  import Bought from '../parts/Bought.svelte';
   import { Work } from '../parts/work.svelte';
+  import TicketList from './tickets/TicketList.svelte';
 
   let { id: _ }: { id: string } = $props();
   let account: Schemas['Account'] | undefined = $state();
@@ -39,7 +40,7 @@
   /** To where whoever signs in goes on; and whether to sign in anew, whoever is signed in already. */
   const next = $derived(new URLSearchParams(here.query).get('next'));
   const again = $derived(new URLSearchParams(here.query).has('again'));
-  const isOurs = (path: string) => /^\/admin(\/|$)/.test(path) || path.startsWith('/oauth/authorize?');
+  const isOurs = (path: string) => /^\/(admin|find)(\/|$)/.test(path) || path.startsWith('/oauth/authorize?');
   /** What the link in a letter is for, besides a password: an `invitation`, or another `address`. */
   const purpose = $derived(new URLSearchParams(here.query).get('for'));
   /** Whoever is invited may have an account already. */
@@ -48,7 +49,7 @@
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   async function look(): Promise<void> {
-    account = await given(client.GET('/api/v1/account')).catch(() => undefined);
+    account = (await checkSignedIn()) ? await given(client.GET('/api/v1/account')).catch(() => undefined) : undefined;
     noteSignedIn(account !== undefined);
     sessions = account ? (await given(client.GET('/api/v1/sessions'))).items : [];
     looked = true;
@@ -130,7 +131,7 @@
   <p class="say">{account.name} · {account.email}</p>
   {#if account.organizations.length || account.operator}<p class="staff"><a class="button" href="/admin">{tell('account.staff')}</a></p>{/if}
   {#if account.second_factor_needed}<div class="note warn" role="status"><p>{tell('factor.needed')}</p></div>{/if}
-  <div class="columns"><section><Bought /></section><div class="settings">
+  <div class="columns"><TicketList signedIn /><div class="settings">
   <h2>{tell('account.sessions')}</h2>
   <ul class="plain">
     {#each sessions as one (one.id)}

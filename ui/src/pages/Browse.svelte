@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../api/client';
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { day, dayShort, money, time } from '../i18n/format';
+  import { dayAndTime, dayShort, money, time } from '../i18n/format';
   import { say, sayIf } from '../i18n/words.svelte';
   import { brand, home } from '../parts/brand.svelte';
   import Combobox from '../parts/Combobox.svelte';
@@ -16,6 +16,7 @@
   import { go, here } from '../router.svelte';
   import { letters } from '../show/letters';
   import { shortcuts, type Span } from './browse/when';
+  import './hero.css';
 
   type Result = Schemas['SearchResult'];
   /** As many as the server puts into the page (`api/src/ui/shell.rs`). */
@@ -25,9 +26,10 @@
   let result: Result | undefined = $state.raw();
   let problem: Problem | undefined = $state();
   let busy = $state(false);
-  let asked = '';
+  let asked: URLSearchParams | undefined;
   let panel: 'dates' | 'filters' | undefined = $state();
-  const query = $derived(new URLSearchParams(here.query));
+  /** Newsletters and social networks add parameters to links, which the search would refuse. */
+  const query = $derived(new URLSearchParams([...new URLSearchParams(here.query)].filter(([name]) => !/^(utm|mc)_|clid$/.test(name))));
   const get = (name: string) => query.get(name) ?? '';
   const filtered = $derived([...query.keys()].some((name) => name !== 'sort' && name !== 'organization'));
 
@@ -42,37 +44,33 @@
   $effect(() => void (result && requestAnimationFrame(() => setTimeout(() => (painted = true)))));
   const others = $derived((result?.items ?? []).filter((event) => event !== lead).slice(0, lead && !painted ? FIRST_ROW : undefined));
 
-  async function load(search: string): Promise<void> {
+  /** Loads the first events, or with a cursor those that follow. */
+  async function load(search: URLSearchParams, cursor?: string): Promise<void> {
     asked = search;
     busy = true;
-    const params = Object.fromEntries(new URLSearchParams(search));
     try {
-      const found = await given(client.GET('/api/v1/search', { params: { query: { ...params, limit: EVENTS } } }));
+      const found = await given(client.GET('/api/v1/search', { params: { query: { ...Object.fromEntries(search), limit: EVENTS, cursor } } }));
       if (asked !== search) return;
-      [result, problem] = [found, undefined];
+      [result, problem] = [cursor && result ? { ...found, items: [...result.items, ...found.items] } : found, undefined];
+      // After Back or a reload, as many as were shown before.
+      if (found.next_cursor && result.items.length < history.state?.shown) return load(search, found.next_cursor);
     } catch (error) {
-      if (asked === search) problem = problemOf(error);
-    }
-    busy = false;
-  }
-  $effect(() => void load(here.query));
-
-  async function more(): Promise<void> {
-    if (!result?.next_cursor) return;
-    busy = true;
-    const params = Object.fromEntries(query);
-    try {
-      const next = await given(client.GET('/api/v1/search', { params: { query: { ...params, limit: EVENTS, cursor: result.next_cursor } } }));
-      result = { ...next, items: [...result.items, ...next.items] };
-    } catch (error) {
+      if (asked !== search) return;
       problem = problemOf(error);
     }
     busy = false;
   }
+  $effect(() => void load(query));
+
+  function more(): void {
+    if (!result?.next_cursor) return;
+    history.replaceState({ shown: result.items.length + EVENTS }, '');
+    void load(query, result.next_cursor);
+  }
 
   /** Sets parts of the address; empty ones leave it. */
   function set(parts: Record<string, string>): void {
-    const next = new URLSearchParams(here.query);
+    const next = new URLSearchParams(query);
     for (const [name, value] of Object.entries(parts)) value ? next.set(name, value) : next.delete(name);
     const text = next.toString();
     go(text ? `/?${text}` : '/');
@@ -89,22 +87,25 @@
 
   /** Some are printed on paper of their own, twice as wide: so many apart that no row of four, or of two, has a hole. */
   const onPaper = (event: Schemas['FoundEvent'], nth: number) => (nth % 5 === 4 && !filtered ? event.image?.colors : undefined);
+  /** During an upgrade, an older node gives no `path`. */
+  const pathOf = (event: Schemas['FoundEvent']) => event.path ?? `/e/${event.id}`;
+  const shortage = ({ tickets }: Schemas['FoundEvent']) => tickets && tickets.status !== 'available' && say(tickets.status === 'few' ? 'state.last' : 'state.soldout');
   const categoryName = (name: string) => sayIf(`category.${name}`) ?? name.charAt(0).toUpperCase() + name.slice(1);
 </script>
 
 <Title text={say('nav.programme')} />
 {#if poster}
-  <section class="paper"><div class="wrap hero"><Poster image={poster} sizes="(min-width: 44rem) 50vw, 100vw" eager /></div></section>
+  <section class="paper"><div class="wrap hero banner"><Poster image={poster} sizes="(min-width: 44rem) 50vw, 100vw" eager /></div></section>
 {:else if lead}
-  {@const first = lead.showtimes[0]}
+  {@const next = lead.next_showtime}
   <section class="paper lit">
     <article class="wrap hero event pictured">
       <Poster image={lead.image!} sizes="(min-width: 44rem) 50vw, 100vw" eager />
-      <div class="about">
-        <h2 class="title show-title" style:--letters={letters(lead.title.map(({ text }) => text).join(''))}><a href="/e/{lead.id}">{@render pieces(lead.title)}</a></h2>
+      <div class="hero-text">
+        <h2 class="title show-title" style:--letters={letters(lead.title.map(({ text }) => text).join(''))}><a href={pathOf(lead)}>{@render pieces(lead.title)}</a></h2>
         <p class="say">{@render pieces(lead.snippet)}</p>
-        {#if first}<p><strong>{day(first.starts_at, first.zone)}</strong><br />{@render where(lead)}</p>{/if}
-        <span class="button main" aria-hidden="true">{say('tickets.book')}</span>
+        {#if next}<p><strong><Exact text={dayAndTime(next.starts_at, next.zone)} /></strong>{@render dates(lead)}<br />{@render where(lead)}{#if shortage(lead)}&nbsp;· {shortage(lead)}{/if}</p>{/if}
+        <span class="button main" aria-hidden="true">{say(lead.tickets && lead.tickets.status !== 'sold_out' ? 'tickets.book' : 'next.details')}</span>
       </div>
     </article>
   </section>
@@ -135,25 +136,26 @@
   {#if result || problem}
     <section aria-busy={busy}>
       {#if problem}
-        <ProblemBox {problem} retry={() => load(here.query)} />
+        <ProblemBox {problem} retry={() => load(query)} />
       {/if}
       {#if result}
         <p class="row found" role="status"><strong>{say('found', { n: result.total })}</strong>{#if result.partial} <span class="dim">{say('found.partial')}</span>{/if}
           {#if filtered}<a class="button small quiet" href={home()}>{say('filter.clear')}</a>{/if}</p>
         {#if result.items.length === 0}
-          <div class="note"><h2>{filtered ? say('none.match') : say('none.yet')}</h2><p>{filtered ? say('none.match.more') : say('none.yet.more')}</p></div>
+          <div class="note"><h2>{filtered ? say('none.match') : say('none.yet')}</h2><p>{say(get('q') ? 'none.match.more' : filtered ? 'none.filter.more' : 'none.yet.more')}</p></div>
         {/if}
         <ol class="plain bill">
           {#each others as event, i (event.id)}
-            {@const first = event.showtimes[0]}
+            {@const next = event.next_showtime}
             {@const colors = onPaper(event, i)}
             <li class="event" class:paper={colors} style:--paper={colors && `light-dark(${colors.paper}, ${colors.dark_paper})`} style:--on-paper={colors && `light-dark(${colors.ink}, #faf0ee)`}>
               {#if event.image?.files?.length}<Poster image={{ ...event.image, alt: '' }} sizes={colors ? '(min-width: 56rem) 27vw, 100vw' : '(min-width: 56rem) 22vw, 45vw'} eager={!lead && i < 2} />{:else}<div class="poster blank" aria-hidden="true">{event.title.map(({ text }) => text).join('')}</div>{/if}
               <div>
-                <h2 class="title"><a href="/e/{event.id}">{@render pieces(event.title)}</a></h2>
+                <h2 class="title"><a href={pathOf(event)}>{@render pieces(event.title)}</a></h2>
                 {#if colors}<p>{@render pieces(event.snippet)}</p>{/if}
-                {#if first}<p class="when">{dayShort(first.starts_at, first.zone)}, <Exact text={time(first.starts_at, first.zone)} />{#if event.showtimes_total > 1}&nbsp;· {say('showtimes.n', { n: event.showtimes_total })}{/if}</p>{/if}
+                {#if next}<p class="when">{dayShort(next.starts_at, next.zone)}, <Exact text={time(next.starts_at, next.zone)} />{@render dates(event)}</p>{/if}
                 <p class="dim">{@render where(event)}</p>
+                {#if shortage(event)}<p><span class="tag warn">{shortage(event)}</span></p>{/if}
                 {#if get('q')}<p class="dim">{@render pieces(event.snippet)}</p>{/if}
               </div>
             </li>
@@ -173,21 +175,12 @@
 
 {#snippet opener(of: typeof panel, name: string, inUse: boolean)}<button type="button" class="chip" aria-expanded={panel === of} aria-current={inUse} onclick={() => (panel = panel === of ? undefined : of)}>{name} <span aria-hidden="true">{panel === of ? '−' : '+'}</span></button>{/snippet}
 {#snippet pieces(of: Schemas['TextPiece'][])}{#each of as piece, k (k)}{#if piece.found}<mark>{piece.text}</mark>{:else}{piece.text}{/if}{/each}{/snippet}
-{#snippet where(event: Schemas['FoundEvent'])}{event.showtimes[0] ? `${event.showtimes[0].venue_name}, ${event.showtimes[0].city}` : ''}{#if event.price_from}&nbsp;· <Filled text={say(event.price_from.amount ? 'price.from' : 'price.free')} price={money(event.price_from, true)} />{/if}{/snippet}
+{#snippet dates({ showtimes_total: n }: Schemas['FoundEvent'])}{#if n > 1}&nbsp;· {say('showtimes.n', { n })}{/if}{/snippet}
+{#snippet where({ next_showtime: next, tickets }: Schemas['FoundEvent'])}{[next?.venue_name, next?.city].filter(Boolean).join(', ')}{#if tickets?.price_from}&nbsp;· <Filled text={say(tickets.price_from.amount ? 'price.from' : 'price.free')} price={money(tickets.price_from, true)} />{/if}{/snippet}
 
 <style>
   .page { padding-block: var(--s7); }
   h1 { margin-block-end: var(--s5); }
-  .hero { position: relative; display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s5); padding-block-end: var(--s6); }
-  .hero > :global(.poster) { inline-size: calc(100% + 2 * var(--gutter)); max-inline-size: none; margin-inline: calc(-1 * var(--gutter)); aspect-ratio: 8 / 7; border-radius: 0; object-fit: cover; }
-  .about { display: grid; justify-items: start; gap: var(--s4); }
-  .about p { margin: 0; }
-  @media (min-width: 44rem) {
-    .hero.event { grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr); gap: var(--s7); align-items: end; padding-block-end: 0; }
-    .hero.event > :global(.poster) { order: 2; align-self: end; inline-size: calc(100% + var(--edge)); margin-inline: 0 calc(-1 * var(--edge)); aspect-ratio: 1; max-block-size: 42rem; }
-    .hero:not(.event) > :global(.poster) { aspect-ratio: 3 / 1; }
-    .hero .about { padding-block: var(--s7) var(--s8); gap: var(--s5); }
-  }
   .title a { text-decoration: none; }
   .title a::after { content: ''; position: absolute; inset: 0; border-radius: var(--r-paper); }
   .title a:focus-visible { outline: 0; }
@@ -204,7 +197,7 @@
   li.paper { grid-column: 1 / -1; align-content: stretch; border-radius: var(--r-paper); overflow: hidden; }
   li.paper > :global(.poster) { margin: 0; border-radius: 0; transform: none; }
   li.paper > div { align-content: end; gap: var(--s2); padding: var(--s5); }
-  li.paper .title { font-size: var(--t-xl); line-height: 1.05; letter-spacing: -0.02em; }
+  li.paper .title { min-inline-size: 0; font-size: var(--t-xl); line-height: 1.05; letter-spacing: -0.02em; }
   li.paper .when { font-weight: 650; }
   .blank { display: grid; align-items: end; padding: var(--s4); background: var(--soft); font: 750 var(--t-xl)/1.05 var(--display); letter-spacing: -0.02em; overflow: hidden; }
   .more { margin-block-start: var(--s6); }
@@ -212,5 +205,6 @@
     .bill { gap: var(--s7) var(--s5); }
     li.paper { grid-column: span 2; grid-template-columns: 60% minmax(0, 1fr); }
     li.paper > :global(.poster) { block-size: 100%; }
+    li.paper .title { font-size: min(var(--t-xl), 2vw); }
   }
 </style>

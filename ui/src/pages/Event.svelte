@@ -23,25 +23,25 @@
   import { copy } from '../parts/copy';
   import { download } from '../parts/download';
   import { listed } from '../seats/tiers';
-  import { here } from '../router.svelte';
+  import { here, rename, routeOf } from '../router.svelte';
   import { directions } from '../show/directions';
   import { letters } from '../show/letters';
   import * as sale from '../show/sale';
   import { reminder } from './calendar';
   import { runningTime } from './event/length';
+  import NextDate from './event/NextDate.svelte';
   import Similar from './event/Similar.svelte';
 
   type Showtime = Schemas['Showtime'];
   let { id }: { id: string } = $props();
-  /** Showtimes whose free places are counted without being asked. */
-  const COUNTED = 12;
+  /** A longer summary stands below the booking button. */
+  const SHORT_SUMMARY_MAX = 110;
   /** So long before sales begin the minutes are counted. */
   const COUNTED_DOWN_MS = 3_600_000;
 
   let event: Schemas['Event'] | undefined = $state();
   let showtimes: Showtime[] = $state([]);
   let venues: Record<string, Schemas['Venue']> = $state({});
-  let counts: Record<string, sale.Count> = $state({});
   let problem: Problem | undefined = $state();
   let asMonth = $state(false);
   let copied = $state(false);
@@ -50,6 +50,7 @@
   const { lowest, opening, zone } = sale;
   const opensIn = (s: Showtime) => sale.opensIn(s, now());
   const buyable = (s: Showtime) => sale.buyable(s, now());
+  const hasTickets = (s: Showtime) => buyable(s) && !sale.isSoldOut(s);
   const coming = $derived(sale.upcoming(showtimes, now()));
 
   async function load(): Promise<void> {
@@ -63,14 +64,16 @@
         given(client.GET('/api/v1/events/{event}', { params: { path } })),
         showtimesOf(id),
       ]);
-      [event, showtimes] = preview ? [preview.changed(of), preview.shown(list)] : [of, list];
+      showtimes = preview ? preview.shown(list) : list;
+      // The venues come first, so that the page appears whole. It also works without them.
+      await Promise.allSettled([...new Set(coming.flatMap((s) => s.venue ?? []))].map(async (venue) => {
+        venues[venue] = await given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } }));
+      }));
+      // The visitor may have moved on meanwhile.
+      if (routeOf(here.path).id !== id) return;
+      event = preview ? preview.changed(of) : of;
       void wear(of.organization);
-      for (const venue of new Set(showtimes.flatMap((s) => (s.venue ? [s.venue] : [])))) {
-        given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } })).then((v) => (venues[venue] = v), () => undefined);
-      }
-      for (const s of coming.filter(buyable).slice(0, COUNTED)) {
-        given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: s.id } } })).then((found) => (counts[s.id] = sale.countOf(found)), () => undefined);
-      }
+      if (!preview && of.path && here.path !== of.path) rename(of.path + here.query + here.hash);
     } catch (error) {
       problem = problemOf(error);
     }
@@ -85,7 +88,7 @@
 
   /** Uses the device's share sheet, else the clipboard, else shows the link to copy by hand. */
   async function share(): Promise<void> {
-    const url = `${location.origin}/e/${id}`;
+    const url = `${location.origin}${event?.path ?? here.path}`;
     // Closing the sheet rejects, and needs no message.
     if (navigator.share) return navigator.share({ title: event?.title ?? '', url }).catch(() => undefined);
     copied = await copy(url);
@@ -98,14 +101,14 @@
   const pricesOf = (s: Showtime) => listed(s).flatMap((tier) => tier.types.map((type) => [type.id ? `${tier.name}, ${type.name}` : tier.name, type.total] as const));
   const image = $derived(event?.images?.[0]);
   printOn('whole', () => image);
-  const houses = $derived(Object.values(venues));
+  const place = (s: Showtime | undefined) => (s?.venue ? venues[s.venue] : undefined);
+  const houses = $derived([...new Set(coming.flatMap((s) => place(s) ?? []))]);
   const length = $derived(runningTime(coming, language()));
   const intervals = $derived(typeof event?.intervals === 'number' ? [say(event.intervals ? 'intervals' : 'intervals.none', { n: event.intervals })] : []);
   const facts = $derived([...(length ? [say('running.time', { time: length })] : []), ...intervals, ...(event?.languages ?? []).map(languageName), ...(event?.age_limit ? [say('age', { n: event.age_limit })] : [])]);
   const thisYear = new Date(now()).toISOString().slice(0, 4);
   const monthOf = (s: Showtime) => dayKey(s.starts_at, zone(s)).slice(0, 7);
   const months = $derived([...new Set(coming.map(monthOf))].map((month) => [month, coming.filter((s) => monthOf(s) === month)] as const));
-  const place = (s: Showtime | undefined) => (s?.venue ? venues[s.venue] : undefined);
 </script>
 
 <Title text={event?.title ?? ''} />
@@ -118,19 +121,19 @@
 {:else if event}
   {#if preview}<p class="note warn wrap seen" role="status">{say('preview')}</p>{/if}
   <section class="paper lit">
-    <div class="wrap hero" class:pictured={image?.files?.length}>
+    <div class="wrap hero booking" class:pictured={image?.files?.length}>
       {#if image?.files?.length}<Poster {image} sizes="(min-width: 44rem) 50vw, 100vw" eager />{/if}
-      <div class="title">
+      <div class="hero-text">
         <h1 class="show-title" style:--letters={letters(event.title)}>{event.title}</h1>
-        {#if event.summary}<p class="say">{event.summary}</p>{/if}
-        <p class="facts">{#if houses.length}<strong>{houses.map((venue) => `${venue.name}, ${venue.city}`).join(' · ')}</strong><br />{/if}{facts.join(' · ')}</p>
-        <p class="row small"><button class="button small" type="button" aria-live="polite" onclick={share}>{say(copied ? 'share.copied' : 'share')}</button>{#each event.tags ?? [] as tag (tag)}<a href="/?tag={encodeURIComponent(tag)}">{tag}</a>{/each}</p>
+        {#if event.summary}<p class="say" class:long={event.summary.length > SHORT_SUMMARY_MAX}>{event.summary}</p>{/if}
+        <NextDate {coming} />
+        <p class="small hero-facts"><strong>{houses.map(({ name, city }) => (city ? `${name}, ${city}` : name)).join(' · ')}</strong><br />{facts.join(' · ')}</p>
       </div>
     </div>
   </section>
 
   <div class="wrap columns">
-    <section id="showtimes" aria-label={say('showtimes')}>
+    <section id="showtimes" tabindex="-1" aria-label={say('showtimes')}>
       {#if coming.length > 3}
         <div class="chips" role="group" aria-label={say('view')}>
           <button class="chip" type="button" aria-pressed={!asMonth} onclick={() => (asMonth = false)}>{say('view.list')}</button>
@@ -141,18 +144,19 @@
         <h2>{say('showtimes')}</h2>
         <p>{say('showtimes.none')}</p>
       {:else if asMonth}
-        <Month showtimes={coming} {buyable} {lowest} />
+        <Month showtimes={coming} buyable={hasTickets} {lowest} />
       {:else}
         {#each months as [month, dates] (month)}
           <h2>{date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', ...(month.startsWith(thisYear) ? {} : { year: 'numeric' }) })}</h2>
           <ol class="plain">{#each dates as s (s.id)}{@render showtime(s)}{/each}</ol>
         {/each}
-        <p class="small dim whole">{say('prices.whole')}</p>
       {/if}
+      {#if coming.length}<p class="small dim whole">{say('prices.whole')} {#if coming.some((s) => yourTime(s.starts_at, zone(s)))}{say('times.local')}{/if}</p>{/if}
     </section>
 
     <div class="prose">
       {#if event.description?.trim()}<section><h2>{say('about')}</h2><Prose text={event.description} /></section>{/if}
+      <p class="row small"><button class="button small" type="button" aria-live="polite" onclick={share}>{say(copied ? 'share.copied' : 'share')}</button>{#each event.tags ?? [] as tag (tag)}<a href="/?tag={encodeURIComponent(tag)}">{tag}</a>{/each}</p>
       {#if event.accessibility}<section><h2>{say('access')}</h2><p>{event.accessibility}</p></section>{/if}
       {#each houses as venue (venue.id)}
         <section><h2>{venue.name}</h2>
@@ -169,11 +173,10 @@
 {/if}
 
 {#snippet showtime(s: Showtime)}
-  {@const state = sale.stateOf(s, now(), counts[s.id])}
+  {@const state = sale.stateOf(s, now())}
   {@const left = countdown(s)}
   {@const price = lowest(s)}
-  {@const other = yourTime(s.starts_at, zone(s))}
-  {@const sells = buyable(s) && counts[s.id]?.free !== 0}
+  {@const sells = hasTickets(s)}
   <li class="showtime" class:sells>
     <span class="day">{date(s.starts_at, zone(s), { day: 'numeric' }).replace(/\D/g, '')}</span>
     <div class="about">
@@ -185,7 +188,6 @@
         {/if}
         {#if state.word}<span class={state.kind} class:tag={state.kind !== 'ok'}>{state.word}{#if left}{' '}(<Exact text={left} />){/if}</span>{/if}
         {#if houses.length > 1 && place(s)}<span>{place(s)?.name}</span>{/if}
-        {#if other}<span>{say('your.time', { time: other })}</span>{/if}
       </div>
       {#if s.moved_from}<div class="small">{say('moved', { from: day(s.moved_from, zone(s)) })}</div>{/if}
       {#if s.reason}<div class="small">{s.reason}</div>{/if}
@@ -194,8 +196,10 @@
     {#if sells && s.queue}
       <!-- The queue leads to the seats. -->
     {:else if sells}<a class="button small go" href="/s/{s.id}" aria-label="{say('choose.seats')}, {day(s.starts_at, zone(s))}"><span>{say('choose.seats')}</span><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-6-6 6 6-6 6" /></svg></a>
-    {:else if buyable(s) && waitingFor(s).open}<WaitlistLink showtime={s} quiet />
-    {:else if buyable(s)}<a class="button quiet small" href="/s/{s.id}">{say('look')}</a>
+    {:else if buyable(s)}
+      <WaitlistLink showtime={s} quiet />
+      <!-- Seats that need a code may be left. -->
+      {#if !waitingFor(s).open || !waitingFor(s).sold_out}<a class="button quiet small" href="/s/{s.id}">{say('look')}</a>{/if}
     {:else if s.state === 'on_sale' && s.on_sale_from && opensIn(s) > 0}
       {@const from = s.on_sale_from}
       <span class="row">{#await import('./alert/SaleAlert.svelte') then { default: SaleAlert }}<SaleAlert showtime={s} {from} />{:catch}{/await}
@@ -206,17 +210,7 @@
 <style>
   .seen { margin-block: 0; border-radius: 0; max-inline-size: none; padding-inline: var(--edge); }
   .alone { padding-block: var(--s6) var(--s7); }
-  .hero { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s5); padding-block-end: var(--s6); }
-  .hero:not(.pictured) { padding-block-start: var(--s5); }
-  .hero :global(.poster) { inline-size: calc(100% + 2 * var(--gutter)); max-inline-size: none; margin-inline: calc(-1 * var(--gutter)); aspect-ratio: 4 / 3; border-radius: 0; object-fit: cover; }
-  .title { display: grid; gap: var(--s4); justify-items: start; align-content: end; }
-  .title p { margin: 0; }
-  @media (min-width: 44rem) {
-    /* The poster runs off the edge of the window. */
-    .pictured { grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr); gap: var(--s7); padding-block-end: 0; }
-    .pictured :global(.poster) { order: 2; align-self: end; inline-size: calc(100% + var(--edge)); margin-inline: 0 calc(-1 * var(--edge)); aspect-ratio: 5 / 4; }
-    .pictured .title { padding-block: var(--s5) var(--s7); gap: var(--s5); }
-  }
+  #showtimes { outline: none; }
   .columns { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s7) var(--s8); padding-block: var(--s7); }
   @media (min-width: 62rem) { .columns { grid-template-columns: minmax(0, 1.65fr) minmax(0, 1fr); padding-block: var(--s8); } }
   .chips { margin-block-end: var(--s5); }
@@ -237,7 +231,8 @@
   .go .icon { display: none; }
   .whole { margin-block-start: var(--s5); }
   .prose { display: grid; align-content: start; gap: var(--s6); max-inline-size: 38em; }
-  .prose p { margin-block: var(--s3) 0; }
+  .prose section p { margin-block: var(--s3) 0; }
+  .prose > p { margin: 0; }
   @media (max-width: 40rem) {
     .go { inline-size: 2.75rem; padding: 0; border-radius: 50%; }
     .go span { position: absolute; inline-size: 1px; overflow: hidden; clip-path: inset(50%); }

@@ -3,17 +3,17 @@
 <script lang="ts">
   import { asAddress, codeOf } from '../api/pictures';
   import { addressLine } from '../parts/address';
-  import { brand, wear } from '../parts/brand.svelte';
+  import { brand, home, wear } from '../parts/brand.svelte';
   import { copy } from '../parts/copy';
   import { save } from '../parts/download';
-  import { onMount } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import { client, given, meta, type Schemas } from '../api/client';
   import { follow } from '../api/follow';
   import { allKept, bearer, holdToken, keep, ofHold, ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
   import { type Problem, problemOf, read } from '../api/problem';
   import { now } from '../api/now.svelte';
-  import { Preview, wouldGoBack } from '../api/refunds.svelte';
-  import { date, day, money, time } from '../i18n/format';
+  import { wouldGoBack } from '../api/refunds.svelte';
+  import { date, day, dayShort, money, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
@@ -23,7 +23,7 @@
   import Title from '../parts/Title.svelte';
   import { here } from '../router.svelte';
   import { directions } from '../show/directions';
-  import { inWords } from '../show/rows';
+  import { inWords, seatNotes } from '../show/rows';
   import { dropTicket, keepOffline } from './keep-offline';
 
   let { id }: { id: string } = $props();
@@ -43,8 +43,8 @@
   let lone: Schemas['Ticket'] | undefined = $state();
   let keptAt: string | undefined = $state();
   let giving = $state(false);
-  let chosen: string[] = $state([]);
-  let asGift = $state(false);
+  let refundButton: HTMLElement | undefined = $state();
+  let refundsHeading: HTMLElement | undefined = $state();
   /** The parts for bank transfers and gift vouchers, if the order needs them. */
   let more: typeof import('../paying/order') | undefined = $state.raw();
   let busy = $state(false);
@@ -60,29 +60,34 @@
   const valid = $derived(tickets.filter((t) => t.state === 'valid'));
   /** A code is still to be had. */
   const incomplete = $derived(valid.some((t) => !codes[t.id] && (lone || !t.holder)));
-  const first = $derived(lone ? showtimes[lone.showtime] : order?.items[0] && showtimes[order.items[0].showtime]);
+  const first = $derived(showtimes[(ticketId ? tickets[0]?.showtime : order?.items[0]?.showtime) ?? '']);
+  /** The performances on this page, in the order of the tickets. */
+  const performances = $derived([...new Set((ticketId ? tickets : (order?.items ?? [])).map((one) => one.showtime))].flatMap((of) => showtimes[of] ?? []));
+  const hasSeveral = $derived(new Set(order?.items.map((item) => item.showtime)).size > 1);
   const event = $derived(first && events[first.event]);
   $effect(() => void (event && wear(event.organization)));
   const wallets = $derived(brand()?.wallets);
   printOn('whole', () => event?.images?.[0]);
   const zone = $derived(first ? (first.zone ?? 'UTC') : Intl.DateTimeFormat().resolvedOptions().timeZone);
   const link = $derived(order ? `${location.origin}/o/${order.id}${token && `#${token}`}` : '');
-  const elsewhen = $derived(!!first && (first.state === 'postponed' || !!first.moved_from));
-  /** What goes back if the new date, or none, does not suit: nothing where it is the buyer's date. */
-  let instead: Schemas['Money'] | undefined = $state.raw();
+  /** By performance, what goes back if its new date, or none, does not suit: nothing where it is the buyer's date. */
+  let instead: Record<string, Schemas['Money'] | undefined> = $state({});
   $effect(() => {
-    instead = undefined;
-    if (order && elsewhen && valid.length && !ticketId && !keptAt) wouldGoBack({ order: order.id, body: {}, headers: holdToken(token) }).then((all) => (instead = all), () => undefined);
+    instead = {};
+    if (!order || ticketId || keptAt) return;
+    for (const { id: showtime } of performances.filter((one) => one.state === 'postponed' || one.moved_from)) {
+      const body = { tickets: valid.filter((t) => t.showtime === showtime).map((t) => t.id) };
+      if (body.tickets.length) wouldGoBack({ order: order.id, body, headers: holdToken(token) }).then((all) => (instead[showtime] = all), () => undefined);
+    }
   });
-  /** Whether the buyer may give tickets back, by the event's rule or for another date. */
-  const returnable = $derived.by(() => {
-    if (instead) return true;
-    const rule = event?.refunds;
-    if (!rule || !first || !valid.length || ticketId) return false;
-    return now() < Date.parse(first.starts_at) - (rule.until_minutes_before_start ?? 0) * 60_000;
-  });
-
-  const preview = new Preview(() => (order && giving && chosen.length ? { order: order.id, body: { tickets: [...chosen] }, headers: holdToken(token) } : undefined));
+  /** The tickets that the buyer may give back, by their event's rule or because their date has changed. */
+  const returnable = $derived(ticketId ? [] : valid.filter((t) => {
+    const [rule, starts] = [events[t.event]?.refunds, showtimes[t.showtime]?.starts_at];
+    return instead[t.showtime] || (rule && starts && now() < Date.parse(starts) - (rule.until_minutes_before_start ?? 0) * 60_000);
+  }));
+  /** At the door: the tickets for the same performance that this browser can show. */
+  const party = $derived(ticketId ? (order?.tickets ?? []).filter((t) => t.showtime === first?.id && (t.id === ticketId || (t.state === 'valid' && !t.holder))) : []);
+  const nth = $derived(party.findIndex((t) => t.id === ticketId));
 
   async function findOrder(): Promise<string> {
     if (!ticketId) return id;
@@ -94,7 +99,9 @@
         return of.order;
       }
     }
-    return 'none';
+    // Or it belongs to the account that is signed in.
+    const own = await given(client.GET('/api/v1/tickets/{ticket}', { params: { path: { ticket: ticketId } } })).catch(() => undefined) as Schemas['Ticket'] | undefined;
+    return own?.order ?? 'none';
   }
 
   async function load(): Promise<void> {
@@ -108,10 +115,7 @@
       const headers = holdToken(token);
       const { data, error, response } = await client.GET('/api/v1/orders/{order}', { params: { path: { order: of } }, headers });
       if (!data) throw read(error, response.status);
-      if (data.gift || data.transfer || data.unpaid || data.to_return || data.payments.some((one) => one.kind === 'gift' || one.method === 'transfer') || data.refunds.some((one) => one.credited ?? one.deducted ?? one.charged_back ?? one.to_pay_out)) {
-        // Tickets are shown without them, if need be.
-        await loadMore().catch((error: unknown) => { if (!data.tickets.length) throw error; });
-      }
+      await loadMoreFor(data);
       keptAt = response.headers.get('x-kept') ?? undefined;
       order = data;
       problem = undefined;
@@ -123,6 +127,7 @@
         const title = events[s.event]?.title ?? '';
         if (token && !ofHold(item.hold)?.order) keep({ hold: item.hold, token, showtime: s.id, title, startsAt: s.starts_at, zone: s.zone ?? 'UTC', order: data.id });
       }
+      if (!keptAt) updateHeader(data);
       await readCodes(data.tickets, headers);
       if (!keptAt && data.tickets.length) void putAside(data.tickets, data);
     } catch (error) {
@@ -136,7 +141,15 @@
       if (problem?.code === 'token-missing') problem = { code: 'not-found', status: 404 };
     }
   }
-  const loadMore = async () => (more ??= await import('../paying/order'));
+  /** The header links to an order for as long as it can be paid. */
+  function updateHeader(of: Schemas['Order']): void {
+    if (of.state === 'pending' || allKept().some((one) => one.order === of.id && one.paysUntil)) import('../basket/store.svelte').then(({ markOrdered }) => markOrdered([], of), () => undefined);
+  }
+  async function loadMoreFor(data: Schemas['Order']): Promise<void> {
+    if (!(data.gift || data.transfer || data.unpaid || data.to_return || data.payments.some((one) => one.kind === 'gift' || one.method === 'transfer') || data.refunds.some((one) => one.credited ?? one.deducted ?? one.charged_back ?? one.to_pay_out))) return;
+    // Tickets are shown without them, if need be.
+    more ??= await import('../paying/order').catch((error: unknown) => { if (!data.tickets.length) throw error; return undefined; });
+  }
   /** A ticket that somebody passed on: it alone, with its code. */
   async function loadPassed(ticket: string, theirs: string): Promise<void> {
     const headers = bearer(theirs);
@@ -192,22 +205,22 @@
     return () => void lock.then((l) => l?.release());
   });
 
-  async function change(what: 'cancel' | 'refund'): Promise<void> {
+  async function cancel(): Promise<void> {
     if (!order) return;
-    busy = true;
-    refusal = undefined;
-    const [params, headers] = [{ path: { order: order.id } }, holdToken(token)];
+    [busy, refusal] = [true, undefined];
     try {
-      if (asGift || payment?.method === 'box_office') await loadMore();
-      order =
-        what === 'cancel'
-          ? await given(client.POST('/api/v1/orders/{order}/cancel', { params, headers, body: { reason: '' } as never }))
-          : await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body: { tickets: [...chosen], ...(asGift ? { to_gift_voucher: true } : {}) } as never }));
-      [giving, chosen, asGift] = [false, [], false];
+      order = await given(client.POST('/api/v1/orders/{order}/cancel', { params: { path: { order: order.id } }, headers: holdToken(token), body: { reason: '' } as never }));
+      updateHeader(order);
     } catch (error) {
       refusal = problemOf(error);
     }
     busy = false;
+  }
+  async function showRefunded(refunded: Schemas['Order']): Promise<void> {
+    await loadMoreFor(refunded);
+    [order, giving] = [refunded, false];
+    await tick();
+    refundsHeading?.focus();
   }
   /** The tickets on paper (all of the order, or the one that was passed on), or the order's dates for a calendar. */
   async function take(what: 'application/pdf' | 'text/calendar'): Promise<void> {
@@ -215,7 +228,7 @@
     try {
       const of = `/api/v1/orders/${order?.id}`;
       const [path, headers] = lone ? [`/api/v1/tickets/${lone.id}`, bearer(ticketTokenIn(here.hash) ?? '')] : [what === 'text/calendar' ? `${of}/calendar.ics` : `${of}/tickets`, holdToken(token)];
-      await save(path, { ...headers, accept: what }, `${event?.title ?? 'tickets'}.${what === 'text/calendar' ? 'ics' : 'pdf'}`);
+      await save(path, { ...headers, accept: what }, `${(hasSeveral ? order?.booking_reference : event?.title) ?? 'tickets'}.${what === 'text/calendar' ? 'ics' : 'pdf'}`);
     } catch (error) {
       refusal = problemOf(error);
     }
@@ -227,16 +240,16 @@
     if (!copied) prompt(say('link.copy'), link);
   }
   const pages: Record<string, string> = $derived(Object.fromEntries(Object.entries(codes).map(([ticket, svg]) => [ticket, asAddress(svg)])));
-  const toggle = (ticket: string) => (chosen = chosen.includes(ticket) ? chosen.filter((t) => t !== ticket) : [...chosen, ticket]);
-  const typeName = (tier: string, type: string | null | undefined) => Object.values(showtimes).flatMap((s) => s.price_tiers).find((t) => t.id === tier)?.ticket_types?.find((t) => t.id === type)?.name ?? '';
-  /** Tickets that have not been paid for are given back, not refunded. */
-  const returning = (key: 'return' | 'return.which' | 'return.do', values = {}) => (more && order?.unpaid ? more.tell(`unpaid.${key}`, values) : say(key, values));
+  const typeNames = (showtime: string) => (tier: string, type: string | null | undefined) => showtimes[showtime]?.price_tiers.find((t) => t.id === tier)?.ticket_types?.find((t) => t.id === type)?.name ?? '';
+  const titleOf = (s: Schemas['Showtime'] | undefined) => (s ? `${events[s.event]?.title ?? ''}, ${dayShort(s.starts_at, s.zone ?? 'UTC')}, ${time(s.starts_at, s.zone ?? 'UTC')}` : '');
+  const nameOf = (ticket: Schemas['Ticket']) => (hasSeveral ? `${titleOf(showtimes[ticket.showtime])}: ` : '') + (ticket.seat ? inWords([ticket.label])[0] : `${ticket.label} (${ticket.number})`);
+  const notesOf = (ticket: Schemas['Ticket']) => seatNotes(order?.items.flatMap((item) => (item.showtime === ticket.showtime ? item.places : [])).find((place) => place.id === ticket.place) ?? {});
   const heading = $derived(
-    !order ? say('order') : more?.headingOf(order) ?? (order.state === 'pending' ? (payment?.state === 'capturing' || payment?.state === 'captured' ? say('order.confirming') : payment?.declined ? say('order.declined') : payment?.state === 'lapsing' || payment?.state === 'voiding' ? say('order.lapsed') : say('order.unpaid')) : say(`order.${order.state}` as 'order.paid')),
+    !order ? say('order') : more?.headingOf(order) ?? (order.state === 'pending' ? (payment?.state === 'capturing' || payment?.state === 'captured' ? say('order.confirming') : payment?.declined ? say('order.declined') : payment?.state === 'lapsing' || payment?.state === 'voiding' ? say('order.lapsed') : say('order.unpaid')) : say(order.state === 'failed' && order.history.some(({ step }) => step === 'lapsed') ? 'order.late' : (`order.${order.state}` as 'order.paid'))),
   );
 </script>
 
-{#snippet choice()}
+{#snippet choice(instead: Schemas['Money'] | undefined)}
   {#if instead && more && order?.unpaid}<p>{more.tell('deducting.moved')} <more.InvoiceEffect amount={instead} unpaid={order.unpaid} /></p>
   {:else if instead}<p><Filled text={say('moved.choice')} sum={money(instead)} /></p>{/if}
 {/snippet}
@@ -245,17 +258,18 @@
   {@const ofGift = order.gift && more}
   {#if refusal}<ProblemBox problem={refusal} />{/if}
   {#if more}<more.Returning {order} />{/if}
+  {#if order.state === 'pending' && here.query === '?repriced'}<p class="note bad" role="alert">{say('order.repriced')}</p>{/if}
   {#if more && order.state === 'pending' && order.transfer}
-    <more.Awaited {order} transfer={order.transfer} {zone} {busy} oncancel={() => change('cancel')} />
+    <more.Awaited {order} transfer={order.transfer} {zone} {busy} oncancel={cancel} />
   {:else if order.state === 'pending'}
     <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
       {#if payment?.state === 'capturing' || payment?.state === 'captured'}
-        <h2>{say('order.confirming')}</h2><p>{ofGift ? ofGift.tell('gift.confirming') : say('order.confirming.more')}</p>
+        <p>{ofGift ? ofGift.tell('gift.confirming') : say('order.confirming.more')}</p>
       {:else if payment?.page}
-        <h2>{payment.declined ? say('order.declined') : say('order.unpaid')}</h2>
         <p>{payment.declined ? say('order.declined.more') : ofGift ? ofGift.tell('gift.unpaid') : say('order.unpaid.more')} {#if payment.pays_until}<Filled text={say('order.until')} time={time(payment.pays_until, Intl.DateTimeFormat().resolvedOptions().timeZone)} />{/if}</p>
+        {#if order.buyer.email}<p>{say('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
         <p class="row"><a class="button main" href={payment.page}><Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} /></a>
-          <button class="button" type="button" disabled={busy} onclick={() => change('cancel')}>{say('order.giveup')}</button></p>
+          <button class="button" type="button" disabled={busy} onclick={cancel}>{say('order.giveup')}</button></p>
       {:else}<h2>{say('order.asking')}</h2><p>{say('order.asking.more')}</p>{/if}
     </div>
   {:else if order.state === 'failed' || order.state === 'cancelled'}
@@ -266,12 +280,13 @@
 
 {#snippet refunds(order: Schemas['Order'])}
   {#if order.refunds.length}
-    <h2 class="rule">{more?.isOnlyDeducted(order) ? more.tell('heading.deducted') : say('refunds')}</h2>
+    <h2 class="rule" tabindex="-1" bind:this={refundsHeading}>{more?.isOnlyDeducted(order) ? more.tell('heading.deducted') : say('refunds')}</h2>
     <ul class="plain">
       {#each order.refunds as refund (refund.id)}
+        {@const paidBack = more?.paidBack(refund) ?? refund.amount}
         <li>
           {#if more && refund.deducted}<more.Deducted {refund} deducted={refund.deducted} />
-          {:else}<div class="row"><strong class="num"><Exact text={money(refund.amount)} /></strong><span class="tag {refund.state === 'done' ? 'ok' : 'warn'}">{more && refund.to_pay_out && payment?.method === 'transfer' ? more.tell('refund.bank') : say(`refund.${refund.to_pay_out ? 'desk' : refund.state}` as 'refund.done')}</span></div>{/if}
+          {:else if paidBack.amount || !refund.amount.amount}<div class="row"><strong class="num"><Exact text={money(paidBack)} /></strong><span class="tag {refund.state === 'done' ? 'ok' : 'warn'}">{more && refund.to_pay_out && payment?.method === 'transfer' ? more.tell('refund.bank') : say(`refund.${refund.to_pay_out ? 'desk' : refund.state}` as 'refund.done')}</span></div>{/if}
           {#if more}<more.Credited {refund} />{/if}
         </li>
       {/each}
@@ -293,23 +308,25 @@
     <ul class="plain stack">
       {#each tickets as ticket (ticket.id)}
         {@const s = showtimes[ticket.showtime] ?? (first as Schemas['Showtime'])}
-        <li class="pass torn across tear" class:void={ticket.state !== 'valid'} data-ticket={ticket.id}>
+        <li class="pass torn across tear" class:void={ticket.state !== 'valid'} class:door={!!ticketId} data-ticket={ticket.id}>
           <div class="words">
             <p class="small dim">{events[ticket.event]?.title ?? event?.title}</p>
             <p class="seat"><Exact text={ticket.seat ? `${ticket.seat.section}, ${say('seat.name', { row: ticket.seat.row, seat: ticket.seat.number })}` : ticket.label} /></p>
+            {#if notesOf(ticket)}<p><strong>{notesOf(ticket)}</strong></p>{/if}
             {#if ticket.entrance}<p class="small">{say('entrance', { name: ticket.entrance })}</p>{/if}
             <p>{day(s.starts_at, s.zone ?? 'UTC')}<br /><strong><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></strong>{#if s.venue && venues[s.venue]}&nbsp;· {venues[s.venue]?.name}{/if}{#if s.doors_at}<br /><Filled text={say('doors.open')} time={time(s.doors_at, s.zone ?? 'UTC')} />{/if}</p>
-            <p class="small dim">{typeName(ticket.tier, ticket.ticket_type)}</p>
+            <p class="small dim">{typeNames(ticket.showtime)(ticket.tier, ticket.ticket_type)}</p>
             {#if ticket.state !== 'valid'}<span class="tag warn">{say('ticket.void')}</span>{/if}
             {#if ticket.inside_since}<span class="tag ok"><Filled text={say('ticket.used')} time={time(ticket.inside_since, s.zone ?? 'UTC')} /></span>{/if}
             {#if ticket.holder}<p class="small">{say('ticket.passed', { name: ticket.holder.name })}</p>{/if}
-            {#if !ticketId && ticket.state === 'valid'}<a class="small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>{/if}
+            {#if !ticketId && ticket.state === 'valid' && !ticket.holder}<a class="small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>{/if}
             {#if wallets && !keptAt && ticket.state === 'valid' && codes[ticket.id]}
               {#await import('./wallet/AddToWallet.svelte') then { default: AddToWallet }}<AddToWallet ticket={ticket.id} {wallets} headers={lone ? bearer(ticketTokenIn(here.hash) ?? '') : holdToken(token)} />{/await}
             {/if}
           </div>
           <div class="code">
-            {#if ticket.state === 'valid' && pages[ticket.id]}<img src={pages[ticket.id]} alt={say('ticket.code', { seat: inWords([ticket.label])[0] ?? '' })} />{:else}<span><strong>{say('ticket.number')}</strong><br /><span class="num">{ticket.id}</span></span>{/if}
+            {#if ticket.state === 'valid' && pages[ticket.id]}<img src={pages[ticket.id]} alt={say('ticket.code', { seat: inWords([ticket.label])[0] ?? '' })} />{/if}
+            <span>{say('ticket.number')} <strong class="num"><Exact text={ticket.number} /></strong></span>
           </div>
         </li>
       {/each}
@@ -337,7 +354,7 @@
     {#if valid.length && !transferred}<p class="no-print actions"><button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
     {#if !transferred}{@render visit()}{/if}
     {#if valid.length && !lone.inside_since}
-      {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn tickets={transferred ? [] : valid} headers={bearer(ticketTokenIn(here.hash) ?? '')} onpassed={(ticket) => { transferred = true; gone(ticket); }} />{/await}
+      {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={transferred ? [] : valid} headers={bearer(ticketTokenIn(here.hash) ?? '')} onpassed={(ticket) => { transferred = true; gone(ticket); }} />{/await}
     {/if}
   </div>
 {:else if order?.gift && more}
@@ -345,18 +362,22 @@
 {:else if order && event && first}
   <section class="paper">
     <div class="wrap">
-      <h1 data-state={order.state}>{ticketId ? event.title : heading}</h1>
+      <h1 data-state={order.state} class:plain={!!ticketId}>{ticketId ? event.title : heading}</h1>
       {#if !ticketId}
-        <p class="say">{#if order.state === 'paid'}{say('order.paid.more', { email: order.buyer.email ?? '' })}{:else}{event.title}<br />{day(first.starts_at, zone)}, <Exact text={time(first.starts_at, zone)} />{/if}</p>
+        <p class="say">{#if order.state === 'paid'}{say('order.paid.more', { email: order.buyer.email ?? '' })}{:else}{#each performances as s, n (s.id)}{#if n}<br />{/if}{titleOf(s)}{/each}{/if}</p>
+        <p class="say" data-reference><Filled text={say('order.reference')} reference={order.booking_reference} /></p>
       {/if}
     </div>
   </section>
   <div class="wrap body">
     {#if keptAt}<div class="note" role="status"><p><Filled text={say('order.kept')} when="{date(keptAt, zone, { day: 'numeric', month: 'short' })}, {time(keptAt, zone)}" /></p></div>{/if}
-    {#if first.moved_from}<div class="note warn" data-moved><h2><Filled text={say('moved')} from="{day(first.moved_from, zone)}, {time(first.moved_from, zone)}" /></h2>{@render choice()}</div>{/if}
-    {#if first.state === 'cancelled' || first.state === 'postponed'}<div class="note warn"><h2>{say(`state.${first.state}`)}</h2>{#if first.reason}<p>{first.reason}</p>{/if}{#if !first.moved_from}{@render choice()}{/if}</div>{/if}
+    {#each performances as s (s.id)}
+      {@const zone = s.zone ?? 'UTC'}
+      {#if s.moved_from}<div class="note warn" data-moved>{#if hasSeveral}<p>{titleOf(s)}</p>{/if}<h2><Filled text={say('moved')} from="{day(s.moved_from, zone)}, {time(s.moved_from, zone)}" /></h2>{@render choice(instead[s.id])}</div>{/if}
+      {#if s.state === 'cancelled' || s.state === 'postponed'}<div class="note warn">{#if hasSeveral}<p>{titleOf(s)}</p>{/if}<h2>{say(`state.${s.state}`)}</h2>{#if s.reason}<p>{s.reason}</p>{/if}{#if !s.moved_from}{@render choice(instead[s.id])}{/if}</div>{/if}
+    {/each}
 
-    {@render progress(order, `/s/${first.id}`)}
+    {@render progress(order, hasSeveral ? home() : `/s/${first.id}`)}
     {@render passes()}
 
     {#if !ticketId}
@@ -366,40 +387,37 @@
           <button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button>
         {/if}
         {#if token}<button class="button" type="button" onclick={share}>{copied ? say('link.copied') : say('link.copy')}</button>{/if}
-        {#if returnable && !giving}<button class="button quiet" type="button" onclick={() => (giving = true)}>{returning('return')}</button>{/if}
+        {#if returnable.length}<button class="button quiet" type="button" aria-expanded={giving} bind:this={refundButton} onclick={() => (giving = !giving)}>{more && order.unpaid ? more.tell('unpaid.return') : say('return')}</button>{/if}
       </div>
+      {#if giving}
+        {#await import('./order/RefundForm.svelte') then { default: RefundForm }}
+          <RefundForm {order} tickets={returnable} headers={holdToken(token)} {nameOf} keepsFees={(t) => !instead[t.showtime] && !!events[t.event]?.refunds?.keep_fees} paying={more} onrefunded={showRefunded} oncancel={() => { giving = false; refundButton?.focus(); }} />
+        {:catch}<ProblemBox problem={{ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 }} />{/await}
+      {/if}
       {#if token}<p class="small dim no-print">{say('link.more')}</p>{/if}
       {@render visit()}
       {#if valid.length && token && !keptAt && meta('push').length}
         {#await import('../messages/Notify.svelte') then { default: Notify }}<Notify about={{ order: order.id }} headers={holdToken(token)} />{/await}
       {/if}
-      {#if order.asked?.length && valid.length && !keptAt && now() < Date.parse(first.starts_at)}
+      {#if order.asked?.length && valid.length && !keptAt && performances.some((s) => now() < Date.parse(s.starts_at))}
         {#await import('../parts/Answered.svelte') then { default: Answered }}<Answered {order} headers={holdToken(token)} onsaved={(now) => (order = now)} />{/await}
       {/if}
       {#if valid.some((t) => !t.inside_since) && !keptAt}
-        {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn tickets={valid.filter((t) => !t.inside_since)} headers={holdToken(token)} onpassed={(ticket, now) => { gone(ticket); order = now ?? order; }} />{/await}
-      {/if}
-      {#if giving}
-        <fieldset class="note stack no-print">
-          <legend class="vh">{returning('return')}</legend>
-          <h2>{returning('return.which')}</h2>
-          {#each valid as ticket (ticket.id)}<label class="check"><input type="checkbox" checked={chosen.includes(ticket.id)} onchange={() => toggle(ticket.id)} /> <Exact text={inWords([ticket.label])[0] ?? ''} /></label>{/each}
-          {#if more && order.unpaid}<p class="small">{event.refunds?.keep_fees && !instead ? more.tell('deducting.fees') : ''} {#if preview.amount}<more.InvoiceEffect amount={preview.amount} unpaid={order.unpaid} />{/if}</p>
-          {:else}<p class="small">{event.refunds?.keep_fees && !instead ? say('return.fees') : say('return.all')}{#if preview.amount} <strong class="num" data-preview><Exact text={money(preview.amount)} /></strong>{/if}</p>{/if}
-          {#if order.total.amount && !order.unpaid}
-            <label class="check"><input type="checkbox" bind:checked={asGift} /> {say('return.gift')}</label>
-            {#if asGift}<p class="small">{say('return.gift.more')}</p>{:else if more && order.payments.some((one) => one.kind === 'gift')}<p class="small">{more.tell('return.first')}</p>{/if}
-          {/if}
-          <p class="row"><button class="button main" type="button" disabled={!chosen.length || busy} onclick={() => change('refund')}>{returning('return.do', { n: chosen.length })}</button><button class="button quiet" type="button" onclick={() => (giving = false)}>{say('return.not')}</button></p>
-        </fieldset>
+        {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={valid.filter((t) => !t.inside_since)} headers={holdToken(token)} onpassed={(ticket, now) => { gone(ticket); order = now ?? order; }} />{/await}
       {/if}
       {#if more && order.unpaid}<more.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
       {@render refunds(order)}
       <h2 class="rule">{say(order.state === 'pending' || order.unpaid || order.refunds.some((one) => one.deducted) ? 'receipt' : 'receipt.paid')}</h2>
-      <Receipt places={order.items.flatMap((i) => i.places)} areas={order.items.flatMap((i) => i.areas ?? [])} receipt={order.receipt} total={order.total} {typeName} />
+      <Receipt groups={order.items.map(({ showtime, places, areas }) => ({ title: hasSeveral ? titleOf(showtimes[showtime]) : '', places, areas, typeName: typeNames(showtime) }))} receipt={order.receipt} total={order.total} />
       {#if more}<more.Tenders {order} />{/if}
-      <p class="small dim">{say('order.number', { id: order.id })}</p>
     {:else}
+      {#if party.length > 1}
+        <p class="row turn no-print">
+          {#if party[nth - 1]}<a class="button small" href="/t/{party[nth - 1]?.id}">{say('ticket.previous')}</a>{/if}
+          <span class="small">{say('ticket.nth', { nth: nth + 1, all: party.length })}</span>
+          {#if party[nth + 1]}<a class="button small" href="/t/{party[nth + 1]?.id}">{say('ticket.next')}</a>{/if}
+        </p>
+      {/if}
       <p><a href="/o/{order.id}{token && `#${token}`}">{say('back.order')}</a></p>
     {/if}
   </div>
@@ -417,5 +435,12 @@
   /* Where nothing else is to be said first, the tickets lie on the paper's edge. */
   section:has(+ .body > ul:first-child) .wrap { padding-block-end: var(--s9); }
   .body > ul:first-child { margin-block-start: calc(-1 * var(--s8) - var(--s5)); }
+  h1.plain { font-size: var(--t-xl); }
+  .code strong { display: inline-block; }
+  .turn { justify-content: space-between; margin-block-start: var(--s4); }
+  /* At the door the code is as large as the screen allows. */
+  .door .code { padding: var(--s3); }
+  .door .code img { inline-size: min(100%, 60vh); }
+  @media (min-width: 56rem) { .door .code { inline-size: 26rem; } }
   .actions { margin-block: var(--s5) var(--s2); }
 </style>

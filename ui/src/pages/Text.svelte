@@ -1,15 +1,17 @@
-<!-- Pages of words: help, accessibility, terms, privacy, with how to reach the house; and what is shown where there is nothing. -->
+<!-- Pages of words: help, accessibility, terms, privacy, the legal notice, with how to reach the house; and what is shown where there is nothing. -->
 <script lang="ts">
   import { say, sayIf, type Key } from '../i18n/words.svelte';
-  import { brand, houseName } from '../parts/brand.svelte';
+  import { brand, houseName, sellerLine } from '../parts/brand.svelte';
   import Title from '../parts/Title.svelte';
   import { tell } from './texts/words';
 
   let { id }: { id: string } = $props();
   const title = $derived(say((id === 'none' ? 'notfound.title' : `nav.${id}`) as Key));
   type Own = 'help' | 'accessibility' | 'terms' | 'privacy';
+  const seller = $derived(sellerLine() || brand()?.name || tell('text.seller'));
+  const builtIn = $derived([sayIf(`text.${id}`, { seller }), brand()?.sells_gifts ? sayIf(`text.${id}.gifts`) : ''].join('\n'));
   /** Headings and texts in turn, with a line between paragraphs: the organization's own, if it has any. */
-  const parts = $derived((brand()?.texts?.[id as Own] || sayIf(`text.${id}`) || '').split('\n').filter((part) => part.trim()));
+  const parts = $derived((brand()?.texts?.[id as Own] || builtIn).split('\n').filter((part) => part.trim()));
 </script>
 
 <Title text={title} />
@@ -20,6 +22,7 @@
 {:else}
   <div class="columns">
     <div class="prose">
+      {#if id === 'legal'}{#await import('../legal/LegalNotice.svelte') then { default: LegalNotice }}<LegalNotice />{/await}{/if}
       {#each parts as part, i (i)}
         {#if part.startsWith('# ')}<h2>{part.slice(2)}</h2>{:else}<p>{part}</p>{/if}
       {/each}

@@ -8,5 +8,5 @@
 </script>
 
 {#if widest}
-  <img class="poster" src={widest.url} srcset={files.map((f) => `${f.url.replace('.jpg', '.webp')} ${f.width}w`).join(', ')} {sizes} width={widest.width} height={widest.height} alt={image.alt ?? ''} loading={eager ? 'eager' : 'lazy'} fetchpriority={eager ? 'high' : 'auto'} decoding="async" style:background-color={image.color} style:object-position={image.focus && `${image.focus.x}% ${image.focus.y}%`} />
+  <img class="poster" src={widest.url} srcset={files.map((f) => `${f.url.replace('.jpg', '.webp')} ${f.width}w`).join(', ')} {sizes} width={widest.width} height={widest.height} alt={image.alt ?? ''} loading={eager ? 'eager' : 'lazy'} fetchpriority={eager ? 'high' : 'auto'} decoding={eager ? 'sync' : 'async'} style:background-color={image.color} style:object-position={image.focus && `${image.focus.x}% ${image.focus.y}%`} />
 {/if}

@@ -12,5 +12,5 @@
   {#if more && (!sellsNothing(problem) || problem.code === 'outcome-unknown')}<p>{more}</p>{/if}
   {#if sellsNothing(problem)}<p>{say('look.not.buy')}</p>{/if}
   {#if retry}<button class="button small" type="button" onclick={retry}>{say('retry')}</button>{/if}
-  {#if problem.request_id}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}
+  {#if problem.request_id && (problem.status >= 500 || !sayIf(`problem.${problem.code}`))}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}
 </div>

@@ -11,6 +11,8 @@ const worn: { id?: string; brand?: Schemas['Brand'] } = $state({});
 export const brand = (): Schemas['Brand'] | undefined => worn.brand;
 /** What the pages are called. */
 export const houseName = (): string => worn.brand?.name ?? 'Usher';
+/** The seller's name and address in one line; empty until they are entered. */
+export const sellerLine = (): string => [worn.brand?.seller?.name, worn.brand?.seller?.address].join('\n').trim().replace(/\s*\n\s*/g, ', ');
 /** This organization's own programme. */
 export const home = (): string => (worn.id && worn.id !== house ? `/?organization=${worn.id}` : '/');
 /** What an address of a text needs behind it, so that it is this organization's. */

@@ -11,7 +11,7 @@ const PARTS = ['--paper-light', '--paper-dark', '--on-paper-light'] as const;
 export const headOnPaper = () => state.head;
 
 /** Paper by light and by dark, and the ink on the first; nothing is as the pages have it. */
-function printed(poster: Pick<Schemas['EventImage'], 'color' | 'colors'> | undefined): readonly string[] {
+export function paperColours(poster: Pick<Schemas['EventImage'], 'color' | 'colors'> | undefined): readonly string[] {
   const colors = poster?.colors;
   if (colors) return [colors.paper, colors.dark_paper, colors.ink];
   const hue = poster?.color ?? brand()?.accent;
@@ -23,7 +23,7 @@ export function printOn(head: 'whole' | 'half', poster: () => Pick<Schemas['Even
   const { style } = document.documentElement;
   $effect(() => {
     state.head = head;
-    const colours = printed(poster());
+    const colours = paperColours(poster());
     PARTS.forEach((part, nth) => style.setProperty(part, colours[nth] ?? ''));
     return () => {
       state.head = undefined;

@@ -6,6 +6,7 @@
   import { keep, ofOrder } from '../api/kept';
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import WithdrawalLink from '../legal/WithdrawalLink.svelte';
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
@@ -28,6 +29,7 @@
   <div class="wrap spaced">
     <h1 data-state={order.state}>{heading}</h1>
     <p class="say">{#if order.state === 'paid'}{tell('gift.paid.more', { email: order.buyer.email ?? '' })}{:else}{say('gift')}, <Exact text={money(gift.value)} />{/if}</p>
+    <p class="say"><Filled text={say('order.reference')} reference={order.booking_reference} /></p>
   </div>
 </section>
 <div class="wrap spaced">
@@ -44,6 +46,6 @@
     {@render refunds(order)}
     <h2 class="rule">{say(order.state === 'pending' ? 'receipt' : 'receipt.paid')}</h2>
     <table class="receipt"><tbody><tr class="all"><th scope="row">{say('gift')}</th><td data-total><Exact text={money(order.total)} /></td></tr></tbody></table>
-    <p class="small dim">{say('order.number', { id: order.id })}</p>
+    {#if gift.withdrawal}<WithdrawalLink order={order.id} withdrawal={gift.withdrawal} {token} />{/if}
   </div>
 </div>

@@ -1,18 +1,16 @@
 <!-- Gift vouchers at the checkout: adding and removing them, what each pays, and what is still due. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { client, given, type Schemas } from '../api/client';
-  import { type Problem, problemOf, told } from '../api/problem';
+  import type { Schemas } from '../api/client';
+  import { type Problem, told } from '../api/problem';
+  import type { Quote } from '../basket/quote.svelte';
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
-  import { codeIn, keepCodes, keptCodes } from './codes';
+  import { codeIn } from './codes';
   import { explained, tell } from './words';
 
-  /** `onpromo` is given a promo code that was typed here. */
-  type Props = { hold: Schemas['Hold']; headers: Record<string, string>; options: Schemas['PaymentOptions']; onoptions: (now: Schemas['PaymentOptions']) => void; onpromo: (code: string) => void };
-  let { hold, headers, options, onoptions, onpromo }: Props = $props();
+  let { quote, options }: { quote: Quote; options: Schemas['PaymentOptions'] } = $props();
   /** As many as one order takes. */
   const CODES_MAX = 5;
 
@@ -26,14 +24,8 @@
 
   /** Pays with these from now on; answers why not, if the server refuses. */
   async function use(wanted: string[]): Promise<Problem | undefined> {
-    try {
-      const now = await given(client.POST('/api/v1/payment-options', { headers, body: { holds: [hold.id], gift_vouchers: wanted } }));
-      keepCodes(now.gifts.map((gift) => gift.code));
-      onoptions(now);
-      return undefined;
-    } catch (error) {
-      return explained(problemOf(error));
-    }
+    const refusal = await quote.use({ gifts: wanted });
+    return refusal && explained(refusal);
   }
   /** One change at a time: each starts from what the one before it left. */
   async function change(work: () => Promise<unknown>): Promise<void> {
@@ -42,15 +34,6 @@
     await work();
     busy = false;
   }
-  /** Takes those that are still good, and drops the others. */
-  async function restore(wanted: string[]): Promise<void> {
-    if (!(await use(wanted))) return;
-    await use([]);
-    if (wanted.length > 1) for (const code of wanted) await use([...codes, code]);
-  }
-  onMount(() => void (keptCodes().length && change(() => restore(keptCodes()))));
-
-  const isPromo = (code: string) => given(client.POST('/api/v1/showtimes/{showtime}/voucher', { params: { path: { showtime: hold.showtime } }, body: { code } })).then(() => true, () => false);
 
   async function add(code: string): Promise<void> {
     if (!code) wrong = tell('redeem.missing');
@@ -67,12 +50,8 @@
   }
   /** What cannot be added as a gift voucher may be a promo code. */
   async function asPromo(code: string, otherwise: string): Promise<void> {
-    if (!(await isPromo(code))) wrong = otherwise;
-    else if (hold.voucher) wrong = tell('redeem.promo.second');
-    else {
-      [typed, said] = ['', tell('redeem.promo')];
-      onpromo(code);
-    }
+    if (quote.promo || (await quote.use({ promo: code }))) wrong = otherwise;
+    else [typed, said] = ['', tell('redeem.promo')];
   }
   async function remove(code: string): Promise<void> {
     const refusal = await use(codes.filter((other) => other !== code));
@@ -90,14 +69,15 @@
     await change(() => add(codeIn(typed)));
     return true;
   }
-  /** Redeems what was typed as a promo code, if it is a gift voucher's. Answers why not. */
-  export async function take(promo: string): Promise<Problem | undefined> {
-    const refusal = await use([...new Set([...codes, codeIn(promo)])]);
-    said = refusal ? '' : tell('redeem.moved');
-    return refusal;
+  /** Redeems what was typed as a promo code, if it is a gift voucher's. Says whether it was. */
+  export async function take(code: string): Promise<boolean> {
+    const refusal = await use([...new Set([...codes, code])]);
+    [said, wrong] = [refusal ? '' : tell('redeem.moved'), ''];
+    if (!refusal || !refusal.code.startsWith('gift-')) return !refusal;
+    // It is a gift voucher, but one that cannot be used.
+    [open, typed, wrong] = [true, code, told(refusal)];
+    return true;
   }
-  /** Asks again what the vouchers pay, after one was spent elsewhere. */
-  export const refresh = (): Promise<void> => change(() => restore(codes));
 </script>
 
 {#if options.gifts.length}

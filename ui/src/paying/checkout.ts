@@ -1,5 +1,4 @@
 //! What the checkout loads where the house takes bank transfers or gift vouchers.
-export { keepCodes } from './codes';
 export { default as Method } from './Method.svelte';
 export { default as Redeem } from './Redeem.svelte';
 export { explained, tell } from './words';

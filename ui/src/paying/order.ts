@@ -12,6 +12,7 @@ export { default as InvoiceEffect } from './InvoiceEffect.svelte';
 export { default as Returning } from './Returning.svelte';
 export { default as Tenders } from './Tenders.svelte';
 export { isOnlyDeducted } from './cancellation';
+export { paidBack } from './refund';
 export { tell };
 
 const byTransfer = (order: Schemas['Order']): boolean => order.payments[0]?.method === 'transfer';

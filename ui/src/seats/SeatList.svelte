@@ -53,7 +53,7 @@
         found.add(tier);
       }
     }
-    return { free, from: [...found].flatMap((tier) => all.tiers[tier]?.from ?? []).sort((a, b) => a.amount - b.amount)[0] };
+    return { free, from: [...found].flatMap((tier) => all.tiers[tier]?.types[0]?.total ?? []).sort((a, b) => a.amount - b.amount)[0] };
   }
   const parts = $derived(numbered.flatMap((s) => partsOf(s).map((rows, part, { length }) => ({ section: s.index, part, rows, name: length > 1 ? `${s.name} ${rows[0]?.label}–${rows.at(-1)?.label}` : s.name }))));
   function free({ rows, name }: { rows: Row[]; name: string }): string {

@@ -1,4 +1,4 @@
-<!-- The map: a canvas for pointers, with buttons for what gestures do. It is hidden from readers of the page, who have the
+<!-- The map: a canvas for pointers, with one button that zooms in or leads back to the whole plan. It is hidden from readers of the page, who have the
      list beside it, which does the same. -->
 <script lang="ts">
   import { money } from '../i18n/format';
@@ -7,20 +7,23 @@
   import { Camera } from './camera';
   import { SeatCanvas } from './canvas';
   import { GridIndex } from './grid-index';
-  import { type House, RESTRICTED, WHEELCHAIR } from './house';
-  import { approach, areaAt, areaLabel, frontOf, paletteOf, sectionLabel } from './surface';
+  import { type Area, type House, RESTRICTED, WHEELCHAIR } from './house';
+  import { boxOf } from './highlights';
+  import { approach, areaAt, areaLabel, paletteOf, sectionLabel } from './surface';
   import { seatNamed } from '../show/rows';
   import Exact from '../parts/Exact.svelte';
 
   /** Pixels of the small map's longer side. */
-  const SMALL = 96;
+  const SMALL = 48;
+  /** Pixels from the corner that the button takes on the whole plan, and when it shows the small map. */
+  const [BUTTON, BUTTON_ZOOMED] = [56, 84];
   /** Half of what is told of a seat, in pixels: so far from the edges it is shown. */
   const TIP_HALF = 100;
   /** Above a seat there is room to tell of it from so many pixels on. */
   const TIP_ROOM = 130;
 
-  type Props = { house: House; mine: ReadonlySet<number>; shows: (tier: number, attributes: number) => boolean; status: Status | 'paused'; ontoggle: (seat: number) => void; onsection: (section: number) => void; onarea?: (area: number) => void; onpause?: () => void; any?: boolean };
-  let { house, mine, shows, status, ontoggle, onsection, onarea, onpause, any = false }: Props = $props();
+  type Props = { house: House; mine: ReadonlySet<number>; shows: (tier: number, attributes: number) => boolean; status?: Status; ontoggle: (seat: number) => void; onsection: (section: number) => void; onarea?: (area: number) => void; any?: boolean; chosenLabel?: string; chosenIn?: (area: number) => number };
+  let { house, mine, shows, status, ontoggle, onsection, onarea, any = false, chosenLabel = '', chosenIn = () => 0 }: Props = $props();
 
   let box: HTMLElement | undefined = $state();
   let element: HTMLCanvasElement | undefined = $state();
@@ -41,13 +44,13 @@
     queued = true;
     requestAnimationFrame(() => {
       queued = false;
-      if (!camera) return;
+      if (!camera || !box?.clientWidth) return;
       canvas?.draw(camera.view, moving);
       part = camera.part();
     });
   }
 
-  // The small map: where one is in the house, once most of it is out of sight. Pointed at, it leads there.
+  // The small map: where one is in the house, once it is zoomed in.
   const [left, top, right, bottom] = $derived(house.bounds);
   const shrunk = $derived(SMALL / Math.max(right - left, bottom - top));
   $effect(() => {
@@ -57,10 +60,6 @@
     drawSmall();
     return () => (outlines = undefined);
   });
-  function lead(event: PointerEvent): void {
-    const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
-    camera?.lookAt(left + (event.clientX - box.left) / shrunk, top + (event.clientY - box.top) / shrunk, camera.view.scale, true);
-  }
   const drawSmall = () => outlines?.draw({ scale: shrunk, x: -left * shrunk, y: -top * shrunk }, false);
 
   function tap(x: number, y: number): void {
@@ -85,11 +84,26 @@
     tip = seat < 0 ? undefined : { left: Math.max(TIP_HALF, Math.min(room, (house.x[seat] as number) * scale + x)), top: (house.y[seat] as number) * scale + y, seat };
   }
 
+  /** Whether the button would cover seats of the whole plan. Then the plan starts below it. */
+  function isCornerTaken(width: number, height: number): boolean {
+    const scale = Math.min(width / (right - left), height / (bottom - top));
+    const [x, y] = [(left + right) / 2 + (width / 2 - BUTTON) / scale, (top + bottom) / 2 - (height / 2 - BUTTON) / scale];
+    return house.x.some((at, i) => at > x && (house.y[i] as number) < y);
+  }
+  function zoom(): void {
+    if (!camera) return;
+    if (part) return camera.fit();
+    const [seat = -1] = mine;
+    const [x, y] = [house.x[seat] ?? house.focal[0], house.y[seat] ?? house.focal[1]];
+    if (camera.means()) camera.lookAt(x, y, camera.view.scale * 1.6);
+    else approach(house, camera, x, y);
+  }
+
   let index: GridIndex | undefined;
   $effect(() => {
     if (!element || !box) return;
     index = new GridIndex(house.x, house.y, house.bounds, house.pitch * 2);
-    canvas = new SeatCanvas(element, house, index, palette(), { get mine() { return mine; }, get focused() { return focused; }, shows: (t, a) => shows(t, a), sectionLabel: (section) => sectionLabel(house, section), areaLabel: (area) => areaLabel(house, area), stage: () => say('stage') });
+    canvas = new SeatCanvas(element, house, index, palette(), { get mine() { return mine; }, get focused() { return focused; }, shows: (t, a) => shows(t, a), sectionLabel: (section) => sectionLabel(house, section), areaLabel: (area) => areaLabel(house, area), stage: () => say('stage'), chosenLabel: () => chosenLabel, chosenIn: (area) => chosenIn(area) });
     camera = new Camera(element, house.bounds, house.seat, {
       onView: (view, runs) => {
         moving = runs;
@@ -100,13 +114,13 @@
       onHover: (at) => {
         tell(at && camera?.means() ? (index?.nearest(at.x, at.y, house.pitch * 0.6) ?? -1) : -1);
       },
-    }, frontOf(house));
+    });
+    camera.right = BUTTON_ZOOMED;
     const size = () => {
-      const [width, height] = [box?.clientWidth || 300, box?.clientHeight || 300];
-      // What lies over the map is its padding for scrolling.
-      const { scrollPaddingTop, scrollPaddingBottom } = getComputedStyle(box as HTMLElement);
+      const [width, height] = [box?.clientWidth, box?.clientHeight];
+      if (!width || !height) return;
       canvas?.resize(width, height, devicePixelRatio);
-      camera?.resize(width, height, parseFloat(scrollPaddingTop) || 0, parseFloat(scrollPaddingBottom) || 0);
+      camera?.resize(width, height, isCornerTaken(width, height) ? BUTTON : 0, 0);
       paint();
     };
     const watch = new ResizeObserver(size);
@@ -167,6 +181,12 @@
   }
   /** Has a seat in sight. */
   export const reveal = (seat: number): void => camera?.reveal(house.x[seat] as number, house.y[seat] as number, false);
+  /** Moves to these seats and standing areas; without any, shows the whole plan. */
+  export function frame(seats: number[], areas: Area[] = []): void {
+    const points = [...seats.map((i): [number, number] => [house.x[i] as number, house.y[i] as number]), ...areas.flatMap(({ shape }) => shape?.points ?? [])];
+    if (points.length) camera?.frame(boxOf(points));
+    else camera?.fit();
+  }
   /** Shows a section. */
   export function showSection(section: number): void {
     const of = house.sections[section];
@@ -180,22 +200,16 @@
   };
 </script>
 
-<!-- Drawn: looking for a typeface that has such letters takes longer than all else on the page, and some devices have none. -->
-{#snippet sign(path: string)}<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg>{/snippet}
 <div class="map" bind:this={box}>
   <canvas bind:this={element} aria-hidden="true" data-map></canvas>
-  <div class="controls">
-    {#if onpause}{@const paused = status === 'paused'}<button class="round" type="button" aria-label={say(paused ? 'live.resume' : 'live.pause')} onclick={onpause}>{@render sign(paused ? 'M8 5l11 7-11 7z' : 'M9 6v12M15 6v12')}</button>{/if}
-    {#if part}<button class="round" type="button" aria-label={say('zoom.fit')} onclick={() => camera?.fit()}>{@render sign('M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5')}</button>{/if}
-    <button class="round" type="button" aria-label={say('zoom.in')} onclick={() => camera?.zoom(1.6)}>{@render sign('M12 5v14M5 12h14')}</button>
-    <button class="round" type="button" aria-label={say('zoom.out')} onclick={() => camera?.zoom(1 / 1.6)}>{@render sign('M5 12h14')}</button>
-  </div>
-  <div class="status" data-status={status} role="status"><i></i>{say(`live.${status}`)}</div>
-  {#if part}
-    <div class="small-map" aria-hidden="true" onpointerdown={lead} onpointermove={(event) => event.buttons && lead(event)}>
-      <canvas bind:this={small} style:width="{(right - left) * shrunk}px" style:height="{(bottom - top) * shrunk}px"></canvas><i style:transform="translate({part[0] * (right - left) * shrunk}px, {part[1] * (bottom - top) * shrunk}px)" style:width="{part[2] * 100}%" style:height="{part[3] * 100}%"></i>
-    </div>
-  {/if}
+  <button class="zoom" type="button" aria-label={part ? undefined : say('zoom.in')} onclick={zoom}>
+    {#if part}
+      <span class="small-map" aria-hidden="true">
+        <canvas bind:this={small} style:width="{(right - left) * shrunk}px" style:height="{(bottom - top) * shrunk}px"></canvas><i style:transform="translate({part[0] * (right - left) * shrunk}px, {part[1] * (bottom - top) * shrunk}px)" style:width="{part[2] * 100}%" style:height="{part[3] * 100}%"></i>
+      </span>{say('zoom.fit')}
+    {:else}<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M4 11a7 7 0 1 0 14 0a7 7 0 1 0-14 0m16 9-4-4M11 8v6m-3-3h6" /></svg>{/if}
+  </button>
+  {#if status}<div class="status" data-status={status} role="status"><i></i>{say(`live.${status}`)}</div>{/if}
   {#if tip}
     {@const of = told(tip.seat)}
     {@const name = seatNamed(house.labels[tip.seat] ?? '')}

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../api/client';
 import { areTogether, bestSeats } from './best';
-import { FREE, House, SOLD } from './house';
+import { FREE, HELD, House, SOLD } from './house';
 import { tiersOf } from './tiers';
 
 const [ROWS, SEATS] = [4, 8];
@@ -32,6 +32,15 @@ test('the middle of the front row comes first, then what is as good', () => {
   expect(bestSeats(house(), any, 0)).toEqual([3, 4]);
   const chosen = new Set([0, 0.25, 0.5, 0.75, 0.99].map((spread) => bestSeats(house(), any, spread).join()));
   expect([...chosen].every((seats) => areTogether(house(), seats.split(',').map(Number)))).toBe(true);
+});
+
+test('the best seats are always the same while nobody else is buying, and never spread to the ends of rows', () => {
+  expect(new Set(Array.from({ length: 20 }, () => bestSeats(house(), any).join()))).toEqual(new Set(['3,4']));
+  // From far away, all of the front row is nearly as good as its middle.
+  const distant = Object.assign(house(), { focal: [35, -500] });
+  distant.states[31] = HELD;
+  const firsts = Array.from({ length: 20 }, (_, n) => bestSeats(distant, any, n / 20)[0]);
+  expect(new Set(firsts)).toEqual(new Set([2, 3, 4]));
 });
 
 test('no single seat is left over while there are others', () => {

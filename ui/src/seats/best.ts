@@ -1,15 +1,16 @@
 //! The best seats that are left, for the page to propose before anything is held: side by side and nearest the stage, else in as
 //! few parts as can be. The server chooses by the same rules (`booking/src/best_available`) and has the last word.
-import { COMPANION, type House, WHEELCHAIR } from './house';
+import { COMPANION, HELD, type House, WHEELCHAIR } from './house';
 
 export type Wanted = { quantity: number; /** So many of them for wheelchairs. */ chairs: number; /** Prices that will do; all if empty. */ tiers: ReadonlySet<number> };
-type Window = { first: number; far: number };
+type Window = { first: number; far: number; isRowEnd: boolean };
 
 /** As good as equal: farther from the stage by such a share of the house. Those who ask at the same moment are spread over so many. */
 const [EQUAL, CHOICES] = [0.03, 16];
 
-/** Seats of the house; none if it has not so many. `spread`, from 0 to 1, chooses among equals. */
-export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spread = Math.random()): number[] {
+/** Seats of the house; none if it has not so many. `spread`, from 0 to 1, chooses among equals: by chance only while others are
+    buying, who would otherwise all be offered the same seats. */
+export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spread = house.states.includes(HELD) ? Math.random() : 0): number[] {
   const [left, top, right, bottom] = house.bounds;
   const slack = Math.hypot(right - left, bottom - top) * EQUAL;
   const taken = new Set<number>();
@@ -36,7 +37,7 @@ export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spr
         const first = i - size + 1;
         if (first < since) continue;
         const single = (free(first - 1) && !free(first - 2)) || (free(i + 1) && !free(i + 2));
-        if (found === wheelchairs) (single ? lonely : good).push({ first, far: far / size });
+        if (found === wheelchairs) (single ? lonely : good).push({ first, far: far / size, isRowEnd: first === start || i === end - 1 });
         far -= far2(first);
         found -= chair(first);
       }
@@ -53,8 +54,8 @@ export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spr
       const nearest = all.reduce<Window | undefined>((least, one) => (least && least.far <= one.far ? least : one), undefined);
       if (!nearest) break;
       const most = part ? nearest.far : (Math.sqrt(nearest.far) + slack) ** 2;
-      // What costs another price is not equal.
-      const equal = all.filter((one) => one.far <= most && house.tier[one.first] === house.tier[nearest.first]).sort((a, b) => a.far - b.far).slice(0, CHOICES);
+      // Neither another price nor the end of a row is equal.
+      const equal = all.filter((one) => one.far <= most && (one === nearest || !one.isRowEnd) && house.tier[one.first] === house.tier[nearest.first]).sort((a, b) => a.far - b.far).slice(0, CHOICES);
       const chosen = equal[Math.floor(spread * equal.length)] ?? nearest;
       for (let i = chosen.first; i < chosen.first + size; i++) taken.add(i);
       // The others sit near the first.

@@ -6,12 +6,10 @@ import type { View } from './canvas';
 const MEANT_FROM = 24;
 /** A seat is read from so many pixels on. */
 const READ_FROM = 20;
-/** So much larger than all of it would be, one has lost sight of the whole. */
-const LOST_FROM = 2;
+/** So much larger than all of it would be, the plan counts as zoomed in. */
+const ZOOMED_FROM = 1.1;
 /** What is so near to the window's edge, in pixels, is not seen well. */
 const EDGE = 24;
-/** Where all of it is too small to choose from in a narrow window, one begins so near, in pixels of a seat, at the front row. */
-const [NARROW, SMALL] = [600, 12];
 const GLIDE_MS = 200;
 const TAP_MOVES_MAX = 8;
 
@@ -31,13 +29,17 @@ export class Camera {
   /** Pixels at the top and the bottom that lie under something: no seat begins there. */
   private top = 0;
   private bottom = 0;
+  /** Pixels at the right that a control takes while the plan is zoomed in. */
+  right = 0;
   private readonly pointers = new Map<number, { x: number; y: number }>();
   private travelled = 0;
   private spread = 0;
   private gliding = 0;
+  /** Where a glide leads, so that it still arrives if the window changes meanwhile. */
+  private target: [number, number, number] | undefined;
   private resting: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly element: HTMLElement, private readonly bounds: readonly [number, number, number, number], private readonly seat: number, private readonly looked: Looked, private readonly front?: readonly [number, number]) {
+  constructor(private readonly element: HTMLElement, private readonly bounds: readonly [number, number, number, number], private readonly seat: number, private readonly looked: Looked) {
     element.addEventListener('pointerdown', this.down);
     element.addEventListener('pointermove', this.move);
     element.addEventListener('pointerup', this.up);
@@ -51,15 +53,24 @@ export class Camera {
     return Math.min(this.width / (right - left), Math.max(1, this.height - this.top - this.bottom) / (bottom - top)) * 0.96;
   }
 
-  /** The window has another size. The first time everything is shown, or the front row where that would be too small. */
+  /** The window has another size. A plan that was shown whole stays whole. */
   resize(width: number, height: number, top: number, bottom: number): void {
-    const first = this.width === 1;
+    const wasWhole = this.width === 1 || Math.abs(this.view.scale / this.fitScale() - 1) < 1e-6;
+    // A turned phone keeps its middle. If only one side changes, as when a bar grows, nothing moves under the finger.
+    const [dx, dy] = [(width - this.width) / 2, (height - this.height) / 2];
+    const kept = dx && dy ? { ...this.view, x: this.view.x + dx, y: this.view.y + dy } : this.view;
     [this.width, this.height, this.top, this.bottom] = [width, height, top, bottom];
-    if (!first) this.set(this.view, false);
-    else if (this.front && width < NARROW && this.fitScale() * this.seat < SMALL) {
-      const [x, y] = this.front;
-      this.lookAt(x, y + ((height - top - bottom) * 0.25) / this.near(), this.near(), true);
-    } else this.fit(true);
+    if (this.target) this.lookAt(...this.target, true);
+    else if (wasWhole) this.fit(true);
+    else this.set(kept, false);
+  }
+
+  /** Shows a part of the plan, no nearer than seats need to be chosen. */
+  frame([left, top, right, bottom]: readonly [number, number, number, number]): void {
+    const margin = this.seat * 4;
+    const scale = Math.min((this.width - this.right) / (right - left + margin), (this.height - this.top - this.bottom) / (bottom - top + margin), (MEANT_FROM + 4) / this.seat);
+    if (scale < this.fitScale() * ZOOMED_FROM) this.fit();
+    else this.lookAt((left + right) / 2, (top + bottom) / 2, scale);
   }
 
   /** Shows all of it. */
@@ -76,17 +87,24 @@ export class Camera {
       const [first, last] = [from + room * 0.96 - high * to.scale, from + room * 0.04 - low * to.scale];
       return first > last ? (first + last) / 2 : Math.max(first, Math.min(last, from + room / 2 - at * to.scale));
     };
-    to.x = place(x, left, right, 0, this.width);
+    to.x = place(x, left, right, 0, this.width - (to.scale < this.fitScale() * ZOOMED_FROM ? 0 : this.right));
     to.y = place(y, top, bottom, this.top, this.height - this.top - this.bottom);
-    if (at_once || matchMedia('(prefers-reduced-motion: reduce)').matches) this.set(to, false);
-    else this.glide(to);
+    this.stop();
+    if (at_once || matchMedia('(prefers-reduced-motion: reduce)').matches) return this.set(to, false);
+    this.target = [x, y, scale];
+    this.glide(to);
+  }
+
+  private stop(): void {
+    cancelAnimationFrame(this.gliding);
+    this.target = undefined;
   }
 
   /** Has a point in sight, and large enough to be read unless that does not matter; moves only if it is not. */
   reveal(x: number, y: number, large = true): void {
     const inside = (at: number, to: number, from = 0) => at > from + EDGE && at < to - EDGE;
     const { scale } = this.view;
-    const seen = inside(x * scale + this.view.x, this.width) && inside(y * scale + this.view.y, this.height - this.bottom, this.top);
+    const seen = inside(x * scale + this.view.x, this.width - (this.part() ? this.right : 0)) && inside(y * scale + this.view.y, this.height - this.bottom, this.top);
     if (!seen || (large && this.seat * scale < READ_FROM)) this.lookAt(x, y, large ? this.near() : scale);
   }
 
@@ -116,7 +134,6 @@ export class Camera {
   }
 
   private glide(to: View): void {
-    cancelAnimationFrame(this.gliding);
     const from = { ...this.view };
     const began = performance.now();
     const step = (now: number) => {
@@ -125,6 +142,7 @@ export class Camera {
       const mix = (a: number, b: number) => a + (b - a) * ease;
       this.set({ scale: mix(from.scale, to.scale), x: mix(from.x, to.x), y: mix(from.y, to.y) }, t < 1);
       if (t < 1) this.gliding = requestAnimationFrame(step);
+      else this.stop();
     };
     this.gliding = requestAnimationFrame(step);
   }
@@ -137,12 +155,12 @@ export class Camera {
 
   private readonly wheel = (event: WheelEvent) => {
     event.preventDefault();
-    cancelAnimationFrame(this.gliding);
+    this.stop();
     this.around(Math.exp(-event.deltaY * (event.ctrlKey ? 0.01 : 0.0015)), event.offsetX, event.offsetY);
   };
 
   private readonly down = (event: PointerEvent) => {
-    cancelAnimationFrame(this.gliding);
+    this.stop();
     this.element.setPointerCapture(event.pointerId);
     this.pointers.set(event.pointerId, { x: event.offsetX, y: event.offsetY });
     if (this.pointers.size === 1) this.travelled = 0;
@@ -182,11 +200,11 @@ export class Camera {
     this.looked.onTap(x, y, this.view);
   };
 
-  /** What is seen of the house, in shares of it: left, top, width, height; nothing while most of it is. */
+  /** What is seen of the house, in shares of it: left, top, width, height; nothing while all of it is. */
   part(): [number, number, number, number] | undefined {
     const [left, top, right, bottom] = this.bounds;
     const { scale, x, y } = this.view;
-    if (scale < this.fitScale() * LOST_FROM) return undefined;
+    if (scale < this.fitScale() * ZOOMED_FROM) return undefined;
     const [width, height] = [(right - left) * scale, (bottom - top) * scale];
     return [-(x + left * scale) / width, -(y + top * scale) / height, this.width / width, this.height / height];
   }

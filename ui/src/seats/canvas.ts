@@ -3,12 +3,13 @@
 //! seats that changed. Colour is the price, form is the state: seats that are gone are small. Deliberately not here: pointers and the
 //! camera (see `camera`), words.
 import type { GridIndex } from './grid-index';
+import { drawChosen, drawChosenLabel, drawStageName, isStage, type Point } from './highlights';
 import { BLOCKED, COMPANION, HELD, type House, NO_TIER, SOLD, type Shape, WHEELCHAIR } from './house';
 import { type Label, lettering, NAMES, type Plate, TEXT, write } from './labels';
 
 export type View = { scale: number; x: number; y: number };
 /** What the map is drawn with: read from the page's own tokens. */
-export type Palette = { ground: string; card: string; ink: string; ink2: string; line: string; hair: string; sold: string; focus: string; tiers: string[]; tierInks: string[] };
+export type Palette = { ground: string; card: string; ink: string; ink2: string; line: string; hair: string; sold: string; focus: string; stage: string; chosen: string; tiers: string[]; faded: string[]; tierInks: string[] };
 /** What the map needs to know besides the house. */
 export type Marks = {
   mine: ReadonlySet<number>;
@@ -16,6 +17,10 @@ export type Marks = {
   shows(tier: number, attributes: number): boolean;
   sectionLabel(section: number): string[];
   areaLabel(area: number): string[];
+  /** Names the chosen seats while they are too small to show numbers. */
+  chosenLabel?(): string;
+  /** How many places are chosen in a standing area. */
+  chosenIn?(area: number): number;
   /** What the stage is called. */
   stage(): string;
   /** Never more than sections: the small map in the corner. */
@@ -36,8 +41,8 @@ const PICTURE_MAX = 3072;
 /** There are two, for a distant and a nearer view. The one that is not needed yet is made so long after the other, in ms: the
     larger takes ten times as long. */
 const OTHER_AFTER_MS = 300;
-/** How a seat is drawn: free in a tier (0 to 4), or one of these. */
-const [PALE, TAKEN, NEVER, MINE, HIDDEN, KINDS] = [5, 6, 7, 8, 9, 10];
+/** How a seat is drawn: free in a tier (0 to 4), one of these, or filtered out in a tier (`FADED` and the next four). */
+const [PALE, TAKEN, NEVER, FADED, KINDS] = [5, 6, 7, 8, 13];
 
 type Picture = { canvas: HTMLCanvasElement; context: CanvasRenderingContext2D; scale: number; dot: number };
 
@@ -50,6 +55,8 @@ export class SeatCanvas {
   private readonly changed = new Set<number>();
   private readonly buckets: number[][] = Array.from({ length: KINDS }, () => []);
   private readonly seen: number[] = [];
+  /** The chosen seats as they were last drawn. */
+  private chosen: ReadonlySet<number> = new Set();
   private last = '';
   private view: View = { scale: 1, x: 0, y: 0 };
   private whole = true;
@@ -90,23 +97,26 @@ export class SeatCanvas {
 
   private kind(i: number): number {
     const { house } = this;
-    if (this.marks.mine.has(i)) return MINE;
     const [state, tier] = [house.states[i], house.tier[i] as number];
     if (state === BLOCKED || tier === NO_TIER) return NEVER;
     if (state === SOLD) return TAKEN;
-    if (!this.marks.shows(tier, house.attributes[i] as number)) return HIDDEN;
-    return state === HELD ? PALE : Math.min(tier, 4);
+    if (state === HELD) return PALE;
+    return Math.min(tier, 4) + (this.marks.shows(tier, house.attributes[i] as number) ? 0 : FADED);
   }
 
   private fill(kind: number): string {
     const { palette } = this;
     if (kind < 5) return palette.tiers[kind] as string;
-    return kind === MINE ? palette.ink : kind === HIDDEN || kind === NEVER ? palette.hair : palette.sold;
+    return palette.faded[kind - FADED] ?? (kind === NEVER ? palette.hair : palette.sold);
   }
   /** What is drawn below and beside the seats. */
   private get shapes(): Shape[] {
     const { decoration, stage } = this.house;
     return stage ? [...decoration, { ...stage, text: this.marks.stage() }] : decoration;
+  }
+
+  private isStage(shape: Shape): boolean {
+    return shape.points === this.house.stage?.points || isStage(shape);
   }
 
   private sort(seats: Iterable<number>): void {
@@ -180,11 +190,12 @@ export class SeatCanvas {
     if (shape.rx) context.ellipse(first[0] * scale + dx, first[1] * scale + dy, shape.rx * scale, shape.ry * scale, 0, 0, Math.PI * 2);
     else shape.points.forEach(([x, y], k) => context[k ? 'lineTo' : 'moveTo'](x * scale + dx, y * scale + dy));
     context.closePath();
+    const stage = this.isStage(shape);
     if (shape.kind !== 'text') {
-      context.fillStyle = this.palette.card;
+      context.fillStyle = stage ? this.palette.stage : this.palette.card;
       context.fill();
     }
-    if (shape.text) {
+    if (shape.text && !stage) {
       const middle = (k: 0 | 1) => (Math.min(...shape.points.map((p) => p[k])) + Math.max(...shape.points.map((p) => p[k]))) / 2;
       context.fillStyle = this.palette.ink;
       lettering(context, Math.max(TEXT * this.density, Math.min(22 * this.density, shape.size * scale)), NAMES);
@@ -224,15 +235,24 @@ export class SeatCanvas {
     });
     if (!round) return;
     if (size >= NUMBERS_FROM * this.density) this.numbers(px, py, size);
-    else this.checks(px, py, size);
-    const focused = this.marks.focused;
-    if (focused >= 0) {
-      context.strokeStyle = palette.focus;
-      context.lineWidth = 3 * this.density;
-      context.beginPath();
-      context.roundRect(px(focused) - half - 3, py(focused) - half - 3, size + 6, size + 6, size * 0.3);
-      context.stroke();
-    }
+  }
+
+  /** The chosen seats and the one in focus. They reach over their neighbours, so they are drawn last. */
+  private highlights(scale: number, dx: number, dy: number): void {
+    const { context, house, palette, density, marks } = this;
+    const size = house.seat * scale;
+    const at = (i: number): Point => [(house.x[i] as number) * scale + dx, (house.y[i] as number) * scale + dy];
+    const seats = [...this.chosen].map(at);
+    drawChosen(context, palette, density, seats, size);
+    const label = size < NUMBERS_FROM * density && marks.chosenLabel?.();
+    if (label) drawChosenLabel(context, palette, density, seats, label);
+    if (marks.focused < 0) return;
+    const [[x, y], half] = [at(marks.focused), size * 0.6 + 3];
+    context.strokeStyle = palette.focus;
+    context.lineWidth = 3 * density;
+    context.beginPath();
+    context.roundRect(x - half, y - half, half * 2, half * 2, size * 0.3);
+    context.stroke();
   }
 
   /** Adds a seat to the path, turned with its row. */
@@ -246,30 +266,14 @@ export class SeatCanvas {
     context.resetTransform();
   }
 
-  /** On chosen seats that are too small for their number. */
-  private checks(px: (i: number) => number, py: (i: number) => number, size: number): void {
-    const { context, palette } = this;
-    const q = size * 0.2;
-    context.strokeStyle = palette.ground;
-    context.lineWidth = Math.max(1.5, size * 0.12);
-    context.beginPath();
-    for (const i of this.buckets[MINE] as number[]) {
-      const [x, y] = [px(i), py(i)];
-      context.moveTo(x - q * 1.1, y);
-      context.lineTo(x - q * 0.2, y + q * 0.9);
-      context.lineTo(x + q * 1.2, y - q * 0.9);
-    }
-    context.stroke();
-  }
-
   private numbers(px: (i: number) => number, py: (i: number) => number, size: number): void {
     const { context, house, palette } = this;
     lettering(context, Math.round(size * 0.42));
-    for (const kind of [0, 1, 2, 3, 4, MINE]) {
-      context.fillStyle = kind === MINE ? palette.ground : (palette.tierInks[kind] as string);
+    for (const kind of [0, 1, 2, 3, 4]) {
+      context.fillStyle = palette.tierInks[kind] as string;
       for (const i of this.buckets[kind] as number[]) {
         const a = house.attributes[i] as number;
-        context.fillText(kind !== MINE && a & WHEELCHAIR ? '♿︎' : kind !== MINE && a & COMPANION ? '+1' : (house.numbers[i] as string), px(i), py(i));
+        context.fillText(a & WHEELCHAIR ? '♿︎' : a & COMPANION ? '+1' : (house.numbers[i] as string), px(i), py(i));
       }
     }
   }
@@ -316,11 +320,12 @@ export class SeatCanvas {
     for (const section of house.sections) {
       if (section.hull.length < 3) continue;
       const free = house.freeInSection[section.index] as number;
-      const [dearest] = section.tiers;
+      const dearest = section.tiers.find((tier) => this.marks.shows(tier, WHEELCHAIR)) ?? section.tiers[0];
       context.beginPath();
       section.hull.forEach(([x, y], k) => context[k ? 'lineTo' : 'moveTo'](x * scale + dx, y * scale + dy));
       context.closePath();
-      context.fillStyle = palette.sold;
+      const isFiltered = !free && section.seats.some((i) => house.isFree(i));
+      context.fillStyle = (isFiltered && palette.faded[Math.min(dearest ?? 0, 4)]) || palette.sold;
       context.fill();
       if (free > 0 && dearest !== undefined) {
         // The fuller the colour the more is free; never so pale that it looks sold.
@@ -354,13 +359,16 @@ export class SeatCanvas {
       const { shape } = area;
       if (!shape) continue;
       this.shape(context, { ...shape, text: '' }, scale, dx, dy);
-      const open = (house.areaFree[area.index] ?? 0) > 0 && this.marks.shows(area.tier, 0);
-      context.fillStyle = open ? (palette.tiers[Math.min(area.tier, 4)] ?? palette.sold) : palette.sold;
-      context.globalAlpha = open ? 0.85 : 0.6;
+      const chosen = this.marks.chosenIn?.(area.index);
+      const colours = this.marks.shows(area.tier, 0) ? palette.tiers : palette.faded;
+      context.fillStyle = chosen ? palette.chosen : (house.areaFree[area.index] && colours[Math.min(area.tier, 4)]) || palette.sold;
       context.fill();
-      context.globalAlpha = 1;
       const [[x, y], room] = [area.center, shape.rx ? shape.rx * 2 * scale : this.room(shape.points, scale)];
-      labels.push({ lines: this.marks.areaLabel(area.index), x: x * scale + dx, y: y * scale + dy, room });
+      const [name = '', ...more] = this.marks.areaLabel(area.index);
+      // An area is always named: where it is narrow, with a word on each line.
+      lettering(context, TEXT * this.density);
+      const lines = context.measureText(name).width < room ? [name] : name.split(' ');
+      if (name) labels.push({ lines: [...lines, ...(chosen ? [`✓ ${chosen}`] : more)], x: x * scale + dx, y: y * scale + dy, room, keep: lines.length });
     }
     this.put(labels);
   }
@@ -384,7 +392,10 @@ export class SeatCanvas {
     const first = level === 1 && !this.pictures.length && house.known;
     if (first) this.makePictures(scale);
     else if (this.changed.size) for (const picture of this.pictures) this.dots(picture, this.changed);
-    const moved = first || this.whole || key !== this.last;
+    const { mine } = this.marks;
+    const hasChosen = mine.size !== this.chosen.size || [...mine].some((i) => !this.chosen.has(i));
+    if (hasChosen) this.chosen = new Set(mine);
+    const moved = first || hasChosen || this.whole || key !== this.last;
     this.last = key;
     const margin = house.pitch * 2;
     const [left, top, right, bottom] = [-dx / scale - margin, -dy / scale - margin, (element.width - dx) / scale + margin, (element.height - dy) / scale + margin];
@@ -403,6 +414,9 @@ export class SeatCanvas {
         if (!moving && size >= ROWS_FROM) this.rowNames(scale, dx, dy);
       }
       if (level) this.names(scale, dx, dy);
+      for (const { text, points, rx, ry } of this.marks.outlines ? [] : this.shapes.filter((shape) => this.isStage(shape))) {
+        drawStageName(context, this.palette, this.density, text, points.flatMap(([x, y]) => [-1, 1].map((side): Point => [(x + side * rx) * scale + dx, (y + side * ry) * scale + dy])));
+      }
     } else if (this.changed.size && level > 0) {
       this.seen.length = 0;
       for (const i of this.changed) {
@@ -421,6 +435,7 @@ export class SeatCanvas {
       this.sort(this.seen);
       this.seats(scale, dx, dy, moving || level === 1);
     }
+    if (moved || this.changed.size) this.highlights(scale, dx, dy);
     this.changed.clear();
     this.whole = false;
   }

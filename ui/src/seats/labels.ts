@@ -8,8 +8,9 @@ const FONT = 'system-ui, sans-serif';
 /** Of what is called by a name: in the typeface of titles. */
 export const NAMES = `Bricolage, ${FONT}`;
 
-/** What is written on a section or an area: its lines, the middle, and how wide it is there. */
-export type Label = { lines: string[]; x: number; y: number; room: number };
+/** What is written on a section or an area: its lines, the middle, and how wide it is there. Its first `keep` lines are
+    written even without room. */
+export type Label = { lines: string[]; x: number; y: number; room: number; keep?: number };
 /** Where a label lies: its middle, width and height. */
 export type Plate = [number, number, number, number];
 
@@ -30,22 +31,23 @@ export function write(context: CanvasRenderingContext2D, palette: Palette, densi
   for (const [shown, px] of ways) {
     const size = px * density;
     const plates = [...written];
-    const put = labels.flatMap(({ lines: all, x, y, room }, k) => {
-      const lines = all.slice(0, shown);
-      const [wide, high] = [Math.max(...(widths[k] as number[]).slice(0, shown)) * (px / TEXT) + size * 0.7, lines.length * size * 1.25 + size * 0.3];
-      if (wide > room * 1.25 || plates.some(([ox, oy, w, h]) => Math.abs(ox - x) * 2 < w + wide && Math.abs(oy - y) * 2 < h + high)) return [];
+    const put = labels.flatMap(({ lines: all, x, y, room, keep = 0 }, k) => {
+      const lines = all.slice(0, Math.max(shown, keep));
+      const [wide, high] = [Math.max(...(widths[k] as number[]).slice(0, lines.length)) * (px / TEXT) + size * (keep > 1 ? 0.2 : 0.7), lines.length * size * 1.25 + size * 0.3];
+      const lacksRoom = wide > room * 1.25 || plates.some(([ox, oy, w, h]) => Math.abs(ox - x) * 2 < w + wide && Math.abs(oy - y) * 2 < h + high);
+      if (lacksRoom && !(keep && px === SMALL_TEXT)) return [];
       plates.push([x, y, wide, high]);
-      return [{ lines, x, y, wide, high }];
+      return [{ lines, x, y, wide, high, keep }];
     });
     if (put.length < labels.length && px === TEXT) continue;
     lettering(context, size);
-    for (const { lines, x, y, wide, high } of put) {
+    for (const { lines, x, y, wide, high, keep } of put) {
       context.fillStyle = palette.card;
       context.beginPath();
       context.roundRect(x - wide / 2, y - high / 2, wide, high, 2 * density);
       context.fill();
       lines.forEach((line, k) => {
-        context.fillStyle = k ? palette.ink2 : palette.ink;
+        context.fillStyle = k && k >= keep ? palette.ink2 : palette.ink;
         context.fillText(line, x, y - high / 2 + size * (0.8 + k * 1.25));
       });
     }

@@ -1,17 +1,16 @@
 <!-- For a sold-out date: the next dates of the same event that still have tickets. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { client, given, type Schemas } from '../api/client';
+  import type { Schemas } from '../api/client';
   import { showtimesOf } from '../api/every';
   import { now } from '../api/now.svelte';
   import { dayShort, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
+  import { isSoldOut } from './sale';
 
   type Showtime = Schemas['Showtime'];
   let { showtime }: { showtime: Showtime } = $props();
-  /** A sold-out date may have a crowd of visitors, so each of them checks only a few others. */
-  const CHECKED = 6;
   const SHOWN = 3;
   let others: Showtime[] = $state.raw([]);
 
@@ -19,9 +18,7 @@
   const sells = (s: Showtime) => s.state === 'on_sale' && !isAhead(s.on_sale_from) && isAhead(s.starts_at) && isAhead(s.on_sale_until ?? s.starts_at);
   async function load(): Promise<void> {
     const items = await showtimesOf(showtime.event);
-    const next = items.filter((s) => s.id !== showtime.id && sells(s)).sort((a, b) => a.starts_at.localeCompare(b.starts_at)).slice(0, CHECKED);
-    const counts = await Promise.all(next.map((s) => given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: s.id } } }))));
-    others = next.filter((_, i) => counts[i]?.places.free).slice(0, SHOWN);
+    others = items.filter((s) => s.id !== showtime.id && sells(s) && !isSoldOut(s)).sort((a, b) => a.starts_at.localeCompare(b.starts_at)).slice(0, SHOWN);
   }
   onMount(() => void load().catch(() => undefined));
 </script>

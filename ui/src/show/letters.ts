@@ -1,4 +1,4 @@
 //! How large a title can be.
 
-/** Letters of its longest word; a short one is no reason to shout. */
-export const letters = (title: string): number => Math.max(6, ...title.split(/[\s-]+/).map((word) => word.length));
+/** Letters that a line must hold: its longest word, and enough for about three lines. A short title is no reason to shout. */
+export const letters = (title: string): number => Math.max(6, Math.ceil(title.length / 2.5), ...title.split(/[\s-]+/).map((word) => word.length));

@@ -11,6 +11,6 @@ test('seats are named by section and row; other labels stay whole', () => {
 
 test('a row is a line', async () => {
   await loadWords('en');
-  expect(inWords(['Stalls C-7', 'Stalls C-8', 'Stalls D-1', 'Box 3'])).toEqual(['Stalls, Row C, seats 7 and 8', 'Stalls, Row D, seat 1', 'Box 3']);
-  expect([seatNamed('Left Circle C-7'), seatNamed('Standing')]).toEqual([{ seat: 'Row C, seat 7', section: 'Left Circle' }, { seat: 'Standing', section: '' }]);
+  expect(inWords(['Stalls C-7', 'Stalls C-8', 'Stalls D-1', 'Box 3'])).toEqual(['Stalls, Row C, Seats 7 and 8', 'Stalls, Row D, Seat 1', 'Box 3']);
+  expect([seatNamed('Left Circle C-7'), seatNamed('Standing')]).toEqual([{ seat: 'Row C, Seat 7', section: 'Left Circle' }, { seat: 'Standing', section: '' }]);
 });

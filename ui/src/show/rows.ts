@@ -19,8 +19,12 @@ export function rowsOf(labels: string[]): { section: string; row: string; seats:
 export const inWords = (labels: string[]): string[] =>
   rowsOf(labels).map(({ section, row, seats }) => (row ? `${section}, ${say('seats.name', { n: seats.length, row, seat: list(seats) })}` : section));
 
-/** One seat: "Row C, seat 7", and the section that it is in. */
+/** One seat: "Row C, Seat 7", and the section that it is in. */
 export function seatNamed(label: string): { seat: string; section: string } {
   const [of] = rowsOf([label]);
   return of?.row ? { seat: say('seat.name', { row: of.row, seat: of.seats[0] ?? '' }), section: of.section } : { seat: label, section: '' };
 }
+
+/** What a buyer must know about a seat, such as "wheelchair space". */
+export const seatNotes = ({ attributes = [] }: { attributes?: string[] }): string =>
+  (['wheelchair', 'companion', 'restricted_view'] as const).filter((one) => attributes.includes(one)).map((one) => say(`seat.${one === 'restricted_view' ? 'restricted' : one}`)).join(', ');

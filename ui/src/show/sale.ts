@@ -4,15 +4,13 @@ import { day, type Money, time } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 
 type Showtime = Schemas['Showtime'];
-/** Places that are free, of all that are not blocked. */
-export type Count = { free: number; all: number };
-
-/** Fewer than one in ten is few. */
-const FEW = 0.1;
 
 export const zone = (s: Showtime): string => s.zone ?? 'UTC';
-export const lowest = (s: Showtime): Money | undefined => s.prices.flatMap((p) => (p.from ? [p.from] : [])).sort((a, b) => a.amount - b.amount)[0];
-export const countOf = ({ places }: Schemas['Availability']): Count => ({ free: places.free, all: places.free + places.held + places.sold });
+/** During an upgrade, an older node only says whether a date is sold out. */
+const ticketsOf = (s: Showtime): Schemas['TicketsLeft'] => s.tickets ?? { status: s.waitlist.sold_out ? 'sold_out' : 'available' };
+/** The lowest price that an adult can still get. */
+export const lowest = (s: Showtime): Money | undefined => ticketsOf(s).price_from ?? undefined;
+export const isSoldOut = (s: Showtime): boolean => ticketsOf(s).status === 'sold_out';
 /** Those that are not over, the soonest first. */
 export const upcoming = (all: Showtime[], now: number): Showtime[] => all.filter((s) => Date.parse(s.ends_at ?? s.starts_at) > now).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
 /** Milliseconds until sales begin. */
@@ -21,12 +19,13 @@ export const buyable = (s: Showtime, now: number): boolean => s.state === 'on_sa
 export const opening = (s: Showtime, from: string): string => say('state.soon', { when: `${day(from, zone(s))}, ${time(from, zone(s))}` });
 
 /** In a word, with the kind of tag that shows it. */
-export function stateOf(s: Showtime, now: number, count?: Count): { word: string; kind: '' | 'ok' | 'warn' } {
+export function stateOf(s: Showtime, now: number): { word: string; kind: '' | 'ok' | 'warn' } {
   if (s.state === 'cancelled') return { word: say('state.cancelled'), kind: 'warn' };
   if (s.state === 'postponed') return { word: say('state.postponed'), kind: 'warn' };
   if (s.on_sale_from && opensIn(s, now) > 0) return { word: opening(s, s.on_sale_from), kind: '' };
   if (!buyable(s, now)) return { word: say('state.over'), kind: '' };
-  if (count?.free === 0) return { word: say('state.soldout'), kind: 'warn' };
-  if (count && count.free < count.all * FEW) return { word: say('state.few', { n: count.free }), kind: 'warn' };
-  return { word: count ? say('state.free') : '', kind: 'ok' };
+  if (isSoldOut(s)) return { word: say('state.soldout'), kind: 'warn' };
+  const { count } = ticketsOf(s);
+  if (count) return { word: say('state.few', { n: count }), kind: 'warn' };
+  return { word: say('state.free'), kind: 'ok' };
 }

@@ -1,76 +1,244 @@
-//! The basket: what is selected and what it costs, how long it is held, what stands in the way, and the next step.
+//! The basket: what is selected for the open date, what is held for other dates, one total, one timer and the next step.
+import type { Schemas } from '../api/client';
 import { cluster, minutes } from '../api/clock';
-import { lasting, money } from '../i18n/format';
+import { type Problem, problemOf } from '../api/problem';
+import { dayShort, lasting, money, time } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 import { cost, type Line, once, places, total } from '../seats/cart';
 import { AISLE } from '../seats/house';
+import { listed } from '../seats/tiers';
 import { inWords, seatNamed } from '../show/rows';
-import { buyable } from '../show/sale';
+import { buyable, zone } from '../show/sale';
 import type { Choice } from './choice';
 import { type Child, exact, h, icon } from './dom';
+import { basketFor, canShareOrder, ended, extendHold, type Held, loadHold, releaseHold, timeLeft } from './holds';
 import { notesOf } from './list';
 import { leaveFor } from './nodes';
 import { link, note, problemNote, whenSoldOut } from './parts';
 import { word } from './words';
 
+type Showtime = Schemas['Showtime'];
+
 /** From here on the visitor is warned, and offered more time. */
 const SOON_MS = 120_000;
 
-function lineView(choice: Choice, line: Line, focus: () => void): Child {
-  const { seat, section } = seatNamed(line.label);
-  const types = line.seat === undefined ? [] : line.tier.types;
-  const onchange = ({ target }: Event) => choice.choose(choice.lines.map((one) => (one.key === line.key ? { ...one, type: types[(target as HTMLSelectElement).selectedIndex] ?? one.type } : one)));
-  const remove = () => {
-    choice.choose(choice.lines.filter((one) => one.key !== line.key));
-    focus();
-  };
-  const more = new Set([section, types.length > 1 ? '' : line.type.name, ...notesOf(line.attributes & ~AISLE)]);
-  return h('li', { key: line.key },
-    h('span.words', {},
-      h('strong', {}, exact(line.quantity > 1 ? `${line.quantity} × ${seat}` : seat)),
-      h('span.small.dim', {}, [...more].filter((text) => text && text !== seat).join(' · '))),
-    h('span.num', {}, exact(money(cost(line)))),
-    h('button.round', { 'aria-label': `${say('remove')}: ${seat}`, onclick: remove }, icon('M6 6l12 12M18 6 6 18')),
-    types.length > 1 && h('select', { 'aria-label': `${say('type')}, ${seat}`, value: line.type.id, onchange }, ...types.map((type) => h('option', { value: type.id }, `${type.name} · ${money(type.further)}`))));
+const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
+const ticketsIn = ({ hold }: Held) => hold.places.length + sumOf((hold.areas ?? []).map(({ quantity }) => quantity));
+const nameOf = ({ title, showtime: s }: Held) =>
+  `${title}, ${dayShort(s.starts_at, zone(s))}, ${time(s.starts_at, zone(s))}`;
+const removeButton = (name: string, onclick: () => void) =>
+  h('button.round', { 'aria-label': `${say('remove')}: ${name}`, onclick }, icon('M6 6l12 12M18 6 6 18'));
+
+/** The part of a hold's total that an order pays only once, however many performances it has. */
+function orderFee({ hold, showtime }: Held): number {
+  const tiers = listed(showtime);
+  const fees = [...hold.places, ...(hold.areas ?? [])].map(({ tier, ticket_type }) => {
+    const type = tiers.find(({ id }) => id === tier)?.types.find(({ id }) => id === (ticket_type ?? undefined));
+    return type ? type.total.amount - type.further.amount : 0;
+  });
+  return Math.max(0, ...fees);
 }
 
 function refusalView(choice: Choice): Child {
-  const { refusal, showtime: { id, event }, house } = choice;
+  const { refusal, showtime, house } = choice;
+  const { id, event } = showtime;
   if (!refusal) return false;
   if (refusal.code === 'queue-required') return problemNote(refusal, link(event, `/q/${id}`, say('queue.join')));
   if (refusal.code === 'proof-required') return problemNote(refusal, link(event, `/s/${id}`, word('shop')));
-  if (refusal.code === 'not-enough-places') return problemNote(refusal, choice.showtime.waitlist.open && link(event, ...whenSoldOut(choice.showtime)));
+  if (refusal.code === 'not-enough-places')
+    return problemNote(refusal, showtime.waitlist.open && link(event, ...whenSoldOut(showtime)));
   if (refusal.code !== 'orphan-seat') return problemNote(refusal);
   const instead = refusal.suggestion ?? [];
   const repair = () => {
-    choice.chooseSeats(instead.map((place) => house.ids.indexOf(place.id)));
+    choice.moveTo(instead.map((place) => house.ids.indexOf(place.id)));
     void choice.hold();
   };
-  const more = instead.length ? `${say('orphan.instead')} ${inWords(instead.map(({ label }) => label)).join('; ')}` : say('orphan.more');
-  return note('warn', say('problem.orphan-seat'), more, instead.length > 0 && h('button.button.small', { onclick: repair }, say('orphan.repair')));
+  const seats = inWords(instead.map(({ label }) => label)).join('; ');
+  return note(
+    'warn',
+    say('problem.orphan-seat'),
+    seats ? `${say('orphan.instead')} ${seats}` : say('orphan.more'),
+    !!seats && h('button.button.small', { onclick: repair }, say('orphan.repair')),
+  );
 }
 
-/** `focus` moves the focus to the basket's heading, when the button that had it goes away. */
-export function basketView(choice: Choice, focus: () => void): Child {
-  const { lines, held, isHeld, busy, left, showtime } = choice;
-  const selling = buyable(showtime, cluster.now());
-  const sum = isHeld ? held?.hold.total : total(lines);
-  const fees = once(lines);
-  const ready = !busy && (isHeld || (selling && lines.length > 0));
-  const andFocus = (act: () => Promise<void>) => () => void act().then(focus);
-  return h('section.cart', { 'aria-labelledby': 'basket' },
-    h('h3', { id: 'basket', tabindex: -1 }, say('cart')),
-    !selling && !held ? note('warn', say('notselling')) : choice.isSoldOut && note('warn', say('state.soldout'), '', link(showtime.event, ...whenSoldOut(showtime))),
-    !!choice.notice && note('warn', choice.notice),
-    !!choice.order && note('good', word('basket.ordered'), '', h('button.button.small', { onclick: () => leaveFor(choice.order) }, say('order'))),
-    refusalView(choice),
-    h('ul.plain.lines', {}, ...lines.map((line) => lineView(choice, line, focus))),
-    fees.amount > 0 && h('p.once.small', {}, h('span', {}, say('fee.once')), exact(money(fees))),
-    sum ? h('p.sum', {}, h('span.small', {}, say('places.n', { n: places(lines) })), h('span.num', { translate: 'no', 'data-total': '' }, money(sum))) : h('p.small.dim', {}, say(choice.house.count ? 'cart.empty' : 'cart.none')),
-    held && h('p.held', {}, h('span', {}, word('basket.held')), h(left < SOON_MS ? 'span.timer.soon' : 'span.timer', { role: 'timer', translate: 'no' }, minutes(left))),
-    held && left < SOON_MS && note('warn', word('basket.soon'), '', held.hold.extensions_left > 0 && h('button.button.small', { onclick: andFocus(choice.extend) }, say('more.time'))),
-    h('button.button.main.wide', { 'aria-disabled': !ready, onclick: () => ready && (isHeld ? choice.checkOut() : choice.hold()) }, busy ? say('holding') : isHeld ? say('hold') : word(held ? 'basket.update' : 'basket.add')),
-    held && h('button.button.quiet.small', { onclick: andFocus(choice.release) }, say('held.back')),
-    h(isHeld ? 'p.vh' : 'p.small', { role: 'status' }, choice.said),
-    h('p.small.dim', {}, `${held ? '' : word('basket.more', { time: lasting(showtime.hold_ttl_seconds ?? 300) })} ${say('prices.whole')}`));
+function endedView(held: Held): Child {
+  const { order } = held.hold;
+  if (!order) return note('warn', word('basket.expired'), nameOf(held));
+  const onclick = () => leaveFor(`/o/${order}#${held.token}`);
+  return note('good', word('basket.ordered'), '', h('button.button.small', { onclick }, word('basket.order')));
+}
+
+export class Basket {
+  private busy = false;
+  private problem: Problem | undefined;
+
+  constructor(
+    private readonly frame: HTMLElement,
+    private readonly changed: () => void,
+  ) {}
+
+  /** For when the button that had the focus goes away. */
+  private focus(): void {
+    (this.frame.querySelector<HTMLElement>('#basket') ?? this.frame.querySelector('h2'))?.focus();
+  }
+
+  private async act(items: Held[], request: (held: Held) => Promise<void>): Promise<boolean> {
+    if (this.busy) return false;
+    [this.busy, this.problem, ended.length] = [true, undefined, 0];
+    this.changed();
+    await Promise.all(items.map(request)).catch((error: unknown) => (this.problem = problemOf(error)));
+    this.busy = false;
+    this.changed();
+    return !this.problem;
+  }
+
+  private readonly thenFocus = (items: Held[], request: (held: Held) => Promise<void>) => () =>
+    void this.act(items, request).then(() => this.focus());
+
+  /** Hands the holds over to Usher's checkout. Reading them first finds a node that is up, and any that have ended. */
+  private async checkOut(showtime: Showtime): Promise<void> {
+    const isRead = await this.act(basketFor(showtime), (held) => loadHold(held.showtime.id));
+    const pairs = basketFor(showtime).map(({ hold, token }) => `${hold.id}=${token}`);
+    if (isRead && !ended.length && pairs.length) leaveFor(`/basket#${pairs.join('&')}`);
+  }
+
+  private lineView(choice: Choice, line: Line): Child {
+    const { seat, section } = seatNamed(line.label);
+    const types = line.seat === undefined ? [] : line.tier.types;
+    const onchange = ({ target }: Event) => choice.setType(line, (target as HTMLSelectElement).selectedIndex);
+    const more = new Set([section, types.length > 1 ? '' : line.type.name, ...notesOf(line.attributes & ~AISLE)]);
+    return h(
+      'li',
+      { key: line.key },
+      h(
+        'span.words',
+        {},
+        h('strong', {}, exact(line.quantity > 1 ? `${line.quantity} × ${seat}` : seat)),
+        h('span.small.dim', {}, [...more].filter((text) => text && text !== seat).join(' · ')),
+      ),
+      h('span.num', {}, exact(money(cost(line)))),
+      removeButton(seat, () => {
+        choice.choose(choice.lines.filter((one) => one.key !== line.key));
+        this.focus();
+      }),
+      types.length > 1 &&
+        h(
+          'select',
+          { 'aria-label': `${say('type')}, ${seat}`, value: line.type.id, onchange },
+          ...types.map((type) => h('option', { value: type.id }, `${type.name} · ${money(type.further)}`)),
+        ),
+    );
+  }
+
+  private otherView(held: Held): Child {
+    const { total, id } = held.hold;
+    return h(
+      'li',
+      { key: id },
+      h(
+        'span.words',
+        {},
+        h('strong', {}, nameOf(held)),
+        h('span.small.dim', {}, word('basket.tickets', { n: ticketsIn(held) })),
+      ),
+      h('span.num', {}, exact(money({ ...total, amount: total.amount - orderFee(held) }))),
+      removeButton(nameOf(held), this.thenFocus([held], releaseHold)),
+    );
+  }
+
+  /** The list and the bar with the total. `showtime` is any date of the widget's event, and `back` shows all of them. */
+  view(showtime: Showtime, choice?: Choice, back?: () => void): Child[] {
+    const all = basketFor(showtime);
+    const others = all.filter((held) => held.showtime.id !== choice?.showtime.id);
+    const lines = choice?.lines ?? [];
+    const over = ended.filter((held) => canShareOrder(held.showtime, showtime));
+    // Several holds become one order, which needs only one note.
+    const notes = [...new Map(over.map((held) => [held.hold.order ?? held.hold.id, held])).values()].map(endedView);
+    if (!choice && !all.length) return notes;
+
+    const held = choice?.held;
+    const own = choice?.isHeld ? held?.hold.total : total(lines);
+    const fees = [once(lines).amount, ...others.map(orderFee)];
+    const fee = Math.max(...fees);
+    const amount = (own?.amount ?? 0) + sumOf(others.map(({ hold }) => hold.total.amount)) - sumOf(fees) + fee;
+    const currency = (own ?? others[0]?.hold.total)?.currency;
+    const left = Math.min(...all.map(timeLeft));
+    const extendable = all.filter(({ hold }) => hold.extensions_left > 0);
+    const busy = this.busy || choice?.busy;
+    const selling = buyable(showtime, cluster.now());
+    const isPending = !!choice && !choice.isHeld && (lines.length > 0 || !!held);
+    const ready = !busy && (isPending ? selling || !!held : all.length > 0);
+    const next = () => {
+      if (!ready) return;
+      if (!isPending) void this.checkOut(showtime);
+      else if (held && !lines.length) this.thenFocus([held], releaseHold)();
+      else void choice.hold();
+    };
+    const label = isPending && held ? 'basket.update' : !isPending && all.length ? 'basket.checkout' : 'basket.add';
+    const holdTime = lasting(showtime.hold_ttl_seconds ?? 300);
+
+    const list = h(
+      'div.cart',
+      {},
+      h('h3', { id: 'basket', tabindex: -1 }, word('basket.title')),
+      choice && !selling && !held
+        ? note('warn', say('problem.not-on-sale'))
+        : choice?.isSoldOut && note('warn', say('state.soldout'), '', link(showtime.event, ...whenSoldOut(showtime))),
+      h(
+        'ul.plain.lines',
+        {},
+        ...(choice ? lines.map((line) => this.lineView(choice, line)) : []),
+        ...others.map((other) => this.otherView(other)),
+      ),
+      !!currency &&
+        fee > 0 &&
+        h('p.held.small', {}, h('span', {}, say('fee.once')), exact(money({ amount: fee, currency }))),
+      !currency && h('p.small.dim', {}, word(choice?.house.count ? 'basket.empty' : 'basket.none')),
+      held &&
+        h(
+          'div.row',
+          {},
+          back && h('button.button.quiet.small', { onclick: back }, word('basket.another')),
+          h('button.button.quiet.small', { onclick: this.thenFocus([held], releaseHold) }, word('basket.release')),
+        ),
+      choice && h('p.small.dim', {}, `${held ? '' : word('basket.more', { time: holdTime })} ${say('prices.whole')}`),
+    );
+    const bar = h(
+      currency || choice?.refusal || choice?.notice || notes.length ? 'div.next.stuck' : 'div.next',
+      {},
+      h('div', {}, ...notes),
+      !!choice?.notice && note('warn', choice.notice),
+      this.problem ? problemNote(this.problem) : choice && refusalView(choice),
+      left < SOON_MS &&
+        note(
+          'warn',
+          word('basket.soon'),
+          '',
+          extendable.some((one) => timeLeft(one) < SOON_MS) &&
+            h('button.button.small', { onclick: this.thenFocus(extendable, extendHold) }, word('basket.extend')),
+        ),
+      all.length > 0 &&
+        h(
+          'p.held.small',
+          {},
+          h('span', {}, word('basket.held')),
+          h(left < SOON_MS ? 'span.timer.soon' : 'span.timer', { role: 'timer', translate: 'no' }, minutes(left)),
+        ),
+      h(
+        'div.row',
+        {},
+        !!currency &&
+          h(
+            'span.words',
+            {},
+            h('span.small', {}, word('basket.tickets', { n: places(lines) + sumOf(others.map(ticketsIn)) })),
+            h('strong.num', { translate: 'no', 'data-total': '' }, money({ amount, currency })),
+          ),
+        h('button.button.main', { 'aria-disabled': !ready, onclick: next }, word(busy ? 'basket.busy' : label)),
+      ),
+      h(choice?.isHeld ? 'p.vh' : 'p.small', { role: 'status' }, choice?.said),
+    );
+    return [list, bar];
+  }
 }

@@ -1,7 +1,5 @@
 //! Choosing and holding tickets for one date: the live house, what is selected, and the hold. Deliberately not here: how it looks.
 import { client, drawn, given, type Schemas, socketNode } from '../api/client';
-import { Skew } from '../api/clock';
-import { holdToken } from '../api/kept';
 import { type Problem, problemOf } from '../api/problem';
 import { say } from '../i18n/words.svelte';
 import { Feed, type Socket, type Status } from '../live/feed';
@@ -9,14 +7,14 @@ import { withProof } from '../pages/queue/proof';
 import { areTogether, bestSeats } from '../seats/best';
 import { areaLine, isSame, type Line, linesOf, places, seatLine, wanted } from '../seats/cart';
 import { type Area, BLOCKED, COMPANION, FREE, HELD, House, type Shows, type TicketType, WHEELCHAIR } from '../seats/house';
+import { assignTypes, type Party, partyOf, partySize, partyTypes, type PartyType, peopleOf, type Place, placesOf, typeIn } from '../seats/party';
 import { readSeats } from '../seats/read';
 import { tiersOf } from '../seats/tiers';
 import { inWords } from '../show/rows';
+import { ended, type Held, heldFor, holdRequest, listeners, loadHold, saveChange } from './holds';
 import { type Basket, basketOf, keepBasket } from './kept';
-import { leaveFor } from './nodes';
 import { word } from './words';
 
-type Held = { hold: Schemas['Hold']; token: string; lines: Line[] };
 export type Watcher = {
   /** Anything but a seat's state has changed. */
   changed(): void;
@@ -32,23 +30,22 @@ const COUNT_EVERY_MS = 300;
 /** A refusal that settles a request. After any other failure, it may or may not have happened. */
 const isFinal = ({ status }: Problem): boolean => status >= 400 && status < 500;
 const seatsIn = (lines: Line[]): Set<number> => new Set(lines.flatMap((line) => line.seat ?? []));
-const about = ({ id }: { id: string }, token: string) => ({ params: { path: { hold: id } }, headers: holdToken(token) });
+const typeNames = (lines: Line[]): string[] => lines.flatMap(({ type, quantity }) => Array<string>(quantity).fill(type.name));
 
 export class Choice {
   lines: Line[] = [];
   /** The seats among `lines`. */
   mine = new Set<number>();
-  held: Held | undefined;
+  held: (Held & { lines: Line[] }) | undefined;
   status: Status = 'connecting';
   busy = false;
   refusal: Problem | undefined;
   /** What happened without the visitor's doing. */
   notice = '';
-  /** The page of the order that the hold has become. */
-  order = '';
   /** What came of the last thing they did. */
   said = '';
-  quantity: number;
+  readonly types: PartyType[];
+  party: Party;
   /** The prices that are shown; all if empty. */
   tiers = new Set<number>();
   wheelchair = false;
@@ -58,14 +55,14 @@ export class Choice {
   private readonly told: Uint8Array;
   private own = new Set<number>();
   private unanswered: Basket['unanswered'];
-  private readonly skew = new Skew();
   private readonly feed: Feed;
+  private looking: Promise<undefined> | undefined;
   private counting: ReturnType<typeof setTimeout> | undefined;
-  private looking = false;
 
-  private constructor(readonly showtime: Schemas['Showtime'], readonly house: House, private readonly watcher: Watcher) {
+  private constructor(readonly showtime: Schemas['Showtime'], readonly house: House, private readonly title: string, private readonly watcher: Watcher) {
     this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
-    this.quantity = Math.min(2, this.most);
+    this.types = partyTypes(house.tiers);
+    this.party = partyOf(this.types, Array<string>(Math.min(2, this.most)).fill(''));
     this.told = house.states.slice();
     this.feed = new Feed(showtime.id, {
       open: (failures) => new WebSocket(`${socketNode(failures)}/api/v1/live`, ['usher.live.v1+binary']) as unknown as Socket,
@@ -91,19 +88,23 @@ export class Choice {
   }
 
   /** Reads a date, its plan and the basket that was kept for it. */
-  static async read(id: string, watcher: Watcher): Promise<Choice> {
+  static async read(id: string, title: string, watcher: Watcher): Promise<Choice> {
     const showtime = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } }));
     const geometry = await given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } }));
-    const choice = new Choice(showtime, new House(geometry, tiersOf(showtime), showtime), watcher);
-    await choice.restore();
+    const choice = new Choice(showtime, new House(geometry, tiersOf(showtime), showtime), title, watcher);
+    await loadHold(id);
+    choice.follow();
+    choice.countParty();
     return choice;
   }
 
   start(): void {
+    listeners.add(this.follow);
     this.feed.start();
   }
 
   stop(): void {
+    listeners.delete(this.follow);
     this.feed.stop();
     clearTimeout(this.counting);
   }
@@ -116,9 +117,11 @@ export class Choice {
     return !!this.held && isSame(this.lines, this.held.lines);
   }
 
-  /** Milliseconds until the hold ends. */
-  get left(): number {
-    return this.held ? this.skew.until(this.held.hold.expires_at) : 0;
+  /** How many seats and standing places of those that are shown can be had. */
+  get available(): number {
+    const { house } = this;
+    const seats = house.tier.filter((tier, seat) => house.isFree(seat) && this.shows(tier, house.attributes[seat] as number, true));
+    return house.areas.reduce((sum, area) => sum + (this.shows(area.tier, 0) ? this.freeIn(area) : 0), seats.length);
   }
 
   get isSoldOut(): boolean {
@@ -139,7 +142,7 @@ export class Choice {
   }
 
   /** Brings seats of the house up to date, and drops those from the selection that somebody else has taken. */
-  private settle(seats: Iterable<number>): void {
+  private settle(seats: Iterable<number>, mayLook = true): void {
     const { house } = this;
     if (!house.known) return;
     for (const seat of seats) {
@@ -152,7 +155,7 @@ export class Choice {
     }
     if (this.busy) return;
     // The hold was paid for, or released somewhere else.
-    if ([...this.own].some((seat) => this.told[seat] !== HELD)) void this.look();
+    if (mayLook && [...this.own].some((seat) => this.told[seat] !== HELD)) this.look();
     // After a lost answer the seats may be the visitor's own: the next try tells.
     if (!this.unanswered) this.lose([...this.mine].filter((seat) => !house.isFree(seat) && !this.own.has(seat)));
   }
@@ -172,58 +175,64 @@ export class Choice {
   }
 
   private keep(): void {
-    const { places: seats, areas } = wanted(this.house, this.lines);
-    const hold = this.held && { id: this.held.hold.id, token: this.held.token, until: Date.now() + this.left };
-    keepBasket(this.showtime.id, { chosen: { places: seats.map((seat) => (typeof seat === 'string' ? { id: seat } : seat)), areas }, hold, unanswered: this.unanswered });
-  }
-
-  private setHold(hold?: Schemas['Hold'], token = ''): void {
-    this.skew.learn(hold?.now ?? undefined);
-    this.held = hold && { hold, token, lines: linesOf(this.house, hold) };
-    this.own = seatsIn(this.held?.lines ?? []);
-    this.keep();
-  }
-
-  /** Takes over the basket that is kept, which another tab may have changed, and asks how its hold stands. */
-  private async restore(): Promise<void> {
     const { id } = this.showtime;
-    const kept = basketOf(id).hold;
-    const hold = kept && (await given(client.GET('/api/v1/holds/{hold}', about(kept, kept.token))).catch((error: unknown) => {
-      // Unknown to the cluster by now.
-      if (![401, 404].includes(problemOf(error).status)) throw error;
-    }));
-    // Read again: the visitor may have gone on meanwhile.
-    const { chosen, unanswered, hold: still } = basketOf(id);
-    if (still?.id !== kept?.id) return;
-    const active = hold?.state === 'active' ? hold : undefined;
-    const isOver = kept && !active;
-    if (isOver) [this.order, this.notice, this.said] = hold?.order ? [`/o/${hold.order}#${kept.token}`, '', ''] : ['', say('expired'), ''];
-    this.unanswered = unanswered;
-    this.setHold(active, kept?.token);
-    this.select(isOver ? [] : linesOf(this.house, chosen));
-    this.settle(this.told.keys());
+    const { places: seats, areas } = wanted(this.house, this.lines);
+    if (this.isHeld) this.unanswered = undefined;
+    keepBasket(id, { ...basketOf(id), chosen: { places: seats.map((seat) => (typeof seat === 'string' ? { id: seat } : seat)), areas }, isHeld: this.isHeld, unanswered: this.unanswered });
   }
 
-  /** The same in the background. If no node answers, everything stays as it is. */
-  async look(): Promise<void> {
-    if (this.looking || this.busy) return;
-    this.looking = true;
-    await this.restore().catch(() => undefined);
-    this.looking = false;
+  /** Takes over this date's hold from the basket, and the selection that is stored with it. */
+  private readonly follow = (): void => {
+    const { id } = this.showtime;
+    const [held, { chosen, isHeld, unanswered }, before] = [heldFor(id), basketOf(id), this.own];
+    if (this.held && !held) this.said = '';
+    this.held = held && { ...held, lines: linesOf(this.house, held.hold) };
+    this.own = seatsIn(this.held?.lines ?? []);
+    this.unanswered = unanswered;
+    this.select(isHeld && this.held ? this.held.lines : linesOf(this.house, chosen));
+    this.settle([...before, ...this.own], false);
+  };
+
+  /** Asks how the hold stands. If no node answers, everything stays as it is. */
+  private look(): void {
+    this.looking ??= loadHold(this.showtime.id).catch(() => undefined).then(() => (this.looking = undefined));
+  }
+
+  /** Sets the steppers to what is selected. */
+  private countParty(): void {
+    if (this.lines.length) this.party = partyOf(this.types, typeNames(this.lines));
   }
 
   /** A change by the visitor. */
   choose(lines: Line[], said = ''): void {
     if (this.busy) return;
     const tooMany = places(lines) > this.most && places(lines) > places(this.lines);
-    [this.refusal, this.notice, this.said] = [undefined, tooMany ? say('max.reached', { n: this.most }) : '', said];
+    [this.refusal, this.notice, this.said, ended.length] = [undefined, tooMany ? say('max.reached', { n: this.most }) : '', said, 0];
     this.select(tooMany ? this.lines : lines);
   }
 
   toggle(seat: number): void {
     const line = seatLine(this.house, seat);
     if (this.mine.has(seat)) this.choose(this.lines.filter((one) => one.seat !== seat));
-    else if (line && this.house.isFree(seat)) this.choose([...this.lines, line]);
+    else if (line && this.house.isFree(seat)) {
+      // The seat goes to the first person who has none yet.
+      const seated = partyOf(this.types, typeNames(this.lines));
+      const next = this.types.find(({ name }) => (seated[name] ?? 0) < (this.party[name] ?? 0));
+      this.choose([...this.lines, { ...line, type: typeIn(line.tier, next?.name ?? '') ?? line.type }]);
+    }
+  }
+
+  setType(line: Line, index: number): void {
+    this.choose(this.lines.map((one) => (one.key === line.key ? { ...one, type: line.tier.types[index] ?? one.type } : one)));
+    if (places(this.lines) >= partySize(this.party)) this.countParty();
+  }
+
+  /** Changes who is coming, and gives their ticket types to the places that are selected. */
+  setParty(name: string, count: number): void {
+    this.party = { ...this.party, [name]: count };
+    const missing = partySize(this.party) - places(this.lines);
+    const lines = assignTypes(this.house, peopleOf(this.types, this.party), placesOf(this.lines));
+    this.choose(lines, lines.length && missing > 0 ? word('party.missing', { n: missing }) : '');
   }
 
   setArea(area: number, type: TicketType, quantity: number): void {
@@ -231,88 +240,61 @@ export class Choice {
     if (line) this.choose([...this.lines.filter((one) => one.key !== line.key), ...(quantity > 0 ? [line] : [])]);
   }
 
-  /** Selects these seats instead of the others; tickets for areas stay. */
-  chooseSeats(seats: number[], said = ''): void {
-    this.choose([...seats.flatMap((seat) => seatLine(this.house, seat) ?? []), ...this.lines.filter((line) => line.area !== undefined)], said);
+  /** Selects these seats instead of the others, with the same ticket types; tickets for areas stay. */
+  moveTo(seats: number[]): void {
+    const moved = assignTypes(this.house, typeNames(this.lines.filter((line) => line.seat !== undefined)), seats.map((seat) => ({ seat })));
+    this.choose([...moved, ...this.lines.filter((line) => line.area !== undefined)]);
   }
 
-  /** Selects the best seats of the prices that are shown, and returns them. */
+  /** Selects the best seats of the prices that are shown or, if there are none, standing places. Returns the seats. */
   chooseBest(): number[] {
-    const { house, quantity } = this;
+    const { house } = this;
+    const quantity = partySize(this.party);
     const seats = bestSeats(house, { quantity, chairs: this.wheelchair ? 1 : 0, tiers: this.tiers });
+    const area = house.areas.find((one) => house.tiers[one.tier]?.types.length && this.shows(one.tier, 0) && this.freeIn(one) >= quantity);
+    const choose = (found: Place[], said: string) => this.choose(assignTypes(house, peopleOf(this.types, this.party), found), said);
     const names = inWords(seats.map((seat) => house.labels[seat] as string)).join('; ');
-    if (seats.length) this.chooseSeats(seats, areTogether(house, seats) ? names : `${say('apart', { n: quantity })} ${names}`);
+    if (seats.length) choose(seats.map((seat) => ({ seat })), areTogether(house, seats) ? names : `${say('apart', { n: quantity })} ${names}`);
+    else if (area) choose(Array<Place>(quantity).fill({ area: area.index }), `${quantity} × ${area.name}`);
     else this.refusal = { code: 'not-enough-places', status: 409 };
     this.watcher.changed();
     return seats;
   }
 
-  /** One request at a time; what goes wrong is shown. */
-  private async work(what: () => Promise<void>): Promise<void> {
+  /** Holds what is selected. A hold that exists is changed in one step, so the seats that stay are never released. */
+  async hold(): Promise<void> {
     if (this.busy) return;
-    [this.busy, this.refusal, this.notice, this.said] = [true, undefined, '', ''];
-    this.watcher.changed();
-    await what().catch((error: unknown) => (this.refusal = problemOf(error)));
-    this.busy = false;
-    this.settle(this.told.keys());
-    this.recount();
-  }
-
-  private async giveBack(): Promise<void> {
-    if (!this.held) return;
-    try {
-      const { state } = await given(client.DELETE('/api/v1/holds/{hold}', about(this.held.hold, this.held.token)));
-      // Ahead of the feed, so that they do not look like somebody else's for a moment.
-      if (state === 'released') for (const seat of this.own) this.told[seat] = FREE;
-    } catch (error) {
-      // Unless the hold has ended anyway, it still stands and must not be forgotten.
-      if (![401, 404, 409, 410].includes(problemOf(error).status)) throw error;
-    }
-    this.setHold();
-  }
-
-  /** Holds what is selected, instead of what was held. */
-  readonly hold = (): Promise<void> => this.work(async () => {
-    await this.giveBack();
+    [this.busy, this.refusal, this.notice, this.said, ended.length] = [true, undefined, '', '', 0];
+    const { held, showtime, title } = this;
     const body = wanted(this.house, this.lines);
     const text = JSON.stringify(body);
     const { key } = (this.unanswered = this.unanswered?.body === text ? this.unanswered : { body: text, key: drawn() });
-    this.keep();
-    const ask = (proof = {}) => given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.showtime.id } }, headers: { 'Idempotency-Key': key, ...proof }, body }));
+    this.select(this.lines);
+    const ask = (proof = {}) => given(held
+      ? client.PATCH('/api/v1/holds/{hold}', { ...holdRequest(held.hold.id, held.token), body })
+      : client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: showtime.id } }, headers: { 'Idempotency-Key': key, ...proof }, body }));
     try {
-      const made = await ask().catch((error: unknown) => {
+      const hold = await ask().catch((error: unknown) => {
         if (problemOf(error).code !== 'proof-required') throw error;
         this.said = say('proof.working');
         this.watcher.changed();
         return withProof(error, ask);
       });
-      this.unanswered = undefined;
-      this.setHold(made, made.token ?? '');
+      saveChange({ hold, token: held?.token ?? hold.token ?? '', showtime, title });
       this.said = word('basket.in');
     } catch (error) {
       const problem = problemOf(error);
       this.said = '';
       if (isFinal(problem)) this.unanswered = undefined;
       this.keep();
-      if (problem.code !== 'seats-taken' || !problem.seats?.length) throw error;
-      return this.lose(problem.seats.map(({ id }) => this.house.ids.indexOf(id)));
+      if (problem.code === 'seats-taken' && problem.seats?.length) this.lose(problem.seats.map(({ id }) => this.house.ids.indexOf(id)));
+      else this.refusal = problem;
     }
-    // An answer that was repeated has the time of the first.
-    await this.restore().catch(() => undefined);
-  });
-
-  readonly release = (): Promise<void> => this.work(async () => {
-    await this.giveBack();
-    this.select([]);
-  });
-
-  readonly extend = (): Promise<void> => this.work(async () => {
-    if (this.held) this.setHold(await given(client.POST('/api/v1/holds/{hold}/extend', about(this.held.hold, this.held.token))), this.held.token);
-  });
-
-  /** Hands the hold over to Usher's checkout. Reading it first finds a node that is up. */
-  readonly checkOut = (): Promise<void> => this.work(async () => {
-    await this.restore();
-    if (this.held) leaveFor(`/c/${this.held.hold.id}#${this.held.token}`);
-  });
+    // An answer that was repeated has the time of the first, and a change may have happened although no answer came.
+    await loadHold(showtime.id).catch(() => undefined);
+    if (this.isHeld) this.refusal = undefined;
+    this.busy = false;
+    this.settle(this.told.keys());
+    this.recount();
+  }
 }

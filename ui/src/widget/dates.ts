@@ -3,7 +3,7 @@ import { client, given, type Schemas } from '../api/client';
 import { cluster } from '../api/clock';
 import { date, day, money, time, yourTime } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
-import { buyable, type Count, countOf, lowest, opensIn, stateOf, upcoming, zone } from '../show/sale';
+import { buyable, isSoldOut, lowest, opensIn, stateOf, upcoming, zone } from '../show/sale';
 import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
 import { link, whenSoldOut } from './parts';
@@ -15,7 +15,6 @@ const PAGE = 8;
 
 export class Dates {
   private shown = PAGE;
-  private readonly counts = new Map<string, Count | undefined>();
   private readonly venues = new Map<string, string>();
 
   constructor(private readonly all: Showtime[], private readonly open: (showtime: string) => void, private readonly changed: () => void) {}
@@ -29,12 +28,8 @@ export class Dates {
     return isHolding(s.id) || (this.sells(s) && !s.queue);
   }
 
-  private count(s: Showtime): Count | undefined {
-    return this.counts.get(s.id) ?? (s.waitlist.sold_out ? { free: 0, all: 0 } : undefined);
-  }
-
   private sells(s: Showtime): boolean {
-    return buyable(s, cluster.now()) && this.count(s)?.free !== 0;
+    return buyable(s, cluster.now()) && !isSoldOut(s);
   }
 
   /** The name of a date's venue; empty until it has been read. */
@@ -44,12 +39,6 @@ export class Dates {
       given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } })).then(({ name }) => this.venues.set(venue, name)).then(this.changed, () => undefined);
     }
     return this.venues.get(venue ?? '') ?? '';
-  }
-
-  private askCount(s: Showtime): void {
-    if (this.counts.has(s.id) || !buyable(s, cluster.now())) return;
-    this.counts.set(s.id, undefined);
-    given(client.GET('/api/v1/showtimes/{showtime}/availability', { params: { path: { showtime: s.id } } })).then((found) => this.counts.set(s.id, countOf(found))).then(this.changed, () => undefined);
   }
 
   private action(s: Showtime): Child {
@@ -67,14 +56,12 @@ export class Dates {
   }
 
   private row(s: Showtime): Child {
-    this.askCount(s);
     const now = cluster.now();
     const part = (shown: Intl.DateTimeFormatOptions) => date(s.starts_at, zone(s), shown);
     const year = part({ year: 'numeric' });
-    const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : stateOf(s, now, this.count(s));
+    const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : stateOf(s, now);
     const price = this.sells(s) && lowest(s);
-    const other = yourTime(s.starts_at, zone(s));
-    const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.venueOf(s), other && say('your.time', { time: other }), s.moved_from && say('moved', { from: day(s.moved_from, zone(s)) }), s.reason];
+    const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.venueOf(s), s.moved_from && say('moved', { from: day(s.moved_from, zone(s)) }), s.reason];
     return h('li.date', { key: s.id, 'data-showtime': s.id },
       h('span.day', {}, h('strong', {}, part({ day: 'numeric' }).replace(/\D/g, '')), part({ month: 'short' }), year !== String(new Date(now).getFullYear()) && ` ${year}`),
       h('span.words', {},
@@ -96,6 +83,6 @@ export class Dates {
     return h('div', {},
       h('ol.plain', { 'aria-label': say('showtimes') }, ...coming.slice(0, this.shown).map((s) => this.row(s))),
       coming.length > this.shown && h('button.button.quiet.small', { onclick: more }, say('more')),
-      h('p.small.dim', {}, say('prices.whole')));
+      h('p.small.dim', {}, say('prices.whole'), coming.some((s) => yourTime(s.starts_at, zone(s))) && ` ${say('times.local')}`));
   }
 }

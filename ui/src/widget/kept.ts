@@ -2,14 +2,16 @@
 import { device, store, stored, visit } from '../api/storage';
 import type { Named } from '../seats/cart';
 
-/** `hold.until` is by this device's clock. `unanswered` is a request for a hold that may have succeeded, with its idempotency key. */
-export type Basket = { chosen: Named; hold?: { id: string; token: string; until: number }; unanswered?: { body: string; key: string } };
+/** `hold.until` is by this device's clock. `unanswered` is a request for a hold that may have succeeded, with its idempotency key.
+    `isHeld` says that `chosen` has no changes of its own, so it follows the hold when that is changed at the checkout. */
+export type Basket = { chosen: Named; isHeld?: boolean; hold?: { id: string; token: string; until: number }; unanswered?: { body: string; key: string } };
 
 const BASKET = 'usher.widget.basket.';
 /** Longer than a hold lasts. */
 const KEPT_MS = 86_400_000;
 
 export const basketOf = (showtime: string): Basket => stored<Basket>(BASKET + showtime, { chosen: { places: [] } });
+export const storedDates = (): string[] => device.named(BASKET).map((key) => key.slice(BASKET.length));
 export const isHolding = (showtime: string): boolean => (basketOf(showtime).hold?.until ?? 0) > Date.now();
 
 export function keepBasket(showtime: string, basket: Basket): void {

@@ -11,7 +11,7 @@ const STATES = ['seat.free', 'seat.held', 'seat.sold', 'seat.blocked'] as const;
 
 export const notesOf = (attributes: number): string[] => NOTES.filter(([bit]) => attributes & bit).map(([, key]) => say(key));
 
-/** "Row C, seat 7, €45.00, on the aisle", with its state instead of the price if it cannot be had. */
+/** "Row C, Seat 7, €45.00, on the aisle", with its state instead of the price if it cannot be had. */
 export function seatInWords({ house }: Choice, seat: number): string {
   const price = house.isFree(seat) && house.tiers[house.tier[seat] as number]?.types[0]?.total;
   const name = say('seat.name', { row: house.rowOf[seat] ?? '', seat: house.numbers[seat] ?? '' });
@@ -44,7 +44,7 @@ export class List {
         this.changed();
       };
       return h('label.field', {}, h('span', {}, name), h('select', { value: String(value), onchange },
-        ...options.map((one, at) => h('option', { value: String(at) }, `${one.name}: ${say('free.n', { n: one.seats.filter(isOffered).length })}`))));
+        ...options.map((one, at) => h('option', { value: String(at) }, `${one.name}: ${word('list.available', { n: one.seats.filter(isOffered).length })}`))));
     };
     return h('div.listing', {},
       h('div.filters', {},

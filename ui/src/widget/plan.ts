@@ -3,7 +3,7 @@ import { say } from '../i18n/words.svelte';
 import { Camera } from '../seats/camera';
 import { SeatCanvas } from '../seats/canvas';
 import { GridIndex } from '../seats/grid-index';
-import { approach, areaAt, areaLabel, frontOf, paletteOf, sectionLabel } from '../seats/surface';
+import { approach, areaAt, areaLabel, paletteOf, sectionLabel } from '../seats/surface';
 import type { Choice } from './choice';
 import { type Child, h, icon } from './dom';
 import { seatInWords } from './list';
@@ -43,7 +43,7 @@ export class Plan {
         const seat = at ? this.index.nearest(at.x, at.y, house.pitch * 0.6) : -1;
         element.title = seat < 0 ? '' : seatInWords(choice, seat);
       },
-    }, frontOf(house));
+    });
     this.sizes.observe(element);
   }
 
@@ -95,6 +95,10 @@ export class Plan {
     this.paint();
   }
 
+  showAll(): void {
+    this.camera.fit();
+  }
+
   reveal(seat: number): void {
     this.camera.reveal(this.choice.house.x[seat] as number, this.choice.house.y[seat] as number, false);
   }
@@ -102,12 +106,12 @@ export class Plan {
   view(hidden: boolean): Child {
     const { camera, choice: { status } } = this;
     const button = (name: string, path: string, onclick: () => void) => h('button.round', { 'aria-label': name, onclick }, icon(path));
-    return h('div.map', { hidden },
-      this.element,
-      h('div.controls', {},
+    return h('div', { hidden },
+      h('div.map', {}, this.element),
+      h('div.below', {},
+        h('span.small.dim', { 'data-status': status, role: 'status' }, say(`live.${status}`)),
         button(say('zoom.fit'), 'M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5', () => camera.fit()),
         button(say('zoom.in'), 'M12 5v14M5 12h14', () => camera.zoom(1.6)),
-        button(say('zoom.out'), 'M5 12h14', () => camera.zoom(1 / 1.6))),
-      h('div.status', { 'data-status': status, role: 'status' }, h('i'), say(`live.${status}`)));
+        button(say('zoom.out'), 'M5 12h14', () => camera.zoom(1 / 1.6))));
   }
 }

@@ -1,14 +1,15 @@
-//! The view of one date: prices, the best seats, the plan or the list, areas without numbered seats, and the basket.
+//! The view of one date: who is coming, prices, the best seats, the plan or the list, and areas without numbered seats.
 import { money } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 import { places } from '../seats/cart';
 import { type Area, WHEELCHAIR } from '../seats/house';
-import { basketView } from './basket';
+import { partySize, partyTypes } from '../seats/party';
 import type { Choice } from './choice';
 import { type Child, exact, h } from './dom';
 import { List } from './list';
 import { stepper } from './parts';
 import { Plan } from './plan';
+import { word } from './words';
 
 export class Seats {
   readonly plan: Plan;
@@ -39,14 +40,28 @@ export class Seats {
         flip();
         this.list.seek();
         this.plan.redraw();
+        this.plan.showAll();
         choice.recount();
       };
       return h('button.chip', { 'aria-pressed': pressed, onclick }, ...content);
     };
     return h('div.chips', { role: 'group', 'aria-label': say('legend') },
       ...choice.house.tiers.map(({ name, types: [type] }, tier) => type && chip(choice.tiers.has(tier), () => choice.tiers.delete(tier) || choice.tiers.add(tier),
-        h('span.swatch', { 'data-tier': Math.min(tier, 4) }), exact(money(type.total, true)), h('span.vh', {}, `, ${name}`))),
+        h('span.swatch', { 'data-tier': Math.min(tier, 4) }), exact(money(type.total, true)), h(choice.house.areas.some((area) => area.tier === tier) ? 'span' : 'span.vh', {}, ` ${name}`))).reverse(),
       this.hasWheelchairs && chip(choice.wheelchair, () => (choice.wheelchair = !choice.wheelchair), say('only.wheelchair')));
+  }
+
+  private party(): Child {
+    const { choice } = this;
+    const { house: { tiers }, party } = choice;
+    const size = partySize(party);
+    const shown = tiers.filter((tier, at) => tier.types.length && choice.shows(at, WHEELCHAIR));
+    return h('div', {}, h('h3', {}, word('party.who')), h('div.party', {}, ...partyTypes(tiers, shown).map(({ name, description, from, to }) => {
+      const [count, label, price] = [party[name] ?? 0, name || word('party.tickets'), money(from, true)];
+      return h('div.kind', {},
+        h('span.words', {}, h('strong', {}, label), h('span.small.dim', {}, exact(from.amount < to.amount ? `${price}–${money(to, true)}` : price), description && ` · ${description}`)),
+        stepper(label, count, size > 1 ? 0 : count, count + choice.most - size, (n) => choice.setParty(name, n)));
+    })));
   }
 
   private tools(): Child {
@@ -58,11 +73,12 @@ export class Seats {
     const best = () => {
       const seats = choice.chooseBest();
       if (seats.length) this.plan.reveal(seats[seats.length >> 1] as number);
+      // The bar cannot stick to the window inside an element of the site that hides its overflow.
+      this.frame.querySelector('.next')?.scrollIntoView({ block: 'nearest' });
     };
     const way = (asList: boolean, name: string) => h('button.chip', { 'aria-pressed': this.asList === asList, onclick: () => then(() => (this.asList = asList)) }, name);
     return h('div.row', {},
-      stepper(say('how.many'), choice.quantity, 1, choice.most, (to) => then(() => (choice.quantity = to))),
-      h('button.button.small', { disabled: !choice.house.known, onclick: best }, say('best', { n: choice.quantity })),
+      h('button.button.small', { disabled: !choice.house.known, onclick: best }, word('party.best', { n: partySize(choice.party) })),
       h('div.ways', { role: 'group', 'aria-label': say('view') }, way(false, say('view.plan')), way(true, say('view.list'))));
   }
 
@@ -83,10 +99,11 @@ export class Seats {
   }
 
   view(): Child {
-    const { house } = this.choice;
-    const seated = house.count > 0 ? [this.tools(), this.filters(), this.plan.view(this.asList), this.asList && this.list.view()] : [];
-    return h('div.choice', { key: this },
-      h('div.hall', {}, ...seated, ...house.areas.map((area) => this.area(area))),
-      basketView(this.choice, () => this.focus('#basket')));
+    const { choice } = this;
+    const { house } = choice;
+    const isFiltered = house.known && (choice.tiers.size > 0 || choice.wheelchair);
+    const available = h(isFiltered ? 'p.small' : 'p.vh', { role: 'status' }, isFiltered && word('list.available', { n: choice.available }));
+    const seated = house.count > 0 ? [this.party(), this.filters(), available, this.tools(), this.plan.view(this.asList), this.asList && this.list.view()] : [];
+    return h('div.hall', { key: this }, ...seated, ...house.areas.map((area) => this.area(area)));
   }
 }

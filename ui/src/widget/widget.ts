@@ -1,14 +1,16 @@
 //! The widget for one event: loads it, and shows its dates or the seats of one of them.
-import type { Schemas } from '../api/client';
+import { answering, type Schemas } from '../api/client';
 import { showtimesOf } from '../api/every';
 import { type Problem, problemOf } from '../api/problem';
 import { day, time } from '../i18n/format';
 import { language, say } from '../i18n/words.svelte';
 import { accentTokens } from '../parts/colour';
 import { zone } from '../show/sale';
+import { Basket } from './basket';
 import { Choice } from './choice';
 import { Dates } from './dates';
 import { type Child, exact, h, icon, patch } from './dom';
+import { basketFor, listeners, refreshHolds, timeLeft } from './holds';
 import { isHolding, keepOpenDate, openDate } from './kept';
 import { readEvent } from './nodes';
 import { link, note, problemNote } from './parts';
@@ -18,6 +20,9 @@ import { word } from './words';
 export class Widget {
   private event: Schemas['Widget'] | undefined;
   private dates: Dates | undefined;
+  /** Any date of the event. It tells which holds belong in this widget's basket. */
+  private anyDate: Schemas['Showtime'] | undefined;
+  private readonly basket: Basket;
   private seats: Seats | undefined;
   private problem: Problem | undefined;
   /** Counts what was asked to be shown: only the latest is. */
@@ -27,8 +32,11 @@ export class Widget {
 
   constructor(private readonly id: string, private readonly frame: HTMLElement) {
     const { signal } = this.stopped;
+    this.basket = new Basket(frame, this.render);
+    listeners.add(this.render);
+    void refreshHolds();
     // Back from checkout, or from another tab.
-    document.addEventListener('visibilitychange', () => document.hidden || this.seats?.choice.look(), { signal });
+    document.addEventListener('visibilitychange', () => document.hidden || refreshHolds(), { signal });
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.redraw(), { signal });
     this.render();
     void this.load();
@@ -36,6 +44,7 @@ export class Widget {
 
   stop(): void {
     this.stopped.abort();
+    listeners.delete(this.render);
     this.step += 1;
     clearInterval(this.ticking);
     this.seats?.stop();
@@ -49,9 +58,9 @@ export class Widget {
 
   private tick(): void {
     if (document.hidden) return;
-    const choice = this.seats?.choice;
-    // The cluster's clock decides whether the hold is over.
-    if (choice?.held && !choice.left) void choice.look();
+    const showtime = this.seats?.choice.showtime ?? this.anyDate;
+    // The cluster's clock decides whether a hold is over.
+    if (showtime && basketFor(showtime).some((held) => !timeLeft(held))) void refreshHolds();
     this.render();
   }
 
@@ -65,6 +74,7 @@ export class Widget {
       [this.event, this.dates] = [event, dates];
       for (const [name, value] of accentTokens(event.accent)) this.frame.style.setProperty(name, value || 'initial');
       const { coming } = dates;
+      [this.anyDate] = coming;
       const was = openDate(this.id);
       const first = coming.find((s) => dates.opens(s) && (coming.length === 1 || (was === undefined ? isHolding(s.id) : s.id === was)));
       await this.show(first?.id ?? '', focus);
@@ -72,7 +82,7 @@ export class Widget {
       // The event was withdrawn, or the site taken off the list: nothing that is shown works any more.
       if (step === this.step && [403, 404].includes(problemOf(error).status)) {
         this.seats?.stop();
-        this.seats = this.dates = undefined;
+        this.seats = this.dates = this.anyDate = undefined;
       }
       this.fail(step, error);
     }
@@ -88,7 +98,7 @@ export class Widget {
     this.frame.ariaBusy = 'true';
     if (focus || showtime) keepOpenDate(this.id, showtime);
     try {
-      const choice = showtime ? await Choice.read(showtime, { changed, touched: (seat) => this.seats?.plan.touch(seat), gone: () => void this.load() }) : undefined;
+      const choice = showtime ? await Choice.read(showtime, this.event?.title ?? '', { changed, touched: (seat) => this.seats?.plan.touch(seat), gone: () => void this.load() }) : undefined;
       if (step !== this.step) return;
       this.seats?.stop();
       [this.seats, this.problem] = [choice && new Seats(choice, this.frame, this.render), undefined];
@@ -120,15 +130,19 @@ export class Widget {
       keepOpenDate(this.id, '');
       void this.load(true);
     };
+    const showtime = open ?? this.anyDate;
+    const hasOthers = !!dates && dates.coming.length > 1;
     this.frame.lang = language();
     patch(this.frame, [
       event && dates && h('div.head', {},
-        open && dates.coming.length > 1 && h('button.round', { 'aria-label': say('back.event'), onclick: back }, icon('M19 12H5m6-7-7 7 7 7')),
+        open && hasOthers && h('button.round', { 'aria-label': say('back.event'), onclick: back }, icon('M19 12H5m6-7-7 7 7 7')),
         h('div', {},
           h('h2', { tabindex: -1 }, event.title),
           open && h('p.small.dim', {}, exact([`${day(open.starts_at, zone(open))}, ${time(open.starts_at, zone(open))}`, dates.venueOf(open)].filter(Boolean).join(' · '))))),
       problem ? this.trouble(problem) : !dates && h('p.dim', { role: 'status' }, word('loading')),
-      seats ? seats.view() : dates?.view(),
+      h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : dates?.view(), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
+      !!event?.seller && dates && h('p.small.dim', {}, `${word('seller', { name: event.seller.name })} · `,
+        h('a', { href: `${answering()}/legal?of=${event.organization}`, target: '_blank' }, word('seller.legal'))),
     ]);
   };
 }

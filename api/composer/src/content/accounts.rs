@@ -67,6 +67,7 @@ pub(super) fn content(composer: &Composer, state: &State, message: &Message, lin
         | MessageKind::QueueLink(..)
         | MessageKind::BankTransfer(..)
         | MessageKind::Gift(_)
+        | MessageKind::Withdrawal(..)
         | MessageKind::RefundByGiftOrBank(..)
         | MessageKind::Invoice(..)
         | MessageKind::InvoiceDue(..)

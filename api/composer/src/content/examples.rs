@@ -6,10 +6,11 @@ use booking::ids::{OrderId, OrganizationId};
 use booking::inventory::PlaceState;
 use booking::messages::templates::{Occasion, TemplateId};
 use booking::orders::Ticket;
+use documents::format::Formatter;
 use translations::Messages;
 
-use super::{Card, EmailContent, OrderContext, texts_and_formatter};
-use crate::templates::TemplateValue;
+use super::{Banner, Card, EmailContent, EnclosedTickets, OrderContext, Stub, texts_and_formatter};
+use crate::templates::{TemplateValue, variable_names};
 use crate::{Composer, Links};
 
 /// How many recent orders are scanned for one with tickets.
@@ -41,21 +42,28 @@ impl EmailContent {
         let evening_ms = state.now_ms() / DAY_MS * DAY_MS + EVENING_MS;
         let evening = |days: u64| formatter.format_time_in_zone(evening_ms + days * DAY_MS, "UTC");
         let (mut content, id, total) = if let Some(order) = order {
-            let context =
+            let source =
                 OrderContext { texts, formatter, ..OrderContext::new(composer, state, &order, Links::Hidden)? };
             let has_valid_tickets = order.tickets.iter().any(Ticket::is_valid);
-            let ticket_content =
-                context.ticket_content(&order.buyer.name, |ticket| ticket.is_valid() || !has_valid_tickets);
-            (
-                Self { totals: context.totals(), ..ticket_content },
-                order.id.to_string(),
-                context.format_money(order.total.amount),
-            )
+            let is_shown = |ticket: &Ticket| ticket.is_valid() || !has_valid_tickets;
+            let filled = Self {
+                tickets: source.enclose(is_shown),
+                visit: source.visit_sections(is_shown),
+                refunds: source.refund_section(is_shown),
+                totals: source.totals(),
+                included_taxes: source.included_taxes(),
+                ..source.ticket_content(&order.buyer.name, is_shown)
+            };
+            (filled, order.booking_reference().to_string(), source.format_money(order.total.amount))
         } else {
-            (fictitious_content(&evening(7), texts), example.order.to_owned(), example.total.to_owned())
+            (
+                fictitious_content(evening_ms + 7 * DAY_MS, texts, formatter),
+                example.order.to_owned(),
+                example.total.to_owned(),
+            )
         };
         let variables: [(&'static str, TemplateValue); 11] = [
-            ("order", id.into()),
+            ("order", id.as_str().into()),
             ("total", total.as_str().into()),
             ("amount", total.into()),
             ("reason", example.reason.into()),
@@ -68,9 +76,10 @@ impl EmailContent {
             ("doors", "19:00".into()),
         ];
         content.variables.extend(variables);
-        if template.occasion != Occasion::Tickets {
-            content.totals.clear();
+        if variable_names(template.occasion).any(|name| name == "order") {
+            content.banner.reference = Some((formatter.texts.booking_reference, id));
         }
+        content.keep_parts_of(template.occasion, texts);
         let label = button_label(template.occasion, texts);
         let from = state.organization(template.organization)?.name.to_string();
         Some(Self {
@@ -79,6 +88,23 @@ impl EmailContent {
             link: label.map(|label| (label, format!("{}/o/…", composer.base_url))),
             ..content
         })
+    }
+
+    /// Removes the parts that the real e-mail for an occasion does not have.
+    fn keep_parts_of(&mut self, occasion: Occasion, texts: &Messages) {
+        if occasion == Occasion::Tickets {
+            texts.ticket.booked.clone_into(&mut self.banner.news);
+            self.confirms_tickets = true;
+        } else {
+            self.totals.clear();
+            self.included_taxes.clear();
+        }
+        if !matches!(occasion, Occasion::Tickets | Occasion::Moved | Occasion::Postponed) {
+            self.refunds = None;
+        }
+        if !matches!(occasion, Occasion::Tickets | Occasion::Transferred | Occasion::Reseated) {
+            self.tickets = EnclosedTickets::default();
+        }
     }
 }
 
@@ -100,9 +126,19 @@ fn button_label(occasion: Occasion, texts: &Messages) -> Option<&'static str> {
     }
 }
 
-/// The content of a made-up order. `moment` is its showtime's formatted date and time.
-fn fictitious_content(moment: &str, texts: &Messages) -> EmailContent {
+/// The content of a made-up order for a showtime at `starts_at_ms`.
+fn fictitious_content(starts_at_ms: u64, texts: &Messages, formatter: Formatter) -> EmailContent {
     let example = &texts.preview;
+    let moment = formatter.format_time_in_zone(starts_at_ms, "UTC");
+    let moment = moment.as_str();
+    let facts = vec![
+        (texts.ticket.date, formatter.format_short_date(starts_at_ms, "UTC")),
+        (texts.ticket.starts, Formatter::format_clock(starts_at_ms, "UTC")),
+        (texts.ticket.venue, example.venue.to_owned()),
+        (texts.ticket.seats, example.seats.join("\n")),
+    ];
+    let number = format!("{}: {}", formatter.texts.ticket_number, example.order);
+    let stub = |seat: &&str| Stub { place: (*seat).to_owned(), lines: Vec::new(), number: number.clone() };
     let (day, time) = moment.rsplit_once(", ").unwrap_or((moment, ""));
     let lines = [moment, example.venue].into_iter().chain(example.seats.iter().copied());
     EmailContent {
@@ -115,7 +151,18 @@ fn fictitious_content(moment: &str, texts: &Messages) -> EmailContent {
             ("seats", example.seats.join("; ").into()),
             ("tickets", example.seats.len().into()),
         ],
-        cards: vec![Card { title: example.event.to_owned(), lines: lines.map(str::to_owned).collect(), link: None }],
+        cards: vec![Card {
+            title: example.event.to_owned(),
+            lines: lines.map(str::to_owned).collect(),
+            facts,
+            link: None,
+        }],
+        banner: Banner { title: example.event.to_owned(), ..Banner::default() },
+        tickets: EnclosedTickets {
+            stubs: example.seats.iter().map(stub).collect(),
+            note: texts.ticket.attached.to_owned(),
+            to_print: None,
+        },
         totals: vec![(texts.receipt.total.to_owned(), example.total.to_owned())],
         ..EmailContent::default()
     }

@@ -12,11 +12,15 @@ pub(super) fn is_held_by(ticket: &Ticket, address: &str) -> bool {
 }
 
 impl OrderContext<'_> {
-    /// The content for a ticket's holder, with the link to the ticket.
+    /// The content for a ticket's holder, with the ticket's code and the link to it.
     pub(super) fn holder_content(&self, ticket: &Ticket) -> EmailContent {
         let name = ticket.holder.as_ref().map(|holder| &*holder.name).unwrap_or_default();
         let link = Some((self.texts.buttons.show_ticket, self.ticket_link(ticket)));
-        EmailContent { link, ..self.ticket_content(name, |other| other.id == ticket.id) }
+        let is_theirs = |other: &Ticket| other.id == ticket.id;
+        let mut content = self.ticket_content(name, is_theirs);
+        let number = self.order.ticket_number(ticket.id).to_string();
+        content.banner.reference = Some((self.formatter.texts.ticket_number, number));
+        EmailContent { link, tickets: self.enclose(is_theirs), visit: self.visit_sections(is_theirs), ..content }
     }
 
     pub(super) fn transferred(&self, ticket: &Ticket) -> EmailContent {

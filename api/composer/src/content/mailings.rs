@@ -8,7 +8,6 @@ use booking::limits::{ORDER_LOOKUP_RESULTS_MAX, ORDERS_SCANNED_MAX};
 use booking::mailings::{Announcement, MailingItem, MailingStatus, takes_place};
 use booking::orders::{Order, Ticket};
 use documents::showtime_view::ShowtimeView;
-use documents::time;
 use translations::fill;
 
 use super::holders::is_held_by;
@@ -37,7 +36,8 @@ pub(crate) fn preview(
     let context = OrderContext::new(composer, state, order, Links::Hidden)?;
     let from =
         state.organization(order.organization).map(|organization| organization.name.to_string()).unwrap_or_default();
-    Some(EmailContent { language: context.texts.language, from, ..context.announcement(item, announcement, to) })
+    let email = EmailContent { language: context.texts.language, from, ..context.announcement(item, announcement, to) };
+    Some(email.framed(composer, state, Some(order.organization), true))
 }
 
 impl OrderContext<'_> {
@@ -51,17 +51,6 @@ impl OrderContext<'_> {
         ticket.is_valid() && part.is_some_and(|part| part.showtime == item.showtime)
     }
 
-    /// The local time at which doors open, as `HH:MM`. Empty if the organization has not set how long before the start
-    /// doors open.
-    fn doors_open(&self, view: &ShowtimeView) -> String {
-        let minutes = self.state.mailing_settings(self.order.organization).doors_minutes;
-        if minutes == 0 {
-            return String::new();
-        }
-        let opens_at_ms = view.showtime.details.starts_at_ms.saturating_sub(u64::from(minutes) * 60_000);
-        time::format_local(opens_at_ms, &view.showtime.details.zone).get(11..16).unwrap_or_default().to_owned()
-    }
-
     /// A showtime's card with the tickets' places, the time that doors open, and the entrances to use.
     fn admission_card<'t>(&self, view: &ShowtimeView, tickets: impl Iterator<Item = &'t Ticket> + Clone) -> Card {
         let mut card = self.card(view, tickets.clone());
@@ -69,12 +58,14 @@ impl OrderContext<'_> {
         if !opens.is_empty() {
             let after_date = card.lines.len().min(1);
             card.lines.insert(after_date, fill(self.texts.doors_open, &[("time", &opens)]));
+            card.facts.push((self.texts.ticket.doors, opens));
         }
         let mut entrances: Vec<String> = tickets.filter_map(|ticket| view.entrance(ticket.place)).collect();
         entrances.sort_unstable();
         entrances.dedup();
         if !entrances.is_empty() {
             card.lines.push(format!("{}: {}", self.formatter.texts.entrance, entrances.join(", ")));
+            card.facts.push((self.formatter.texts.entrance, entrances.join(", ")));
         }
         card
     }
@@ -148,7 +139,7 @@ impl OrderContext<'_> {
         let (cards, link) = promote_single_link(cards, self.button_label(item));
         let mut content = self.recipient_content(item, to);
         content.variables.push(("doors", self.doors_open(view).into()));
-        Some(EmailContent { cards, link, ..content })
+        Some(EmailContent { cards, link, visit: self.directions(view).into_iter().collect(), ..content })
     }
 
     pub(super) fn thanks(&self, item: &MailingItem, to: &str) -> Option<EmailContent> {
@@ -177,6 +168,7 @@ impl OrderContext<'_> {
         let holder = item.ticket.and_then(|id| self.order.ticket(id)?.holder.as_ref());
         EmailContent {
             subject: announcement.subject.to_string(),
+            banner: Self::banner(self.showtime_of(item).into_iter()),
             before: self.greet(holder.map_or(&self.order.buyer.name, |holder| &holder.name)),
             announcement: paragraphs(&announcement.text),
             cards,

@@ -1,10 +1,13 @@
 //! Collects the content of each e-mail before a template is applied: showtimes, amounts, one link, and the template
 //! variables. An e-mail that has become obsolete has no content, because a newer one describes the current state.
 //!
+//! - `frame`: the banner and the footer
+//! - `tickets`: the codes, the PDF and the receipt
 //! - `holders`: transferred tickets
 //! - `money`: bank transfers, gift vouchers and invoices
+//! - `withdrawal`: withdrawing from the purchase of a gift voucher
 //! - `mailings`: e-mails to all ticket holders of a showtime
-//! - `venue_notes`: information for visitors
+//! - `visit`: times, directions and the refund rule
 //! - `reservations`, `waitlist`, `sale_alerts`, `queue`: e-mails to people who have no order yet
 //! - `accounts`, `report`: e-mails about a user's account; scheduled reports for staff
 //! - `iban`: the notice to owners that the IBAN was changed
@@ -13,6 +16,7 @@
 
 mod accounts;
 pub(crate) mod examples;
+mod frame;
 mod holders;
 mod iban;
 pub(crate) mod mailings;
@@ -21,9 +25,11 @@ mod queue;
 mod report;
 mod reservations;
 mod sale_alerts;
+mod tickets;
 mod unsubscribe;
-mod venue_notes;
+mod visit;
 mod waitlist;
+mod withdrawal;
 
 use std::sync::Arc;
 
@@ -31,14 +37,12 @@ use booking::State;
 use booking::books::invoices::Invoice;
 use booking::catalogue::ShowtimeState;
 use booking::ids::{RefundId, TicketId};
-use booking::inventory::PlaceState;
 use booking::messages::showtime::{ScheduleChange, ScheduleMessage};
 use booking::messages::{Message, MessageKind};
 use booking::money::Money;
-use booking::orders::{Order, Ticket, TicketPlace};
+use booking::orders::{Order, OrderState, OrderStep, Ticket};
 use documents::calendar;
 use documents::format::Formatter;
-use documents::receipt::Receipt;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use translations::{Messages, fill};
 
@@ -46,8 +50,11 @@ use crate::refund_amounts::RefundAmounts;
 use crate::rendering::builtin;
 use crate::templates::{self, TemplateValue};
 use crate::{Composer, Links};
+pub(crate) use frame::{Banner, Footer};
 use holders::is_held_by;
+pub(crate) use tickets::{EnclosedTickets, Stub};
 use unsubscribe::{UnsubscribeFooter, unsubscribe_footer};
+pub(crate) use visit::Section;
 
 /// The message texts for a BCP 47 tag, and a formatter for their language. If the texts fall back to English, so do the
 /// dates and amounts in them.
@@ -62,6 +69,8 @@ pub(crate) struct Card {
     pub(crate) title: String,
     /// For a showtime: the date, the venue and the places.
     pub(crate) lines: Vec<String>,
+    /// The same as `lines`, as labels and values. If there are any, the HTML version shows these instead.
+    pub(crate) facts: Vec<(&'static str, String)>,
     pub(crate) link: Option<String>,
 }
 
@@ -78,12 +87,20 @@ pub(crate) struct EmailContent {
     pub(crate) skips_template: bool,
     /// The variables for the template. Not used for an e-mail without a template.
     pub(crate) variables: Vec<(&'static str, TemplateValue)>,
+    pub(crate) banner: Banner,
     pub(crate) before: Vec<String>,
     /// The paragraphs that staff wrote. URLs in them become links.
     pub(crate) announcement: Vec<String>,
     pub(crate) cards: Vec<Card>,
+    pub(crate) tickets: EnclosedTickets,
+    /// Times and directions.
+    pub(crate) visit: Vec<Section>,
+    /// The refund rule. It is shown even if the organization's text leaves out the block `visit`.
+    pub(crate) refunds: Option<Section>,
     /// The cost breakdown as label and amount. The last row is the total.
     pub(crate) totals: Vec<(String, String)>,
+    /// The taxes that the total includes, as label and amount.
+    pub(crate) included_taxes: Vec<(String, String)>,
     /// The button's label and URL.
     pub(crate) link: Option<(&'static str, String)>,
     pub(crate) after: Vec<String>,
@@ -93,6 +110,10 @@ pub(crate) struct EmailContent {
     pub(crate) qr: Option<(&'static str, String)>,
     /// Attached as a PDF.
     pub(crate) invoice: Option<Arc<Invoice>>,
+    /// Whether the e-mail confirms a sale of tickets, and so must say that there is no right of withdrawal.
+    pub(crate) confirms_tickets: bool,
+    /// Absent in e-mails to staff and from the cluster itself.
+    pub(crate) footer: Option<Footer>,
     /// Present if the recipient can opt out of this kind of e-mail.
     pub(crate) unsubscribe: Option<UnsubscribeFooter>,
 }
@@ -146,17 +167,24 @@ impl EmailContent {
             | MessageKind::Thanks(_)
             | MessageKind::BankTransfer(..)
             | MessageKind::Gift(_)
+            | MessageKind::Withdrawal(..)
             | MessageKind::RefundByGiftOrBank(..)
             | MessageKind::Invoice(..)
             | MessageKind::InvoiceDue(..)
             | MessageKind::Announcement(_) => Self::for_order(composer, state, message, links),
         }?;
-        let content =
+        let mut content =
             Self { unsubscribe: unsubscribe_footer(composer, state, message, content.language, links), ..content };
-        let Some(occasion) = message.kind.occasion().filter(|_| !content.skips_template) else { return Some(content) };
-        let subject = builtin(occasion, content.language).subject;
-        let subject = templates::render(subject, &templates::values(occasion, &content), false).unwrap_or_default();
-        Some(Self { subject, ..content })
+        if let Some(occasion) = message.kind.occasion().filter(|_| !content.skips_template) {
+            let (subject, values) =
+                (builtin(occasion, content.language).subject, templates::values(occasion, &content));
+            content.subject = templates::render(subject, &values, false).unwrap_or_default();
+        }
+        if let Some(banner) = Banner::without_order(state, &message.kind) {
+            content.banner = banner;
+        }
+        let is_for_staff = matches!(message.kind, MessageKind::Report(_) | MessageKind::IbanChanged(_));
+        Some(content.framed(composer, state, message.organization.filter(|_| !is_for_staff), message.kind.is_bulk()))
     }
 
     fn for_order(composer: &Composer, state: &State, message: &Message, links: Links) -> Option<Self> {
@@ -181,6 +209,7 @@ impl EmailContent {
             MessageKind::Showtime(change) => context.showtime_changed(change, &message.to),
             MessageKind::BankTransfer(_, event) => context.transfer(*event),
             MessageKind::Gift(_) => context.gift(),
+            MessageKind::Withdrawal(_, kind) => context.withdrawal(*kind, &message.to),
             MessageKind::RefundByGiftOrBank(_, refund) => {
                 context.repaid(*refund, RefundAmounts::for_message(state, message, order, *refund)?)
             }
@@ -250,17 +279,33 @@ impl<'a> OrderContext<'a> {
         self.formatter.format_time_in_zone(ms, &view.showtime.details.zone)
     }
 
+    fn has_several_showtimes(&self) -> bool {
+        self.showtimes.windows(2).any(|pair| matches!(pair, [a, b] if a.showtime.id != b.showtime.id))
+    }
+
+    /// Names one of several showtimes by its event, day and time.
+    fn showtime_name(&self, view: &ShowtimeView) -> String {
+        let (at_ms, zone) = (view.showtime.details.starts_at_ms, &view.showtime.details.zone);
+        let (day, time) = (self.formatter.format_short_date(at_ms, zone), Formatter::format_clock(at_ms, zone));
+        format!("{}, {day}, {time}", view.title())
+    }
+
+    /// The banner with the titles of `showtimes` and the poster of the first.
+    fn banner<'v>(showtimes: impl Iterator<Item = &'v ShowtimeView>) -> Banner {
+        let mut showtimes = showtimes.peekable();
+        let event = showtimes.peek().map(|view| view.showtime.event);
+        Banner { title: join_distinct(showtimes.map(|view| view.title().to_owned())), event, ..Banner::default() }
+    }
+
+    fn booking_reference(&self) -> (&'static str, String) {
+        (self.formatter.texts.booking_reference, self.order.booking_reference().to_string())
+    }
+
     /// The labels of the tickets' places, as on the venue's signs. Consecutive equal labels are merged with a count.
     fn place_labels<'t>(&self, view: &ShowtimeView, tickets: impl Iterator<Item = &'t Ticket>) -> Vec<String> {
         let mut places: Vec<(String, usize)> = Vec::new();
         for ticket in tickets {
-            let label = match ticket.place {
-                TicketPlace::Seat(seat) => self
-                    .formatter
-                    .format_seat(view.seat_label_parts(ticket.place))
-                    .unwrap_or_else(|| view.plan.label(seat)),
-                TicketPlace::Area(area) => view.area(area).1.to_owned(),
-            };
+            let label = self.formatter.format_place(view, ticket.place);
             match places.last_mut().filter(|(last, _)| *last == label) {
                 Some((_, count)) => *count += 1,
                 None => places.push((label, 1)),
@@ -279,15 +324,31 @@ impl<'a> OrderContext<'a> {
 
     /// A showtime's card: the event's title, the date, the venue and the places of `tickets`.
     fn card<'t>(&self, view: &ShowtimeView, tickets: impl Iterator<Item = &'t Ticket>) -> Card {
-        let when = match view.showtime.details.state {
-            ShowtimeState::Cancelled => self.formatter.texts.cancelled.to_owned(),
-            ShowtimeState::Postponed => self.formatter.texts.postponed.to_owned(),
-            ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => {
-                self.format_time(view, view.showtime.details.starts_at_ms)
-            }
+        let (details, labels) = (&view.showtime.details, &self.texts.ticket);
+        let notice = match details.state {
+            ShowtimeState::Cancelled => Some(self.formatter.texts.cancelled),
+            ShowtimeState::Postponed => Some(self.formatter.texts.postponed),
+            ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => None,
         };
-        let lines = [when, self.venue(view)].into_iter().chain(self.place_labels(view, tickets));
-        Card { title: self.title(view), lines: lines.filter(|line| !line.is_empty()).collect(), link: None }
+        let tickets: Vec<&Ticket> = tickets.collect();
+        let when = notice.map_or_else(|| self.format_time(view, details.starts_at_ms), str::to_owned);
+        let lines = [when, self.venue(view)].into_iter().chain(self.place_labels(view, tickets.iter().copied()));
+        let day = || self.formatter.format_short_date(details.starts_at_ms, &details.zone);
+        let start = notice.is_none().then(|| Formatter::format_clock(details.starts_at_ms, &details.zone));
+        let venue = self.state.venue(view.plan.venue).map(|venue| venue.details.name.to_string());
+        let places = self.formatter.format_places(view, tickets.iter().map(|ticket| ticket.place));
+        let facts = [
+            (labels.date, notice.map_or_else(day, str::to_owned)),
+            (labels.starts, start.unwrap_or_default()),
+            (labels.venue, venue.unwrap_or_default()),
+            (labels.seats, places.join("\n")),
+        ];
+        Card {
+            title: self.title(view),
+            lines: lines.filter(|line| !line.is_empty()).collect(),
+            facts: facts.into_iter().filter(|(_, value)| !value.is_empty()).collect(),
+            link: None,
+        }
     }
 
     /// The cards and template variables for the selected tickets. Covers all showtimes of the order if no ticket is
@@ -302,10 +363,11 @@ impl<'a> OrderContext<'a> {
         let moment = first.map(|view| self.format_time(view, view.showtime.details.starts_at_ms)).unwrap_or_default();
         let (day, time) = moment.rsplit_once(", ").unwrap_or((&moment, ""));
         let places = selected_parts.iter().flat_map(|(part, view)| self.place_labels(view, tickets_of_part(*part)));
+        let banner = Self::banner(selected_parts.iter().map(|(_, view)| *view));
         let mut content = EmailContent {
             variables: vec![
                 ("name", name.trim().into()),
-                ("event", join_distinct(selected_parts.iter().map(|(_, view)| self.title(view))).into()),
+                ("event", banner.title.as_str().into()),
                 ("day", day.into()),
                 ("time", time.into()),
                 ("venue", first.map(|view| self.venue(view)).unwrap_or_default().into()),
@@ -313,16 +375,18 @@ impl<'a> OrderContext<'a> {
                 ("tickets", tickets.len().into()),
             ],
             cards: selected_parts.iter().map(|(part, view)| self.card(view, tickets_of_part(*part))).collect(),
+            banner,
             ..EmailContent::default()
         };
         content.variables.extend(self.venue_note_variables(first));
         content
     }
 
-    /// Like `ticket_content`, plus what only the buyer may see: the order's ID and link.
+    /// Like `ticket_content`, plus what only the buyer may see: the booking reference and the order's link.
     fn buyer_content(&self, label: &'static str, is_selected: impl Fn(&Ticket) -> bool) -> EmailContent {
         let mut content = self.ticket_content(&self.order.buyer.name, is_selected);
-        content.variables.push(("order", self.order.id.to_string().into()));
+        content.variables.push(("order", self.order.booking_reference().to_string().into()));
+        content.banner.reference = Some(self.booking_reference());
         content.link = Some((label, self.order_link(&self.order)));
         content
     }
@@ -350,35 +414,6 @@ impl<'a> OrderContext<'a> {
         calendar::order_calendar(self.state, &self.order, &self.showtimes, &self.composer.base_url)
     }
 
-    fn tickets(&self) -> Option<EmailContent> {
-        if self.order.place_state() != Some(PlaceState::Sold) {
-            return None;
-        }
-        let mut content = self.buyer_content(self.texts.buttons.show_tickets, Ticket::is_valid);
-        content.variables.push(("total", self.format_money(self.order.total.amount).into()));
-        Some(EmailContent { totals: self.totals(), calendar: self.calendar(), ..content })
-    }
-
-    /// The rows of the order's cost breakdown: subtotal, discount, fees, taxes and total.
-    fn totals(&self) -> Vec<(String, String)> {
-        let receipt = Receipt::for_order(&self.order, &self.showtimes);
-        let mut totals = vec![(self.texts.receipt.subtotal.to_owned(), self.format_money(receipt.subtotal))];
-        if receipt.discount != 0 {
-            totals.push((self.texts.receipt.discount.to_owned(), format!("−{}", self.format_money(receipt.discount))));
-        }
-        totals.extend(receipt.fees.iter().map(|fee| (fee.name.to_string(), self.format_money(fee.amount))));
-        for tax in &receipt.taxes {
-            let name = if tax.included {
-                fill(self.texts.receipt.included_tax, &[("name", &tax.name)])
-            } else {
-                tax.name.to_string()
-            };
-            totals.push((name, self.format_money(tax.amount)));
-        }
-        totals.push((self.texts.receipt.total.to_owned(), self.format_money(receipt.total)));
-        totals
-    }
-
     fn refund(&self, id: RefundId) -> Option<EmailContent> {
         let refund = self.order.refunds.iter().find(|refund| refund.id == id)?;
         let amount = if refund.amount == 0 { String::new() } else { self.format_money(refund.amount) };
@@ -396,13 +431,20 @@ impl<'a> OrderContext<'a> {
     }
 
     fn payment_failed(&self) -> EmailContent {
-        self.buyer_content(self.texts.buttons.view_order, |_| false)
+        let mut content = self.buyer_content(self.texts.buttons.view_order, |_| false);
+        let mut steps = self.order.history.iter().rev().map(|(_, _, step)| step);
+        let ending = steps.find(|step| matches!(step, OrderStep::Lapsed | OrderStep::Failed(_) | OrderStep::Cancelled));
+        let is_cancelled = |view: &ShowtimeView| view.showtime.details.state == ShowtimeState::Cancelled;
+        let is_called_off = !self.showtimes.is_empty() && self.showtimes.iter().all(is_cancelled);
+        content.variables.push(("declined", matches!(ending, Some(OrderStep::Failed(_))).into()));
+        content.variables.push(("cancelled", is_called_off.into()));
+        content
     }
 
     fn reseated(&self, ticket: Option<TicketId>, to: &str) -> Option<EmailContent> {
         let Some(id) = ticket else {
             let has_valid_tickets = self.order.tickets.iter().any(Ticket::is_valid);
-            return has_valid_tickets.then(|| self.buyer_content(self.texts.buttons.show_tickets, Ticket::is_valid));
+            return has_valid_tickets.then(|| self.buyers_tickets());
         };
         let ticket = self.order.ticket(id).filter(|ticket| ticket.is_valid() && is_held_by(ticket, to))?;
         Some(self.holder_content(ticket))
@@ -416,6 +458,9 @@ impl<'a> OrderContext<'a> {
             ScheduleChange::Postponed => details.state == ShowtimeState::Postponed,
             ScheduleChange::Cancelled => details.state == ShowtimeState::Cancelled,
         };
+        if is_current && self.order.state == OrderState::Pending {
+            return self.unpaid_showtime_changed(view, change.kind);
+        }
         let is_for_buyer = change.ticket.is_none();
         // The tickets of a cancelled showtime may have been refunded before this e-mail is rendered.
         let concerns = |t: &Ticket| {
@@ -427,7 +472,9 @@ impl<'a> OrderContext<'a> {
         };
         let first = self.order.tickets.iter().find(|ticket| concerns(ticket)).filter(|_| is_current)?;
         let mut content = if is_for_buyer {
-            EmailContent { calendar: self.calendar(), ..self.buyer_content(self.texts.buttons.view_order, concerns) }
+            let refunds = if change.kind == ScheduleChange::Cancelled { None } else { self.refund_section(concerns) };
+            let content = self.buyer_content(self.texts.buttons.view_order, concerns);
+            EmailContent { calendar: self.calendar(), refunds, ..content }
         } else {
             let name = first.holder.as_ref().map(|holder| &*holder.name).unwrap_or_default();
             let link = Some((self.texts.buttons.show_ticket, self.ticket_link(first)));
@@ -458,7 +505,11 @@ impl<'a> OrderContext<'a> {
 }
 
 fn join_distinct(titles: impl Iterator<Item = String>) -> String {
-    let mut titles: Vec<String> = titles.collect();
-    titles.dedup();
-    titles.join(", ")
+    let mut distinct: Vec<String> = Vec::new();
+    for title in titles {
+        if !distinct.contains(&title) {
+            distinct.push(title);
+        }
+    }
+    distinct.join(", ")
 }

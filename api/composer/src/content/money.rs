@@ -3,11 +3,14 @@
 
 use booking::bank::transfers::TransferMessage;
 use booking::books::invoices::InvoiceId;
+use booking::catalogue::ShowtimeState;
 use booking::ids::RefundId;
+use booking::messages::showtime::ScheduleChange;
 use booking::orders::OrderState;
+use documents::showtime_view::ShowtimeView;
 use translations::{EmailText, fill};
 
-use super::{Card, EmailContent, OrderContext};
+use super::{Banner, Card, EmailContent, OrderContext};
 use crate::refund_amounts::RefundAmounts;
 use crate::{BankTransfer, Links};
 
@@ -25,6 +28,14 @@ impl OrderContext<'_> {
         moment.rsplit_once(", ").map_or(&*moment, |(day, _)| day).to_owned()
     }
 
+    /// With the time, because a bank transfer's deadline can fall early in the day.
+    fn format_deadline(&self, ms: u64) -> String {
+        match self.showtimes.first() {
+            Some(view) => self.format_time(view, ms),
+            None => format!("{} UTC", self.formatter.format_time_in_zone(ms, "UTC")),
+        }
+    }
+
     /// Hides a voucher's code whenever links are hidden, because the code can be spent.
     fn code<'c>(&self, code: &'c str) -> &'c str {
         if self.links == Links::Shown { code } else { "…" }
@@ -35,6 +46,7 @@ impl OrderContext<'_> {
         let values = [values, &[("what", &what)]].concat();
         EmailContent {
             subject: fill(email.subject, &values),
+            banner: Banner { reference: Some(self.booking_reference()), ..Self::banner(self.showtimes.iter().take(1)) },
             before: self.greeting().into_iter().chain([fill(email.text, &values)]).collect(),
             link: Some((self.texts.buttons.view_order, self.order_link(&self.order))),
             ..EmailContent::default()
@@ -55,7 +67,7 @@ impl OrderContext<'_> {
         content.cards.push(Card {
             title: self.texts.bank_details.title.to_owned(),
             lines: lines.collect(),
-            link: None,
+            ..Card::default()
         });
         EmailContent { qr: transfer.qr.map(|text| (self.texts.bank_details.scan_code, text)), ..content }
     }
@@ -72,7 +84,11 @@ impl OrderContext<'_> {
                 return Some(EmailContent { cards, ..self.base_content(self.texts.bank_transfer.expired, &[]) });
             }
             (TransferMessage::Ended, OrderState::Cancelled) => {
-                return Some(EmailContent { cards, ..self.base_content(self.texts.bank_transfer.cancelled, &[]) });
+                let is_called_off =
+                    self.showtimes.iter().any(|view| view.showtime.details.state == ShowtimeState::Cancelled);
+                let texts = &self.texts.bank_transfer;
+                let text = if is_called_off { texts.performance_cancelled } else { texts.cancelled };
+                return Some(EmailContent { cards, ..self.base_content(text, &[]) });
             }
             (TransferMessage::Returning, _) if unused > 0 => {
                 return Some(self.base_content(self.texts.bank_transfer.returned, &[("received", &received)]));
@@ -87,9 +103,30 @@ impl OrderContext<'_> {
             ) => return None,
         };
         let transfer = BankTransfer::for_order(self.state, order)?;
-        let (amount, day) = (self.format_money(transfer.amount.amount), self.format_day(transfer.pay_by_ms?));
+        let (amount, day) = (self.format_money(transfer.amount.amount), self.format_deadline(transfer.pay_by_ms?));
         let content = self.base_content(texts, &[("amount", &amount), ("received", &received), ("day", &day)]);
         Some(self.with_bank_details(EmailContent { cards, ..content }, transfer))
+    }
+
+    /// Tells a buyer who has yet to pay of a new date or a postponement. The templates speak of tickets, so they do not
+    /// apply.
+    pub(super) fn unpaid_showtime_changed(&self, view: &ShowtimeView, change: ScheduleChange) -> Option<EmailContent> {
+        let (texts, details) = (&self.texts.unpaid, &view.showtime.details);
+        let (text, planned_ms) = match change {
+            ScheduleChange::Moved(from_ms) => (texts.moved, from_ms),
+            ScheduleChange::Postponed => (texts.postponed, details.starts_at_ms),
+            ScheduleChange::Cancelled => return None,
+        };
+        let mut content =
+            self.base_content(text, &[("event", view.title()), ("planned", &self.format_time(view, planned_ms))]);
+        content.banner = Banner { reference: Some(self.booking_reference()), ..Self::banner(std::iter::once(view)) };
+        content.before.extend((!details.reason.is_empty()).then(|| fill(texts.reason, &[("reason", &details.reason)])));
+        content.cards.push(self.card(view, std::iter::empty()));
+        content.skips_template = true;
+        let Some(transfer) = BankTransfer::for_order(self.state, &self.order) else { return Some(content) };
+        let (amount, day) = (self.format_money(transfer.amount.amount), self.format_deadline(transfer.pay_by_ms?));
+        content.before.push(fill(texts.pay_or_cancel, &[("amount", &amount), ("day", &day)]));
+        Some(self.with_bank_details(content, transfer))
     }
 
     pub(super) fn gift(&self) -> Option<EmailContent> {
@@ -101,9 +138,10 @@ impl OrderContext<'_> {
             title: format!("{} · {amount}", self.texts.gift_voucher.title),
             lines,
             link: Some(self.composer.base_url.to_string()),
+            ..Card::default()
         };
         Some(EmailContent {
-            cards: vec![card],
+            cards: vec![card, self.withdrawal_card()],
             ..self.base_content(self.texts.gift_voucher.purchased, &[("amount", &amount)])
         })
     }
@@ -113,6 +151,8 @@ impl OrderContext<'_> {
         let texts = &self.texts.refund;
         let text = if self.order.gift_purchase().is_some() {
             texts.gift_voucher_cancelled
+        } else if refund.tickets.len() == 1 {
+            texts.one_ticket_cancelled
         } else if refund.tickets.len() < self.order.tickets.len() {
             texts.some_tickets_cancelled
         } else {

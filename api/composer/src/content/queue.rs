@@ -31,7 +31,7 @@ pub(super) fn content(
         from: state.organization(view.showtime.organization)?.name.to_string(),
         subject: fill(texts.queue_link.subject, &[("event", view.title())]),
         before: vec![texts.queue_link.text.to_owned()],
-        cards: vec![Card { title: view.title().to_owned(), lines: vec![starts_at], link: None }],
+        cards: vec![Card { title: view.title().to_owned(), lines: vec![starts_at], ..Card::default() }],
         link: Some((texts.queue_link.button, link)),
         after: vec![texts.queue_link.ignore_if_not_requested.to_owned()],
         ..EmailContent::default()

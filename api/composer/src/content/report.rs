@@ -46,7 +46,7 @@ pub(super) fn content(composer: &Composer, state: &State, report: &ScheduledRepo
             cards.push(Card {
                 title: labels::grouping_label(group_by, locale).to_owned(),
                 lines: lines.chain(more).chain([total]).collect(),
-                link: None,
+                ..Card::default()
             });
         }
     }

@@ -1,6 +1,7 @@
 //! E-mails about reservations at the box office. They have no editable template.
 
 use booking::State;
+use booking::catalogue::ShowtimeState;
 use booking::money::Money;
 use booking::reservations::{ReservationMessage, ReservationMessageKind};
 use documents::showtime_view::ShowtimeView;
@@ -21,15 +22,30 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
     let (texts, formatter) = texts_and_formatter(message.language.as_deref());
     let details = &view.showtime.details;
     let until = hold.map(|hold| formatter.format_time_in_zone(hold.expires_at_ms, &details.zone)).unwrap_or_default();
+    let is_postponed = details.state == ShowtimeState::Postponed;
     let EmailText { subject, text } = match message.kind {
         ReservationMessageKind::Confirmed => texts.reservation.confirmed,
         ReservationMessageKind::Ending => texts.reservation.ends_soon,
         ReservationMessageKind::Cancelled => texts.reservation.cancelled,
+        ReservationMessageKind::Moved(_) if !is_postponed => texts.reservation.moved,
+        ReservationMessageKind::Postponed if is_postponed => texts.reservation.postponed,
+        ReservationMessageKind::Moved(_) | ReservationMessageKind::Postponed => return None,
     };
+    let planned_ms =
+        if let ReservationMessageKind::Moved(from_ms) = message.kind { from_ms } else { details.starts_at_ms };
+    let planned = formatter.format_time_in_zone(planned_ms, &details.zone);
     let greeting = reservation.map(|reserved| fill(texts.greeting, &[("name", &reserved.buyer.name)]));
+    let is_rescheduled = matches!(message.kind, ReservationMessageKind::Moved(_) | ReservationMessageKind::Postponed);
+    let reason = (is_rescheduled && !details.reason.is_empty())
+        .then(|| fill(texts.unpaid.reason, &[("reason", &details.reason)]));
+    let text = fill(text, &[("until", &until), ("planned", &planned)]);
     let venue = state.venue(view.plan.venue).map(|venue| venue.details.name.to_string());
-    let mut lines: Vec<String> =
-        [formatter.format_time_in_zone(details.starts_at_ms, &details.zone)].into_iter().chain(venue).collect();
+    let when = if is_postponed {
+        formatter.texts.postponed.to_owned()
+    } else {
+        formatter.format_time_in_zone(details.starts_at_ms, &details.zone)
+    };
+    let mut lines: Vec<String> = [when].into_iter().chain(venue).collect();
     lines.extend(places(&view, hold.map(|hold| &**hold), formatter));
     lines.extend(
         hold.map(|hold| formatter.format_money(Money { amount: hold.places.total(), currency: hold.places.currency })),
@@ -38,8 +54,8 @@ pub(super) fn content(state: &State, message: &ReservationMessage) -> Option<Ema
         language: texts.language,
         from: state.organization(view.showtime.organization)?.name.to_string(),
         subject: fill(subject, &[("event", view.title())]),
-        before: greeting.into_iter().chain([fill(text, &[("until", &until)])]).collect(),
-        cards: vec![Card { title: view.title().to_owned(), lines, link: None }],
+        before: greeting.into_iter().chain([text]).chain(reason).collect(),
+        cards: vec![Card { title: view.title().to_owned(), lines, ..Card::default() }],
         ..EmailContent::default()
     })
 }

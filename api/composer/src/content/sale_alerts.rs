@@ -41,7 +41,7 @@ pub(super) fn content(
             ("venue", venue.as_str().into()),
             ("opens", opens.into()),
         ],
-        cards: vec![Card { title, lines: vec![moment, venue], link: None }],
+        cards: vec![Card { title, lines: vec![moment, venue], ..Card::default() }],
         link: Some((texts.buttons.choose_seats, format!("{}/s/{id}", composer.base_url))),
         ..EmailContent::default()
     })

@@ -84,7 +84,7 @@ pub(super) fn content(
             .map(|organization| organization.name.to_string())
             .unwrap_or_default(),
         variables,
-        cards: vec![Card { title, lines: rows, link: None }],
+        cards: vec![Card { title, lines: rows, ..Card::default() }],
         link: Some((label, url)),
         ..EmailContent::default()
     })
@@ -93,10 +93,7 @@ pub(super) fn content(
 /// The labels of a hold's places, as on the venue's signs.
 pub(super) fn places(view: &ShowtimeView, hold: Option<&Hold>, formatter: Formatter) -> Vec<String> {
     let Some(hold) = hold else { return Vec::new() };
-    let seats = hold.places.seats.iter().map(|seat| {
-        let place = TicketPlace::Seat(seat.seat);
-        formatter.format_seat(view.seat_label_parts(place)).unwrap_or_else(|| view.label(place))
-    });
+    let seats = hold.places.seats.iter().map(|seat| formatter.format_place(view, TicketPlace::Seat(seat.seat)));
     let areas = hold.places.areas.iter().map(|area| format!("{} × {}", area.quantity, view.area(area.area).1));
     seats.chain(areas).collect()
 }

@@ -47,7 +47,8 @@ impl Composer {
 
 fn sentence(state: &State, kind: &MessageKind, content: &EmailContent, has_link: bool) -> Option<String> {
     let (texts, formatter) = texts_and_formatter(Some(content.language));
-    let card = content.cards.first()?;
+    // The sentences speak of tickets, like the templates.
+    let card = content.cards.first().filter(|_| !content.skips_template)?;
     let (text, moment) = if let MessageKind::Reminder(_) = kind {
         (if has_link { texts.short.reminder } else { texts.short.reminder_without_link }, card.lines.first()?.clone())
     } else if let MessageKind::Tickets(_) = kind {

@@ -56,6 +56,7 @@ impl<'a> Journal<'a> {
             month.provider_reference,
             month.corrects,
             month.correction_reason,
+            texts.booking_reference,
         ]
     }
 
@@ -135,6 +136,7 @@ impl<'a> Journal<'a> {
         let person = self.person(closed, posting.by).filter(|_| !state.is_own_purchase(posting));
         let (at, invoice) = (time::format_wall_time(id.at_ms, self.zone), self.invoice_number(id, posting));
         let correction = posting.correction.as_ref();
+        let booking_reference = order.map(|order| order.booking_reference().to_string());
         let row = |line: EntryLine<'_>| {
             let part = line.item.and_then(|item| order?.parts.get(usize::from(item.part)));
             let performance = part.and_then(|part| self.performance(closed, part.showtime));
@@ -167,6 +169,7 @@ impl<'a> Journal<'a> {
                 text(self.provider_reference(posting, &line).as_deref()),
                 correction.map_or(Cell::Empty, |correction| Cell::Text(entry_number(correction.of))),
                 text(correction.map(|correction| &*correction.reason)),
+                text(booking_reference.as_deref()),
             ]
         };
         state.entry_lines(posting).into_iter().map(row).collect()

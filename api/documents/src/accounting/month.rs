@@ -2,6 +2,7 @@
 
 use std::io::{Cursor, Write as _};
 
+use booking::State;
 use booking::books::accounting::DatevSettings;
 use booking::books::invoices::Invoice;
 use booking::books::month_report::{MonthFigures, MonthReport};
@@ -108,11 +109,11 @@ fn summary(report: &MonthReport, locale: Locale) -> Table {
 }
 
 /// One row for each tax rate of each invoice. An invoice's first row also has its rounding and its total.
-fn invoice_list(invoices: &[&Invoice], zone: &str, locale: Locale) -> Table {
+fn invoice_list(state: &State, invoices: &[&Invoice], zone: &str, locale: Locale) -> Table {
     let (texts, month) = (locale.labels(), &locale.texts.month);
     let names = [month.invoice_number, texts.date, texts.entry_type, month.corrects, texts.order, month.customer];
     let sums = [texts.tax_rate, texts.currency, texts.net, texts.tax, month.gross];
-    let totals = [locale.texts.invoice.rounding, texts.total];
+    let last = [locale.texts.invoice.rounding, texts.total, texts.booking_reference];
     let rows = invoices.iter().flat_map(|invoice| {
         invoice.taxes.iter().enumerate().map(move |(nth, sum)| {
             let cells = [
@@ -127,10 +128,13 @@ fn invoice_list(invoices: &[&Invoice], zone: &str, locale: Locale) -> Table {
             let currency = invoice.currency;
             let once = |amount| if nth == 0 { Cell::Money(Money { amount, currency }) } else { Cell::Empty };
             let amounts = money(currency, [sum.gross - sum.tax, sum.tax, sum.gross]);
-            cells.into_iter().chain(amounts).chain([invoice.rounding(), invoice.total()].map(once)).collect()
+            let totals = [invoice.rounding(), invoice.total()].map(once);
+            let reference = state.booking_reference(invoice.order);
+            let reference = reference.map_or(Cell::Empty, |reference| Cell::Text(reference.to_string()));
+            cells.into_iter().chain(amounts).chain(totals).chain([reference]).collect()
         })
     });
-    Table { locale, columns: names.into_iter().chain(sums).chain(totals).collect(), rows: rows.collect() }
+    Table { locale, columns: names.into_iter().chain(sums).chain(last).collect(), rows: rows.collect() }
 }
 
 fn closing_list(tills: &[&Till], zone: &str, locale: Locale) -> Table {
@@ -209,7 +213,7 @@ impl MonthArchive<'_> {
         let mut invoices: Vec<&Invoice> =
             invoices.filter(|invoice| report.period.time_ms().contains(&invoice.issued_at_ms)).collect();
         invoices.reverse();
-        archive.add_table(&format!("invoices-{name}"), &invoice_list(&invoices, zone, locale))?;
+        archive.add_table(&format!("invoices-{name}"), &invoice_list(state, &invoices, zone, locale))?;
         for document in invoices {
             let pdf = invoice::render(self.fonts, document).map_err(|error| ArchiveError::Pdf(format!("{error:?}")))?;
             // The prefix of an invoice's number is free text, which must not become a path.

@@ -109,10 +109,11 @@ impl Writer<'_> {
 
     fn agreement(&self) -> String {
         let (invoice, details) = (self.invoice, self.details);
+        let order = details.booking_reference.map_or_else(|| invoice.order.to_string(), |it| it.to_string());
         let content = [
             party("SellerTradeParty", &invoice.settings.seller, &details.seller_country, true),
             party("BuyerTradeParty", &invoice.buyer, &details.buyer_country, false),
-            group("SellerOrderReferencedDocument", &[text("IssuerAssignedID", &invoice.order.to_string())]),
+            group("SellerOrderReferencedDocument", &[text("IssuerAssignedID", &order)]),
             group("BuyerOrderReferencedDocument", &[text("IssuerAssignedID", &details.purchase_order)]),
         ];
         group("ApplicableHeaderTradeAgreement", &content)

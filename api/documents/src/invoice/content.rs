@@ -65,7 +65,10 @@ impl Content<'_> {
             (self.labels.date, Some(self.date(invoice.issued_at_ms))),
             (self.labels.corrected_invoice, corrects.map(|(number, ms)| format!("{number} ({})", self.date(ms)))),
             (self.texts.purchase_order, Some(details.purchase_order.to_string()).filter(|it| !it.is_empty())),
-            (self.labels.order, Some(invoice.order.to_string())),
+            match *details.booking_reference {
+                Some(reference) => (self.labels.booking_reference, Some(reference.to_string())),
+                None => (self.labels.order, Some(invoice.order.to_string())),
+            },
         ];
         let fields = fields.into_iter().filter_map(|(name, value)| Some(format!("{name}: {}", value?)));
         fields.flat_map(|field| wrap(self.fonts, &field, RIGHT - LEFT)).collect()

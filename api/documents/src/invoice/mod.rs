@@ -26,10 +26,11 @@ use crate::spreadsheet::Locale;
 /// Renders an invoice or a credit note as a PDF in its own language: as Factur-X if it [`is_electronic`].
 pub fn render(fonts: &Fonts, invoice: &Invoice) -> Result<Vec<u8>, PdfError> {
     let locale = locale(invoice);
-    let sheet = match invoice.details.as_deref() {
+    let mut sheet = match invoice.details.as_deref() {
         Some(details) => content::sheet(fonts, invoice, details),
         None => plain::sheet(fonts, invoice),
     };
+    sheet.explain_omissions(locale.texts.invoice.omission_note);
     let metadata = Metadata::new().title(sheet.title.clone()).language(locale.language().to_owned());
     let seller = &invoice.settings.seller.name;
     let Some(xml) = xml(invoice) else {

@@ -123,6 +123,19 @@ mod tests {
     }
 
     #[test]
+    fn a_name_that_cannot_be_printed_is_marked_and_explained() {
+        let (fonts, mut invoice) = (Fonts::load(None), older_invoice());
+        let print = |invoice: &Invoice| {
+            let mut printed = sheet(&fonts, invoice);
+            printed.explain_omissions("Note");
+            (printed.buyer.name.clone(), printed.rows.last().unwrap().lines.concat())
+        };
+        assert_eq!(print(&invoice).1, "Danke");
+        invoice.buyer.name = "علي Khan".into();
+        assert_eq!(print(&invoice), ("[…] Khan".to_owned(), "Note".to_owned()));
+    }
+
+    #[test]
     fn an_older_invoice_keeps_its_words_and_figures() {
         let (fonts, invoice) = (Fonts::load(None), older_invoice());
         let sheet = sheet(&fonts, &invoice);

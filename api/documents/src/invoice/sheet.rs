@@ -1,7 +1,7 @@
 //! Lays out an invoice or a credit note on as many A4 pages as needed. The buyer's address is positioned for a window
 //! envelope. Coordinates are in points from the top left corner.
 
-use crate::fonts::Fonts;
+use crate::fonts::{Fonts, OMISSION};
 use crate::pdf_page::{
     Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, PdfPage, RIGHT, RULE_COLOUR, TEXT_COLOUR, TextStyle,
 };
@@ -84,6 +84,16 @@ pub(super) struct Page<'a> {
 }
 
 impl Sheet<'_> {
+    /// Ends the document with `note` if some of its characters could not be printed.
+    pub(super) fn explain_omissions(&mut self, note: &str) {
+        let addresses = [&self.seller, &self.buyer].into_iter().flat_map(|it| it.lines.iter().chain([&it.name]));
+        let rows = self.rows.iter().flat_map(|row| &row.lines);
+        let has_omission = addresses.chain(&self.fields).chain(rows).any(|line| line.contains(OMISSION));
+        if has_omission {
+            self.rows.extend(Row::paragraph(self.fonts, note));
+        }
+    }
+
     /// Splits the rows into pages, each of which starts with the header row.
     pub(super) fn pages(&self) -> Vec<Page<'_>> {
         let (mut pages, mut page, mut y) = (Vec::new(), vec![&self.header], self.table_top + self.header.height());

@@ -5,7 +5,7 @@
 
 use booking::State;
 use booking::catalogue::ShowtimeState;
-use booking::orders::{Order, Ticket, TicketPlace};
+use booking::orders::{BookingReference, Order, Ticket, TicketNumber, TicketPlace};
 use booking::wallets::Serial;
 
 use crate::format::Formatter;
@@ -15,6 +15,8 @@ use crate::time;
 
 pub struct PassContent {
     pub serial: Serial,
+    pub booking_reference: BookingReference,
+    pub ticket_number: TicketNumber,
     pub formatter: Formatter,
     pub showtime_view: ShowtimeView,
     pub organizer: String,
@@ -31,7 +33,7 @@ pub struct PassContent {
 pub struct PassAdmission {
     pub code: String,
     pub place: TicketPlace,
-    /// The display name of the ticket's tier and ticket type.
+    /// The name of the ticket's type.
     pub kind: String,
 }
 
@@ -50,7 +52,7 @@ impl PassContent {
             (state.organization(order.organization)?, &state.venue(showtime_view.plan.venue)?.details);
         let admission = if serial.admits(ticket) {
             let line = ticket.line(order)?;
-            let kind = showtime_view.ticket_kind_name(line.tier, line.ticket_type);
+            let kind = showtime_view.ticket_type_name(line.tier, line.ticket_type).to_owned();
             Some(PassAdmission { code: code_of(order, ticket)?, place: ticket.place, kind })
         } else {
             None
@@ -58,6 +60,8 @@ impl PassContent {
         let address: Vec<&str> = [&*venue.address, &*venue.city].into_iter().filter(|text| !text.is_empty()).collect();
         Some(Self {
             serial,
+            booking_reference: order.booking_reference(),
+            ticket_number: order.ticket_number(ticket.id),
             formatter,
             organizer: organization.name.to_string(),
             color: organization.brand.accent.map_or(DEFAULT_ACCENT, Into::into),

@@ -54,7 +54,7 @@ fn fields(content: &PassContent) -> Value {
     }
     // Repeat the notice on the back, because the front truncates long texts.
     back.extend(content.notice.map(|notice| field("notice", formatter.texts.wallet.notice, notice)));
-    back.push(field("number", formatter.texts.ticket_number, &content.serial.ticket.to_string()));
+    back.push(field("number", formatter.texts.ticket_number, &content.ticket_number.to_string()));
     json!({
         "primaryFields": [field("event", &content.venue, showtime_view.title())],
         "secondaryFields": [notifying_field("date", formatter.texts.wallet.date, content.notice.unwrap_or(&date_time))],

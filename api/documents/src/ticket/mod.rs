@@ -8,7 +8,6 @@ use booking::orders::{Order, Ticket, TicketPlace};
 
 use crate::format::Formatter;
 use crate::pdf_page::Rgb;
-use crate::qr::QrMatrix;
 use crate::showtime_view::ShowtimeView;
 use crate::venue_notes;
 pub use pdf::{DEFAULT_ACCENT, render};
@@ -26,29 +25,27 @@ pub struct PrintedTicket {
     warning: String,
     /// The label ("Seat" or "Area") and the description of the place.
     place: (&'static str, String),
-    /// Labels and values: ticket type, price, entrance, holder, and the order and ticket ids.
+    /// Labels and values: ticket type, price, entrance, holder, booking reference and ticket number.
     fields: Vec<(String, String)>,
     terms: Vec<String>,
     /// The venue's notes for visitors, each with its heading. They are printed only if there is room.
     notes: Vec<(&'static str, String)>,
-    /// A sentence with the URL that shows the original spelling. It is printed only if some text was transliterated.
+    /// A sentence with the URL that shows the original spelling. It is printed only if the fonts lack a character.
     transliteration_note: String,
     /// The organizer's accent colour, or `None` for the default.
     color: Option<Rgb>,
-    qr_code: QrMatrix,
     /// A BCP 47 language tag.
     language: String,
 }
 
 impl PrintedTicket {
-    /// Collects the content for a ticket, given its code and the URL of its page. Returns `None` if the event, venue or
-    /// organization is missing from the state, or if the code is too long for a QR code.
+    /// Collects the content for a ticket, given the URL of its page. Returns `None` if the event, venue or organization
+    /// is missing from the state. The code is passed to [`render`], because making it is too slow for the state's lock.
     pub fn build(
         state: &State,
         order: &Order,
         showtime_view: &ShowtimeView,
         ticket: &Ticket,
-        code: &str,
         page_url: &str,
     ) -> Option<Self> {
         let language = order.buyer.language.as_deref().unwrap_or("en");
@@ -67,7 +64,7 @@ impl PrintedTicket {
             TicketPlace::Seat(_) => texts.seat,
             TicketPlace::Area(_) => texts.area,
         };
-        let kind = showtime_view.ticket_kind_name(line.tier, line.ticket_type);
+        let kind = showtime_view.ticket_type_name(line.tier, line.ticket_type).to_owned();
         let money = booking::money::Money { amount: line.unit_total(), ..order.total };
         let holder = ticket.holder.as_ref().map_or(&*order.buyer.name, |holder| &*holder.name);
         let fields = [
@@ -75,8 +72,8 @@ impl PrintedTicket {
             (texts.price, formatter.format_money(money)),
             (texts.entrance, showtime_view.entrance(ticket.place).unwrap_or_default()),
             (texts.holder, holder.to_owned()),
-            (texts.order, order.id.to_string()),
-            (texts.ticket_number, ticket.id.to_string()),
+            (texts.booking_reference, order.booking_reference().to_string()),
+            (texts.ticket_number, order.ticket_number(ticket.id).to_string()),
         ];
         let mut terms = vec![texts.admission_terms.to_owned(), texts.transfer_terms.to_owned()];
         terms.push(match event.refunds {
@@ -96,12 +93,7 @@ impl PrintedTicket {
             venue: venue.name.to_string(),
             address: address.join(", "),
             warning: warning.to_owned(),
-            place: (
-                place,
-                formatter
-                    .format_seat(showtime_view.seat_label_parts(ticket.place))
-                    .unwrap_or_else(|| showtime_view.label(ticket.place)),
-            ),
+            place: (place, formatter.format_place(showtime_view, ticket.place)),
             color: state.organization(order.organization)?.brand.accent.map(Into::into),
             fields: fields
                 .into_iter()
@@ -111,7 +103,6 @@ impl PrintedTicket {
             terms,
             notes: venue_notes::with_headings(state, showtime_view.plan.venue, Some(language)),
             transliteration_note: texts.transliteration_note.replace("{}", page_url),
-            qr_code: QrMatrix::encode(code)?,
             language: language.to_owned(),
         })
     }

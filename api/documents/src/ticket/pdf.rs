@@ -9,7 +9,7 @@ use crate::pdf_page::{
     Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, PdfError, PdfPage, RIGHT, RULE_COLOUR, Rgb, TEXT_COLOUR,
     TextStyle, write_pdf,
 };
-use crate::qr::QUIET_ZONE;
+use crate::qr::{QUIET_ZONE, QrMatrix};
 
 /// The width of the stub, the part of the ticket with the QR code.
 const STUB_WIDTH: f32 = 210.0;
@@ -32,7 +32,7 @@ fn legible((red, green, blue): Rgb) -> Rgb {
 }
 
 impl PdfPage<'_, '_> {
-    fn draw_ticket(&mut self, fonts: &Fonts, ticket: &PrintedTicket) {
+    fn draw_ticket(&mut self, fonts: &Fonts, ticket: &PrintedTicket, code: &QrMatrix) {
         let (plain, bold) = (&fonts.plain, &fonts.bold);
         self.text(LEFT, 64.0, TextStyle::new(bold, 12.0, TEXT_COLOUR), &ticket.organizer, &ticket.organizer);
         let width = plain.width(ticket.heading, 12.0);
@@ -61,7 +61,7 @@ impl PdfPage<'_, '_> {
             y = self.wrapped_text(details, y - 1.0, TextStyle::new(plain, 11.0, TEXT_COLOUR), value, 2);
         }
         let bottom = (y + 16.0).max(top + STUB_WIDTH);
-        self.draw_code(ticket, stub, top, bottom);
+        self.draw_code(code, stub, top, bottom);
         let edges = [
             (LEFT, top, FULL_WIDTH.width, 1.0),
             (LEFT, bottom, FULL_WIDTH.width, 1.0),
@@ -92,7 +92,7 @@ impl PdfPage<'_, '_> {
     }
 
     /// Draws the perforation and the QR code to the right of it.
-    fn draw_code(&mut self, ticket: &PrintedTicket, stub: f32, top: f32, bottom: f32) {
+    fn draw_code(&mut self, code: &QrMatrix, stub: f32, top: f32, bottom: f32) {
         let mut dashes = Vec::new();
         let mut y = top + 6.0;
         while y + 4.0 < bottom {
@@ -103,15 +103,15 @@ impl PdfPage<'_, '_> {
         #[expect(clippy::cast_precision_loss, reason = "squares of a QR code: 177 at most")]
         let at = |modules: usize| modules as f32;
         let (side, middle) = (STUB_WIDTH - 20.0, f32::midpoint(top, bottom));
-        let unit = side / at(ticket.qr_code.side + 2 * QUIET_ZONE);
+        let unit = side / at(code.side + 2 * QUIET_ZONE);
         let (x, y) = (stub + 10.0 + unit * at(QUIET_ZONE), middle - side / 2.0 + unit * at(QUIET_ZONE));
-        let runs = ticket.qr_code.runs();
+        let runs = code.runs();
         let dark = runs.map(|(column, row, width)| (x + unit * at(column), y + unit * at(row), unit * at(width), unit));
         self.rectangles(dark, (0, 0, 0));
     }
 }
 
-/// Transliterates the characters of a ticket that no font has. If there were any, adds a note on where to see the
+/// Replaces the characters of a ticket that no font has. If there were any, adds a note on where to see the
 /// original spelling.
 fn transliterate(fonts: &Fonts, ticket: &mut PrintedTicket) {
     let texts =
@@ -128,21 +128,20 @@ fn transliterate(fonts: &Fonts, ticket: &mut PrintedTicket) {
     }
 }
 
-/// Renders tickets as a PDF, one per page.
-pub fn render(fonts: &Fonts, tickets: Vec<PrintedTicket>) -> Result<Vec<u8>, PdfError> {
-    let first = tickets.first().ok_or(PdfError::NoPages)?;
+/// Renders tickets with their codes as a PDF, one per page.
+pub fn render(fonts: &Fonts, tickets: Vec<(PrintedTicket, QrMatrix)>) -> Result<Vec<u8>, PdfError> {
+    let (first, _) = tickets.first().ok_or(PdfError::NoPages)?;
     let title = format!("{} · {}", first.title, first.date_time);
     let metadata = Metadata::new().title(title).authors(vec![first.organizer.clone()]).language(first.language.clone());
-    write_pdf(metadata, tickets, |page, mut ticket| {
+    write_pdf(metadata, tickets, |page, (mut ticket, code)| {
         transliterate(fonts, &mut ticket);
-        page.draw_ticket(fonts, &ticket);
+        page.draw_ticket(fonts, &ticket, &code);
     })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::qr::QrMatrix;
 
     fn printed_ticket(title: &str) -> PrintedTicket {
         PrintedTicket {
@@ -159,7 +158,6 @@ mod tests {
             notes: vec![("Entrance", "Side door\n".repeat(20)), ("Access", "x".repeat(9_000))],
             transliteration_note: "The original is at https://example.org/o/ord_0.".to_owned(),
             color: None,
-            qr_code: QrMatrix::encode("USHER1:0").unwrap(),
             language: "en".to_owned(),
         }
     }
@@ -174,7 +172,7 @@ mod tests {
     #[test]
     fn pdf_is_written_for_any_text() {
         let titles = ["", "中文 العربية 🎭", &"W".repeat(500), "a\u{0}b\u{202e}c\n\td"];
-        let tickets: Vec<PrintedTicket> = titles.into_iter().map(printed_ticket).collect();
+        let tickets = titles.map(|title| (printed_ticket(title), QrMatrix::encode("USHER1:0").unwrap())).into();
         let fonts = Fonts::load(None);
         let file = render(&fonts, tickets).unwrap();
         assert!(file.starts_with(b"%PDF-") && file.len() < 200_000, "{}", file.len());

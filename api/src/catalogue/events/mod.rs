@@ -13,6 +13,7 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::catalogue::events::questions::QuestionJson;
 use crate::catalogue::images::{self, EventImageBody};
+use crate::catalogue::programme::address::event_path;
 use crate::catalogue::visibility;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{ListQuery, Page, SortParam, page};
@@ -127,6 +128,8 @@ pub(crate) struct EventJson {
     id: EventId,
     #[schema(value_type = String)]
     organization: OrganizationId,
+    /// The path of the event's page. It changes with the title, and earlier paths redirect to it.
+    path: String,
     #[serde(flatten)]
     body: EventBody,
     created_at: Time,
@@ -195,6 +198,7 @@ pub(crate) fn event_json(e: &Event, intervals: Option<u8>, state: &booking::Stat
     EventJson {
         id: e.id,
         organization: e.organization,
+        path: event_path(e),
         body: EventBody { images, ..EventBody::new(&e.details, intervals) },
         created_at: Time(e.created_at_ms),
     }

@@ -22,7 +22,7 @@ const SHOWTIMES_MAX: usize = 10;
 
 fn write_entry(listing: &PublicEvent, base: &str, out: &mut String) {
     let details = &listing.event.details;
-    let page = markup(&format!("{base}/events/{}", listing.event.id));
+    let page = markup(&format!("{base}{}", listing.path));
     let mut content = details.summary.to_string();
     for showing in listing.showtimes.iter().take(SHOWTIMES_MAX) {
         let times = &showing.showtime.details;

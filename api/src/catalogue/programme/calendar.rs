@@ -27,7 +27,7 @@ fn entry<'a>(public_event: &'a PublicEvent, showing: &'a PublicShowtime, base: &
         description: vec![&event.summary, &showtime.details.reason],
         category: &event.category,
         is_cancelled: false,
-        url: format!("{base}/events/{}", public_event.event.id),
+        url: format!("{base}{}", public_event.path),
     }
 }
 

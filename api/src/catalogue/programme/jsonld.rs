@@ -59,7 +59,7 @@ fn common_fields(public_event: &PublicEvent, base: &str) -> Map<String, Value> {
     if !details.tags.is_empty() {
         put("keywords", details.tags.join(", ").into());
     }
-    put("url", format!("{base}/events/{}", public_event.event.id).into());
+    put("url", format!("{base}{}", public_event.path).into());
     put("eventAttendanceMode", "https://schema.org/OfflineEventAttendanceMode".into());
     put("organizer", json!({ "@type": "Organization", "name": &*public_event.organizer }));
     fields
@@ -94,6 +94,7 @@ fn showtime_json(public_event: &PublicEvent, showing: &PublicShowtime, base: &st
     let details = &showing.showtime.details;
     let mut event = common_fields(public_event, base);
     let mut put = |name: &str, value: Value| event.insert(name.to_owned(), value);
+    // An identifier must stay the same when the title changes.
     put("@id", format!("{base}/events/{}#{}", public_event.event.id, showing.showtime.id).into());
     put("startDate", format_local(details.starts_at_ms, &details.zone).into());
     if let Some(end) = details.ends_at_ms {
@@ -111,13 +112,14 @@ fn showtime_json(public_event: &PublicEvent, showing: &PublicShowtime, base: &st
     put("eventStatus", format!("https://schema.org/{status}").into());
     put("location", venue_json(showing));
     if let (Some((low, high, currency)), ShowtimeState::OnSale) = (showing.prices, details.state) {
-        let availability = if showing.has_free_places { "InStock" } else { "SoldOut" };
+        let availability = if showing.tickets.is_sold_out() { "SoldOut" } else { "InStock" };
+        let low = showing.tickets.price_from.map_or(low, |price| price.amount);
         let fields = [
             ("lowPrice", Value::from(format_decimal(low, currency))),
             ("highPrice", format_decimal(high, currency).into()),
             ("priceCurrency", currency.to_string().into()),
             ("availability", format!("https://schema.org/{availability}").into()),
-            ("url", format!("{base}/events/{}", public_event.event.id).into()),
+            ("url", format!("{base}{}", public_event.path).into()),
         ];
         let from = details.on_sale_from_ms.map(|from| ("validFrom", format_local(from, &details.zone).into()));
         let offer = object("AggregateOffer", fields.into_iter().chain(from));

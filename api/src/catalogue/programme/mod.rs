@@ -1,23 +1,24 @@
-//! The programme for other sites and clients: schema.org data, an organization's calendars and feeds, the sitemap, and
-//! a plain HTML page for each event. All responses are public and do not depend on the caller.
+//! The programme for other sites and clients: schema.org data, an organization's calendars and feeds, the sitemap, the
+//! addresses of events and the tickets that are left. All responses are public and do not depend on the caller.
 
+pub(crate) mod address;
 pub(crate) mod atom;
 pub(crate) mod calendar;
 pub(crate) mod jsonld;
-pub(crate) mod page;
 pub(crate) mod sitemap;
+pub(crate) mod tickets;
 
 use std::sync::Arc;
 
 use booking::State;
-use booking::catalogue::{Event, Showtime, ShowtimeDetails, Venue};
+use booking::catalogue::{Event, Showtime, Venue};
 use booking::ids::{EventId, OrganizationId};
-use booking::inventory::PlaceState;
 use booking::money::Currency;
 
 use crate::app::App;
 use crate::catalogue::{images, visibility};
 use crate::http::problem::{Kind, Problem};
+use tickets::TicketsLeft;
 
 /// The most showtimes of one event to include. Upcoming ones are kept first.
 const SHOWTIMES_MAX: usize = 1_000;
@@ -28,15 +29,18 @@ pub(crate) struct PublicShowtime {
     pub(crate) venue: Arc<Venue>,
     /// When the showtime or its venue last changed.
     pub(crate) changed_at_ms: u64,
-    pub(crate) has_free_places: bool,
+    pub(crate) tickets: TicketsLeft,
     pub(crate) has_queue: bool,
-    /// The lowest and highest ticket price, including all fees and taxes, in minor units.
+    /// The lowest price of a default ticket type and the highest of any type, including all fees and taxes, in minor
+    /// units, whether or not such places are left.
     pub(crate) prices: Option<(i64, i64, Currency)>,
 }
 
 /// A public event with its showtimes: upcoming ones first, in order, and then past ones.
 pub(crate) struct PublicEvent {
     pub(crate) event: Arc<Event>,
+    /// The path of the event's page.
+    pub(crate) path: String,
     /// The organization's name.
     pub(crate) organizer: Box<str>,
     /// The URL path and alt text of each picture.
@@ -52,13 +56,11 @@ impl PublicEvent {
     }
 }
 
-/// The lowest and highest price of a publicly available ticket at `now_ms`, including all fees and taxes.
-fn prices(details: &ShowtimeDetails, now_ms: u64) -> Option<(i64, i64, Currency)> {
-    let covers = |tier: &u16| details.prices.tier(*tier).is_some_and(|tier_prices| !tier_prices.categories.is_empty());
-    let tiers = (0..details.prices.tiers.len() as u16).filter(covers);
-    let ranges = tiers.filter_map(|tier| details.prices.cost_range(tier, now_ms));
-    let (low, high) = ranges.reduce(|all, range| (all.0.min(range.0), all.1.max(range.1)))?;
-    Some((low, high, details.currency))
+fn prices(showtime: &Showtime, now_ms: u64) -> Option<(i64, i64, Currency)> {
+    let details = &showtime.details;
+    let ranges = showtime.tier_of_category.iter().flatten().filter_map(|tier| details.prices.cost_range(*tier, now_ms));
+    let high = ranges.map(|(_, high)| high).max()?;
+    Some((tickets::lowest_default_price(showtime, now_ms)?, high, details.currency))
 }
 
 /// The cluster's first public URL, without a trailing slash.
@@ -72,14 +74,13 @@ fn build_public_event(state: &State, event: &Arc<Event>) -> PublicEvent {
         .filter_map(|showtime| {
             let inventory = state.inventory(showtime.id)?;
             let venue = state.venue(inventory.plan().venue)?.clone();
-            let free = inventory.total().get(PlaceState::Free) > 0;
-            let prices = prices(&showtime.details, state.now_ms());
+            let prices = prices(showtime, state.now_ms());
             let changed_at_ms = showtime.changed_at_ms.max(state.venue_changed_at_ms(venue.id).unwrap_or_default());
             Some(PublicShowtime {
                 showtime: showtime.clone(),
                 venue,
                 changed_at_ms,
-                has_free_places: free,
+                tickets: TicketsLeft::of_showtime(state, showtime, state.now_ms()),
                 has_queue: state.has_queue(showtime.id),
                 prices,
             })
@@ -95,7 +96,7 @@ fn build_public_event(state: &State, event: &Arc<Event>) -> PublicEvent {
     let organizer = state.organization(event.organization).map_or_else(Box::default, |o| o.name.clone());
     let event_images = event.details.images.iter();
     let pictures = event_images.filter_map(|i| Some((images::widest_url(i, state)?, i.alt.clone()))).collect();
-    PublicEvent { event: event.clone(), organizer, pictures, showtimes: showings }
+    PublicEvent { event: event.clone(), path: address::event_path(event), organizer, pictures, showtimes: showings }
 }
 
 /// Looks up a public event, whether listed or unlisted.

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use axum::extract::State as AxumState;
 use documents::escape::markup;
 
+use super::address::event_path;
 use super::base_url;
 use crate::app::App;
 use crate::catalogue::visibility;
@@ -24,11 +25,12 @@ pub(crate) async fn read(AxumState(app): AxumState<App>) -> ApiResponse {
     let (listed, index) = {
         let state = app.cluster.state();
         let listed = state.events().rev().filter(|e| visibility::event_is_listed(e)).take(EVENTS_MAX);
-        (listed.map(|e| (e.id, e.changed_at_ms)).collect::<Vec<_>>(), state.index())
+        (listed.cloned().collect::<Vec<_>>(), state.index())
     };
-    for (id, changed_at_ms) in listed {
+    for event in listed {
+        let (path, changed_at) = (event_path(&event), Time(event.changed_at_ms));
         // Writing to a `String` cannot fail.
-        let _ = writeln!(out, "<url><loc>{base}/events/{id}</loc><lastmod>{}</lastmod></url>", Time(changed_at_ms));
+        let _ = writeln!(out, "<url><loc>{base}{path}</loc><lastmod>{changed_at}</lastmod></url>");
     }
     out.push_str("</urlset>\n");
     ApiResponse::bytes("application/xml; charset=utf-8", out.into()).at_index(index).cache_publicly()

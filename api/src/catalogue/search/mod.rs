@@ -7,10 +7,12 @@ mod follow;
 
 use axum::extract::State as AxumState;
 use booking::State;
+use booking::catalogue::Showtime;
 use booking::ids::{EventId, OrganizationId, ShowtimeId, VenueId};
 use booking::keys::Scope;
 use search::{
-    BadParameter, FacetCount, Hit, NameKind, NotReady, Query, ResultPage, SuggestQuery, Suggestion, TextFragment,
+    BadParameter, FacetCount, Hit, IndexedShowtime, NameKind, NotReady, Query, ResultPage, SuggestQuery, Suggestion,
+    TextFragment,
 };
 use serde::Serialize;
 use tokio::time::Instant;
@@ -18,6 +20,8 @@ use utoipa::ToSchema;
 
 use crate::app::{App, CATCH_UP_TIMEOUT};
 use crate::catalogue::images::EventImageBody;
+use crate::catalogue::programme::address::event_path;
+use crate::catalogue::programme::tickets::{EventTickets, TicketsLeft};
 use crate::catalogue::showtimes::ShowtimeStateJson;
 use crate::catalogue::visibility;
 use crate::http::caller::Caller;
@@ -32,6 +36,9 @@ pub(crate) use follow::start;
 /// How often to check whether the index has caught up.
 const POLL_INTERVAL: std::time::Duration = std::time::Duration::from_millis(10);
 
+/// Maximum number of showtimes listed for one event.
+const SHOWTIMES_LISTED_MAX: usize = 10;
+
 /// Part of a title or snippet, as plain text. Escape it before you put it on a page.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = TextPiece)]
@@ -43,9 +50,9 @@ struct PieceJson {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = FoundShowtime)]
-struct ShowtimeJson {
+pub(crate) struct ShowtimeJson {
     #[schema(value_type = String)]
-    id: ShowtimeId,
+    pub(crate) id: ShowtimeId,
     starts_at: Time,
     /// IANA time zone.
     #[schema(value_type = String)]
@@ -60,13 +67,16 @@ struct ShowtimeJson {
     /// Lowest ticket price, including fees.
     #[serde(skip_serializing_if = "Option::is_none")]
     price_from: Option<MoneyJson>,
+    tickets: TicketsLeft,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = FoundEvent)]
-struct HitJson {
+pub(crate) struct HitJson {
     #[schema(value_type = String)]
-    id: EventId,
+    pub(crate) id: EventId,
+    /// The path of the event's page.
+    pub(crate) path: String,
     #[schema(value_type = String)]
     organization: OrganizationId,
     title: Vec<PieceJson>,
@@ -83,13 +93,25 @@ struct HitJson {
     /// Matching showtimes, earliest first, up to ten.
     showtimes: Vec<ShowtimeJson>,
     /// Number of matching showtimes, including those not listed in `showtimes`.
-    showtimes_total: usize,
+    pub(crate) showtimes_total: usize,
+    /// The matching showtime to advertise: the earliest that can be booked, or else the one that comes closest to that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) next_showtime: Option<ShowtimeJson>,
+    /// What is left over all matching showtimes that are or will be on sale; absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) tickets: Option<TicketsLeft>,
     /// Lowest ticket price of the matching showtimes, including fees.
     #[serde(skip_serializing_if = "Option::is_none")]
     price_from: Option<MoneyJson>,
     /// Metres from `near` to the nearest showtime.
     #[serde(skip_serializing_if = "Option::is_none")]
     distance_m: Option<u32>,
+}
+
+impl HitJson {
+    pub(crate) fn snippet_text(&self) -> String {
+        self.snippet.iter().map(|piece| piece.text.as_str()).collect()
+    }
 }
 
 /// A value, and how many of the matching events have it.
@@ -116,7 +138,7 @@ struct FacetsJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = SearchResult)]
 pub(crate) struct SearchResultJson {
-    items: Vec<HitJson>,
+    pub(crate) items: Vec<HitJson>,
     next_cursor: Option<String>,
     /// Number of matching events on all pages.
     total: usize,
@@ -170,27 +192,36 @@ fn values(values: &[FacetCount]) -> Vec<FacetValueJson> {
     values.iter().map(|value| FacetValueJson { value: value.text.clone(), events: value.events }).collect()
 }
 
+fn showtime_json(state: &State, showing: &IndexedShowtime, now_ms: u64) -> Option<ShowtimeJson> {
+    let (showtime, venue) = (&showing.showtime, &showing.venue);
+    Some(ShowtimeJson {
+        id: showtime.id,
+        starts_at: Time(showtime.details.starts_at_ms),
+        zone: showtime.details.zone.clone(),
+        state: ShowtimeStateJson::from_state(showtime.details.state),
+        venue: venue.id,
+        venue_name: venue.details.name.clone(),
+        city: venue.details.city.clone(),
+        price_from: showing.price(state.now_ms()).map(|(low, _)| MoneyJson::new(low, showtime.details.currency)),
+        tickets: TicketsLeft::of_showtime(state, state.showtime(showtime.id)?, now_ms),
+    })
+}
+
 /// Converts a search hit to JSON. Returns `None` if the caller may no longer see the event.
-fn hit_json(state: &State, caller: &Caller, hit: &Hit) -> Option<HitJson> {
+fn hit_json(state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -> Option<HitJson> {
     let event = &hit.entry.event;
-    visibility::event(state, caller, event.id)?;
-    let showing = |index: &usize| {
-        let showing = hit.entry.showtimes.get(*index)?;
-        let (showtime, venue) = (&showing.showtime, &showing.venue);
-        visibility::showtime(state, caller, showtime.id)?;
-        Some(ShowtimeJson {
-            id: showtime.id,
-            starts_at: Time(showtime.details.starts_at_ms),
-            zone: showtime.details.zone.clone(),
-            state: ShowtimeStateJson::from_state(showtime.details.state),
-            venue: venue.id,
-            venue_name: venue.details.name.clone(),
-            city: venue.details.city.clone(),
-            price_from: showing.price(state.now_ms()).map(|(low, _)| MoneyJson::new(low, showtime.details.currency)),
-        })
-    };
+    let path = event_path(visibility::event(state, caller, event.id)?);
+    let matching = hit.showtime_indexes.iter().filter_map(|index| hit.entry.showtimes.get(*index));
+    let visible = matching.filter_map(|showing| {
+        let current: &Showtime = visibility::showtime(state, caller, showing.showtime.id)?;
+        Some((showing, current))
+    });
+    let tickets = EventTickets::new(state, visible.clone().map(|(_, current)| current), now_ms);
+    let next = tickets.next.and_then(|next| visible.clone().find(|(_, current)| current.id == next.id));
+    let listed = visible.take(SHOWTIMES_LISTED_MAX);
     Some(HitJson {
         id: event.id,
+        path,
         organization: event.organization,
         title: pieces(&hit.title),
         snippet: pieces(&hit.snippet),
@@ -198,17 +229,19 @@ fn hit_json(state: &State, caller: &Caller, hit: &Hit) -> Option<HitJson> {
         category: event.details.category.clone(),
         tags: event.details.tags.clone(),
         languages: event.details.languages.clone(),
-        showtimes: hit.showtime_indexes.iter().filter_map(showing).collect(),
-        showtimes_total: hit.showtime_count,
+        showtimes: listed.filter_map(|(showing, _)| showtime_json(state, showing, now_ms)).collect(),
+        showtimes_total: hit.showtime_indexes.len(),
+        next_showtime: next.and_then(|(showing, _)| showtime_json(state, showing, now_ms)),
+        tickets: tickets.left,
         price_from: hit.price.map(|(low, currency)| MoneyJson::new(low, currency)),
         distance_m: hit.distance_m,
     })
 }
 
-fn found(state: &State, caller: &Caller, results: &ResultPage) -> SearchResultJson {
+fn found(state: &State, caller: &Caller, results: &ResultPage, now_ms: u64) -> SearchResultJson {
     let [category, city, tag, language] = &results.facets;
     SearchResultJson {
-        items: results.hits.iter().filter_map(|h| hit_json(state, caller, h)).collect(),
+        items: results.hits.iter().filter_map(|h| hit_json(state, caller, h, now_ms)).collect(),
         next_cursor: results.next_cursor.clone(),
         total: results.total,
         partial: results.partial,
@@ -307,12 +340,19 @@ impl From<BadParameter> for Problem {
             description = "`next_cursor` of the previous page; all other parameters but `limit` must be the same")),
     responses((status = 200, description = "A page of events", body = SearchResultJson)))]
 pub(crate) async fn search(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query_pairs = parameters(&app, &request).await?;
+    let (body, index) = run(&app, &request).await?;
+    Ok(ApiResponse::ok(&body)?.at_index(index).with_body_etag())
+}
+
+/// Runs the request's search, and also returns the log index that the results reflect.
+pub(crate) async fn run(app: &App, request: &ReadRequest) -> Result<(SearchResultJson, u64), Problem> {
+    let query_pairs = parameters(app, request).await?;
     let query = Query::parse(pairs(&query_pairs))?;
     let staff_organization = request.caller.organization_with(&[Scope::Read, Scope::Catalogue]);
-    let (results, index) = app.catalogue.search.find(&query, staff_organization, app.now_ms())?;
-    let body = found(&app.cluster.state(), &request.caller, &results);
-    Ok(ApiResponse::ok(&body)?.at_index(index).with_body_etag())
+    let now_ms = app.now_ms();
+    let (results, index) = app.catalogue.search.find(&query, staff_organization, now_ms)?;
+    let body = found(&app.cluster.state(), &request.caller, &results, now_ms);
+    Ok((body, index))
 }
 
 #[utoipa::path(get, path = "/api/v1/search/suggestions", tag = "Catalogue", summary = "Get search suggestions",

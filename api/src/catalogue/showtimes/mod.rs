@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::programme::tickets::TicketsLeft;
 use crate::catalogue::venues::check_zone;
 use crate::catalogue::visibility;
 use crate::http::outcome::CommandResultExt;
@@ -187,6 +188,7 @@ pub(crate) struct ShowtimeJson {
     /// before the change can get a full refund until it starts.
     #[serde(skip_serializing_if = "Option::is_none")]
     moved_at: Option<Time>,
+    tickets: TicketsLeft,
     waitlist: WaitlistSummaryJson,
     /// `true` if buyers have to queue.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -326,6 +328,7 @@ pub(crate) fn view(state: &booking::State, s: &Showtime, is_staff: bool, now_ms:
         doors_at: (doors_ms > 0).then(|| Time(s.details.starts_at_ms.saturating_sub(doors_ms))),
         moved_from: s.moved.map(|moved| Time(moved.from_ms)),
         moved_at: s.moved.map(|moved| Time(moved.at_ms)),
+        tickets: TicketsLeft::of_showtime(state, s, now_ms),
         waitlist: WaitlistSummaryJson::new(state, s, now_ms),
         queue: state.has_queue(s.id).then_some(true),
         created_at: Time(s.created_at_ms),
@@ -399,8 +402,14 @@ pub(crate) async fn read(
     let response = ApiResponse::ok(&body)?.at_index(state.index());
     let doors = body.doors_at.map(|at| format!("d{}", at.0));
     let queue = body.queue.map(|_| "q".to_owned());
-    let variants =
-        [prices::etag_variant(&showtime.details, is_staff, now_ms), body.waitlist.etag_variant(), doors, queue];
+    let tickets = body.tickets.etag_variant(showtime, now_ms);
+    let variants = [
+        prices::etag_variant(&showtime.details, is_staff, now_ms),
+        body.waitlist.etag_variant(),
+        doors,
+        queue,
+        tickets,
+    ];
     let variant: String = variants.into_iter().flatten().collect();
     Ok(if variant.is_empty() {
         response.version(showtime.version)

@@ -7,6 +7,7 @@ use booking::bank::questions::Counterpart;
 use booking::books::tenders::Method;
 use booking::command::{Answer, AnswerCredit, CorrectCredit, CreditCorrection};
 use booking::ids::{CreditId, OrderId};
+use booking::orders::BookingReference;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -121,6 +122,8 @@ enum ActionJson {
 struct EffectJson {
     #[schema(value_type = String)]
     order: OrderId,
+    #[schema(value_type = String)]
+    booking_reference: BookingReference,
     buyer: String,
     /// Whether tickets or a gift voucher were issued. They stay valid.
     issued: bool,
@@ -150,6 +153,7 @@ pub(super) fn correction(state: &State, credit: &Credit) -> Option<CorrectionJso
     let money = |amount| MoneyJson::new(amount, credit.amount.currency);
     let effects = orders.iter().filter_map(|id| state.order(*id)).map(|order| EffectJson {
         order: order.id,
+        booking_reference: order.booking_reference(),
         buyer: order.buyer.name.to_string(),
         issued: order.was_paid(),
         unpaid: money(state.owed_without(order, credit)),

@@ -5,7 +5,7 @@ use booking::State;
 use booking::bank::credits::{Credit, CreditStatus};
 use booking::command::{DecideCredit, Decision, RecordCredit};
 use booking::ids::{CreditId, OrderId};
-use booking::orders::OrderState;
+use booking::orders::{BookingReference, OrderState};
 use documents::time;
 use raft::CommandResult;
 use serde::{Deserialize, Serialize};
@@ -56,6 +56,8 @@ enum ReturnReasonJson {
 pub(super) struct OrderNameJson {
     #[schema(value_type = String)]
     id: OrderId,
+    #[schema(value_type = String)]
+    booking_reference: BookingReference,
     buyer: String,
 }
 
@@ -113,7 +115,13 @@ pub(super) fn day(at_ms: u64) -> String {
 
 pub(super) fn order_names(state: &State, ids: &[OrderId]) -> Vec<OrderNameJson> {
     let orders = ids.iter().filter_map(|id| state.order(*id));
-    orders.map(|order| OrderNameJson { id: order.id, buyer: order.buyer.name.to_string() }).collect()
+    orders
+        .map(|order| OrderNameJson {
+            id: order.id,
+            booking_reference: order.booking_reference(),
+            buyer: order.buyer.name.to_string(),
+        })
+        .collect()
 }
 
 fn view(state: &State, credit: &Credit) -> CreditJson {

@@ -4,7 +4,7 @@ use booking::State;
 use booking::bank::credits::{Credit, CreditState};
 use booking::ids::OrderId;
 use booking::limits;
-use booking::orders::Order;
+use booking::orders::{BookingReference, Order};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -19,6 +19,8 @@ const RECORDS_SUGGESTED_MAX: usize = 3;
 pub(super) struct SuggestionJson {
     #[schema(value_type = String)]
     order: OrderId,
+    #[schema(value_type = String)]
+    booking_reference: BookingReference,
     buyer: String,
     /// The number of the order's invoice, if the credit's text names it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -34,7 +36,21 @@ fn shared_words(name: &str, other: &str) -> usize {
     words.filter(|word| other.contains(word)).count()
 }
 
-/// The orders whose open invoices a credit names, then those for which staff recorded its amount at about that time.
+/// The booking references in a transfer's text. Banks often drop the dash or put a space in its place.
+fn booking_references(text: &str) -> Vec<BookingReference> {
+    let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    words.windows(1).chain(words.windows(2)).filter_map(|parts| parts.concat().parse().ok()).collect()
+}
+
+/// Whether the order still awaits a transfer like this, or staff have recorded this one for it.
+fn may_be_paid_by(state: &State, order: &Order, credit: &Credit) -> bool {
+    order.transfer_code().is_some()
+        && order.total.currency == credit.amount.currency
+        && (state.awaited_amount(order) > 0 || state.manual_records(order.id).any(|record| record.matches(credit)))
+}
+
+/// The orders that a credit names by an open invoice or a booking reference, then those for which staff recorded its
+/// amount at about that time.
 pub(super) fn for_credit(state: &State, credit: &Credit) -> Vec<SuggestionJson> {
     if credit.state != CreditState::Unmatched {
         return Vec::new();
@@ -42,6 +58,7 @@ pub(super) fn for_credit(state: &State, credit: &Credit) -> Vec<SuggestionJson> 
     let (payer, booked_ms) = (credit.payer.clone().unwrap_or_default(), credit.booked_ms());
     let suggest = |order: &Order, invoice| SuggestionJson {
         order: order.id,
+        booking_reference: order.booking_reference(),
         buyer: order.buyer.name.to_string(),
         invoice,
         recorded: state.manual_records(order.id).any(|record| record.matches(credit)),
@@ -49,6 +66,13 @@ pub(super) fn for_credit(state: &State, credit: &Credit) -> Vec<SuggestionJson> 
     let invoices = InvoiceMatcher::new(state, credit.organization).open_invoices(&payer.text, credit.amount);
     let mut suggestions: Vec<SuggestionJson> =
         invoices.filter_map(|invoice| Some(suggest(state.order(invoice.order)?, Some(invoice.number())))).collect();
+    for reference in booking_references(&payer.text) {
+        for order in state.orders_by_reference(credit.organization, reference) {
+            if may_be_paid_by(state, order, credit) && suggestions.iter().all(|other| other.order != order.id) {
+                suggestions.push(suggest(order, None));
+            }
+        }
+    }
 
     let period_ms = booked_ms.saturating_sub(limits::BOOKING_DELAY_MS)..booked_ms + limits::RECORDING_DELAY_MS;
     let records = state.manual_credits(credit.organization, credit.amount, period_ms).take(RECORDS_COMPARED_MAX);

@@ -8,6 +8,7 @@
 //! - `desk_settings`: taking payments at another cash register
 //! - `gifts`, `shop`: gift vouchers at the box office and online
 //! - `gift_changes`: blocking, replacing and voiding them
+//! - `withdrawal`: withdrawing from the online purchase of one
 //! - `invoices`: invoices and credit notes, as JSON and as PDF
 //! - `period`: the days and the log index that a report covers
 //! - `reports`, `tables`: reports and the journal, as JSON and as spreadsheets
@@ -32,6 +33,7 @@ mod tables;
 pub(crate) mod tenders;
 pub(crate) mod till_postings;
 pub(crate) mod tills;
+pub(crate) mod withdrawal;
 
 use booking::ids::OrganizationId;
 

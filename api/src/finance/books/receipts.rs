@@ -7,6 +7,7 @@ use booking::books::receipts::{Receipt, ReceiptKind};
 use booking::books::tenders::{Method, Tender};
 use booking::ids::{GiftId, OrderId, OrganizationId};
 use booking::money::Currency;
+use booking::orders::BookingReference;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -100,6 +101,9 @@ struct ReceiptJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     order: Option<OrderId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    booking_reference: Option<BookingReference>,
     /// The desk of the till that it counted in.
     #[serde(skip_serializing_if = "Option::is_none")]
     desk: Option<&'a str>,
@@ -136,6 +140,7 @@ fn receipt_json<'a>(state: &'a State, receipt: &'a Receipt) -> ReceiptJson<'a> {
     let (id, till) = (receipt.posting, receipt.till.and_then(|till| state.till(till)));
     let posting = state.posting(id);
     let is_by_staff = posting.is_some_and(|posting| !state.is_own_purchase(posting));
+    let order = posting.and_then(|posting| posting.kind.order());
     ReceiptJson {
         number: format!("P{}-{}-{}", id.index, id.nth.0, id.nth.1),
         kind: match receipt.kind {
@@ -147,7 +152,8 @@ fn receipt_json<'a>(state: &'a State, receipt: &'a Receipt) -> ReceiptJson<'a> {
         },
         at: Time(id.at_ms),
         seller: seller_json(state, id.organization),
-        order: posting.and_then(|posting| posting.kind.order()),
+        order,
+        booking_reference: order.and_then(|order| state.booking_reference(order)),
         desk: till.map(|till| &*till.desk),
         clerk: (till.filter(|till| till.clerk == receipt.by).map(|till| &*till.clerk_name))
             .or_else(|| state.actor_name(receipt.by).filter(|_| is_by_staff)),

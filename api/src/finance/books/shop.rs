@@ -142,7 +142,8 @@ pub(crate) struct GiftOrderJson<'a> {
     request_body = GiftOrderBody, responses((status = 201, description = "The order and its token", body = GiftOrderJson)))]
 pub(crate) async fn order(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let GiftOrderBody { organization, amount, message, buyer, payment } = request.json()?;
-    let (codes, pay) = paying::parse_remote_payment(&app, payment, Some(organization))?;
+    let id = app.mint(OrderId::mint);
+    let (codes, pay) = paying::parse_remote_payment(&app, payment, Some(organization), id)?;
     if !codes.is_empty() || pay == PayRest::Nothing {
         let detail = "a gift voucher is paid through the payment provider or by transfer";
         return Err(Kind::RuleViolated.detail(detail).with("pointer", "/payment"));
@@ -154,14 +155,7 @@ pub(crate) async fn order(AxumState(app): AxumState<App>, request: WriteRequest)
         costs::check_minimum(&app, organization, Money { amount, currency })?;
     }
     let ordered = GiftPurchase { gift: gifts::new_gift(&app, None), message: message.trim().into() };
-    let order = OrderGift {
-        id: app.mint(OrderId::mint),
-        organization,
-        amount,
-        ordered,
-        buyer: people::parse_buyer(&buyer)?,
-        pay,
-    };
+    let order = OrderGift { id, organization, amount, ordered, buyer: people::parse_buyer(&buyer)?, pay };
     let result = app.propose(&request, organization, order).await?;
     let (order, _) = wait_until_payable(&app, result.index, result.reply()?.clone()).await?;
     let hold = order.access_holds().next().unwrap_or_default();

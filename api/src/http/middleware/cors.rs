@@ -100,7 +100,7 @@ impl CorsOrigin {
                  x-min-log-index, x-organization, x-queue-ticket, traceparent, tracestate",
             ),
             Self::WidgetSite => {
-                ("GET, POST, DELETE", "content-type, idempotency-key, x-altcha, x-hold-token, x-min-log-index")
+                ("GET, POST, PATCH, DELETE", "content-type, idempotency-key, x-altcha, x-hold-token, x-min-log-index")
             }
         };
         let mut response = StatusCode::NO_CONTENT.into_response();

@@ -4,7 +4,9 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use booking::ids::{ClientId, EntryId, GrantId, HoldId, KeyId, LinkId, OrganizationId, SessionId, TicketId, UserId};
+use booking::ids::{
+    ClientId, EntryId, GrantId, HoldId, KeyId, LinkId, OrderId, OrganizationId, SessionId, TicketId, UserId,
+};
 use booking::messages::consent::SubscriptionId;
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::{Digest, Sha256};
@@ -39,6 +41,7 @@ pub struct DerivedKeys {
     second_factors: HmacSha256,
     challenges: HmacSha256,
     queues: HmacSha256,
+    payment_statuses: HmacSha256,
     /// Seals the signing keys.
     signing_key_seal: [u8; 32],
     /// Seals stored secrets, such as Stripe keys and webhook secrets.
@@ -84,6 +87,7 @@ impl DerivedKeys {
             second_factors: new_hmac(&derive(secret, "usher second factors 1")),
             challenges: new_hmac(&derive(secret, "usher passkey challenges 1")),
             queues: new_hmac(&derive(secret, "usher queues 1")),
+            payment_statuses: new_hmac(&derive(secret, "usher payment statuses 1")),
             signing_key_seal: derive(secret, "usher signing keys 1"),
             stored_secret_seal: derive(secret, "usher payment keys 1"),
             push: Signer::new(derive(secret, "usher notifications 1")),
@@ -173,6 +177,18 @@ impl DerivedKeys {
         let (id, hash) = split_token(text, "usl_", LinkId::PREFIX)?;
         let id: LinkId = id.parse().ok()?;
         bool::from(tag(&self.links, id.0).ct_eq(&hash)).then_some(id)
+    }
+
+    /// A payment status token: `ups_`, the order's id and an HMAC.
+    pub(crate) fn payment_status(&self, id: OrderId) -> String {
+        format_token("ups_", &id.to_string(), &tag(&self.payment_statuses, id.0))
+    }
+
+    /// Verifies a payment status token and returns the order's id.
+    pub(super) fn verify_payment_status(&self, text: &str) -> Option<OrderId> {
+        let (id, hash) = split_token(text, "ups_", OrderId::PREFIX)?;
+        let id: OrderId = id.parse().ok()?;
+        bool::from(tag(&self.payment_statuses, id.0).ct_eq(&hash)).then_some(id)
     }
 
     fn entry_hash(&self, id: EntryId, mailed: bool) -> [u8; 32] {

@@ -12,7 +12,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use booking::ids::{EntryId, GrantId, HoldId, LinkId, SessionId, TicketId, UserId};
+use booking::ids::{EntryId, GrantId, HoldId, LinkId, OrderId, SessionId, TicketId, UserId};
 use booking::messages::consent::SubscriptionId;
 use raft::FormerSecret;
 use sha2::{Digest, Sha256};
@@ -132,6 +132,11 @@ impl Tokens {
     /// Verifies a link token and returns the link's id. Does not check whether the link has been used.
     pub fn verify_link(&self, text: &str) -> Option<LinkId> {
         self.valid_keys().find_map(|derived| derived.verify_link(text))
+    }
+
+    /// Verifies a payment status token and returns the order's id.
+    pub(crate) fn verify_payment_status(&self, text: &str) -> Option<OrderId> {
+        self.valid_keys().find_map(|derived| derived.verify_payment_status(text))
     }
 
     /// Verifies a waitlist token. Returns the entry's id, and whether this is the token that was sent by e-mail.

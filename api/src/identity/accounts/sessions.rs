@@ -141,6 +141,21 @@ pub(super) fn sessions_json(state: &State, signed_in: &SignedIn) -> Vec<SessionJ
     state.sessions_of(signed_in.user.id).map(view).collect()
 }
 
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = SessionStatus)]
+struct StatusJson {
+    signed_in: bool,
+}
+
+#[utoipa::path(get, path = "/api/v1/sessions/status", tag = "Accounts", summary = "Ask whether you are signed in",
+    description = "For pages, whose scripts cannot read the session cookie. Guests get an answer too.",
+    responses((status = 200, description = "Whether the request has a valid session", body = StatusJson)))]
+pub(crate) async fn status(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    request.ensure_consistency(&app, Consistency::Local).await?;
+    let json = StatusJson { signed_in: request.caller.signed_in().is_some() };
+    Ok(ApiResponse::ok(&json)?.at_index(app.cluster.applied()))
+}
+
 #[utoipa::path(delete, path = "/api/v1/sessions/{session}", tag = "Accounts", summary = "End one of your sessions",
     responses((status = 204, description = "Ended")))]
 pub(crate) async fn delete(

@@ -60,10 +60,6 @@ pub(crate) fn plain(from: &str, subject: String, text: String) -> Email {
         subject,
         html: format!("<p>{}</p>", markup(&text).replace('\n', "<br>\n")),
         text,
-        calendar: None,
-        logo: None,
-        qr: None,
-        invoice: None,
-        unsubscribe: None,
+        ..Email::default()
     }
 }

@@ -8,6 +8,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use booking::State;
 use booking::admission::Direction;
 use booking::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
+use booking::orders::TicketNumber;
 use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -32,6 +33,9 @@ const JWS_TYPE: &str = "door-list+jose";
 struct DoorTicketJson {
     #[schema(value_type = String)]
     ticket: TicketId,
+    /// The number printed on the ticket.
+    #[schema(value_type = String)]
+    number: TicketNumber,
     /// Section, row and number, or the name of the area.
     label: String,
     generation: u16,
@@ -80,7 +84,7 @@ fn page(state: &State, showtime: ShowtimeId, after: Option<OrderId>) -> DoorList
             break;
         }
         last = Some(order.id);
-        let old_codes = state.old_codes(order.id);
+        let (old_codes, reference) = (state.old_codes(order.id), order.booking_reference());
         for (nth, ticket) in order.tickets.iter().enumerate().filter(|(_, ticket)| ticket.is_valid()) {
             let Some(part) = order.parts.get(usize::from(ticket.part)).filter(|part| part.showtime == showtime) else {
                 continue;
@@ -91,6 +95,7 @@ fn page(state: &State, showtime: ShowtimeId, after: Option<OrderId>) -> DoorList
             }
             tickets.push(DoorTicketJson {
                 ticket: ticket.id,
+                number: reference.ticket_number(ticket.id),
                 label: showtime_view
                     .as_ref()
                     .map_or_else(String::new, |showtime_view| showtime_view.label(ticket.place)),

@@ -7,11 +7,11 @@ use axum::extract::State as AxumState;
 use booking::admission::{Direction, Holder, Scanned, Verdict};
 use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
-use booking::orders::{Order, Payment};
+use booking::orders::{Order, Payment, TicketNumber};
 use booking::rules_version;
 use documents::showtime_view::order_showtimes;
 use raft::CommandResult;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 use utoipa::ToSchema;
 
 use crate::app::App;
@@ -43,15 +43,30 @@ pub(crate) enum DirectionJson {
     Out,
 }
 
+/// A ticket as door staff type it in. Tickets from older versions have their ID printed on them instead of a number.
+#[derive(Debug)]
+enum TypedTicket {
+    Id(TicketId),
+    Number(TicketNumber),
+}
+
+impl<'de> Deserialize<'de> for TypedTicket {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        let typed = text.parse().ok().map(Self::Id).or_else(|| TicketNumber::parse(&text).map(Self::Number));
+        typed.ok_or_else(|| de::Error::custom("expected a ticket number such as K7TM-4QXP-H3D, or a ticket's id"))
+    }
+}
+
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ScanBody {
     /// The content of the QR code, instead of `ticket`.
     #[schema(value_type = Option<String>, max_length = 300)]
     code: Option<Box<str>>,
-    /// The ticket's ID, if it was typed in.
+    /// The ticket's number or ID, if it was typed in.
     #[schema(value_type = Option<String>)]
-    ticket: Option<TicketId>,
+    ticket: Option<TypedTicket>,
     /// How many times the ticket was transferred or reissued; only with `ticket`.
     #[serde(default)]
     generation: u16,
@@ -167,7 +182,13 @@ async fn scan_command(
             ScannedCode::Unreadable => return Ok(Err("unreadable")),
             ScannedCode::Forged => return Ok(Err("forged")),
         },
-        (None, Some(ticket)) => (ticket, body.generation),
+        (None, Some(TypedTicket::Id(ticket))) => (ticket, body.generation),
+        (None, Some(TypedTicket::Number(number))) => {
+            let Some(ticket) = app.find(|state| state.ticket_by_number(organization, number)).await? else {
+                return Ok(Err("unknown"));
+            };
+            (ticket, body.generation)
+        }
         (Some(_), Some(_)) | (None, None) => {
             return Err(Problem::malformed("body", "/code", "expected either a code or a ticket id"));
         }

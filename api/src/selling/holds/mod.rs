@@ -35,6 +35,7 @@ use crate::selling::queues::gate::{self, HoldPermission};
 use crate::selling::queues::{ProofHeader, TicketHeader};
 
 pub(crate) mod active;
+pub(crate) mod change;
 
 /// How often a hold is attempted if the showtime's seating plan changes during each attempt. The request then fails
 /// with 409.
@@ -258,6 +259,7 @@ pub(crate) fn hold_json<'a>(
     let (state, order) = state_of(hold, now_ms);
     let seats: Vec<u32> = hold.places.seats.iter().map(|seat| seat.seat).collect();
     let quality = (!seats.is_empty()).then(|| best_available::quality(&showtime_view.plan, &seats));
+    let choices_at_ms = (state == StateJson::Active).then_some(hold.placed_at_ms);
     HoldJson {
         id: hold.id,
         token,
@@ -265,8 +267,8 @@ pub(crate) fn hold_json<'a>(
         state,
         together: quality.map(|(together, _)| together),
         rows: quality.map(|(_, rows)| rows),
-        places: places::seats(showtime_view, &hold.places),
-        areas: places::areas(showtime_view, &hold.places),
+        places: places::seats(showtime_view, &hold.places, choices_at_ms),
+        areas: places::areas(showtime_view, &hold.places, choices_at_ms),
         voucher: showtime_view.voucher(),
         receipt: places::receipt(showtime_view, &hold.places),
         total: places::total(&hold.places),

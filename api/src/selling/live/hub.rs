@@ -428,6 +428,7 @@ impl State {
                     }
                 }
                 Change::HoldPlaced(_)
+                | Change::HoldChanged(_)
                 | Change::HoldExtended(_)
                 | Change::HoldReleased(_)
                 | Change::HoldExpired(_)

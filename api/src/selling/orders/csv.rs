@@ -1,5 +1,5 @@
-//! `GET /api/v1/orders.csv`: streams all orders that match a search as CSV. The format here is for API clients and
-//! never changes. The format for people is in `spreadsheet`, and accounting exports are in `finance::books`.
+//! `GET /api/v1/orders.csv`: streams all orders that match a search as CSV. The format here is for API clients, so
+//! new columns go at the end. The format for people is in `spreadsheet`; accounting exports are in `finance::books`.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -34,7 +34,7 @@ const BATCH_LEN: usize = 250;
 /// A chunk of the response ends with the order that brings it to this size.
 const CHUNK_BYTES: usize = 32 * 1024;
 const COLUMNS: &str = "order,placed_at,state,name,email,phone,language,payment,currency,total_minor,refunded_minor,tickets,\
-    valid_tickets,showtimes,answers,note\r\n";
+    valid_tickets,showtimes,answers,note,booking_reference\r\n";
 
 /// Appends a CSV cell, quoted if necessary. Text that a spreadsheet would read as a formula is prefixed with an
 /// apostrophe.
@@ -96,6 +96,7 @@ fn order_line(order: &Order, showtimes: &[ShowtimeView], method: &str) -> String
         &showtime_ids.join(" "),
         &answers::text(order, showtimes),
         &order.note,
+        &order.booking_reference().to_string(),
     ])
 }
 
@@ -181,11 +182,14 @@ impl IntoParams for Export {
         in minor units. Cells that a spreadsheet would read as a formula start with an apostrophe. Orders placed \
         during the export may be included.\n\nWith `language` or `each`, the file is meant for people: it opens in \
         spreadsheets of that language, with amounts such as 133.00 or 133,00, event names, and local times.",
-    params(("showtime" = Option<String>, Query, description = "Only for this showtime"),
+    params(("booking_reference" = Option<String>, Query,
+            description = "A booking reference or ticket number, in any case, with or without spaces and dashes"),
+        ("showtime" = Option<String>, Query, description = "Only for this showtime"),
         ("place" = Option<String>, Query, description = "Only the current order of this seat; needs `showtime`"),
         ("event" = Option<String>, Query, description = "Only for this event"),
         ("state" = Option<String>, Query, description = "Only in this state"),
-        ("buyer" = Option<String>, Query, description = "Part of the buyer's name or e-mail address"),
+        ("buyer" = Option<String>, Query,
+            description = "Part of the buyer's name or e-mail address, or a whole booking reference"),
         ("email" = Option<String>, Query, description = "The buyer's whole e-mail address"),
         ("note" = Option<String>, Query, description = "Part of the staff's note"),
         ("placed_from" = Option<Time>, Query, description = "Placed at this time or later"),

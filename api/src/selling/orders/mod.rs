@@ -7,6 +7,7 @@
 //! - `reissuing`, `reseating`: giving tickets new codes, and moving them to other seats
 //! - `sales`: totals by day
 //! - `paying`, `options`: the requested payment method, and the available ones
+//! - `payment_status`: whether an order was paid, for browsers without its token
 //! - `remote`: the gift vouchers and bank transfers in an order's JSON
 //! - `search`: filters for staff
 //! - `view`: an order's JSON
@@ -20,6 +21,7 @@ pub(crate) mod csv;
 pub(crate) mod editing;
 pub(crate) mod options;
 pub(crate) mod paying;
+pub(crate) mod payment_status;
 pub(crate) mod reissuing;
 mod remote;
 pub(crate) mod reseating;
@@ -108,7 +110,8 @@ pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest)
     let body: OrderBody = request.json()?;
     let is_free = *body.payment.method == *paying::FREE;
     let first = body.holds.first().copied();
-    let (pay, organization) = parse_payment(&app, &request, body.payment, first).await?;
+    let id = app.mint(OrderId::mint);
+    let (pay, organization) = parse_payment(&app, &request, body.payment, first, id).await?;
     if organization.is_none() && !body.holds.iter().all(|hold| request.caller.has_hold_token(&app, *hold)) {
         return Err(Kind::NotFound.detail("there is no such hold, or its token is missing"));
     }
@@ -117,7 +120,7 @@ pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest)
     let tenant = organization.or(tenant).unwrap_or_default();
     let phone = contacts::requested_phone(&app, body.text_messages, body.buyer.phone.as_deref(), first).await?;
     let order = PlaceOrder {
-        id: app.mint(OrderId::mint),
+        id,
         organization,
         holds: body.holds,
         buyer: people::parse_buyer(&body.buyer)?,
@@ -258,11 +261,14 @@ pub(crate) fn find(
 #[utoipa::path(get, path = "/api/v1/orders", tag = "Holds and orders", summary = "List orders",
     description = "Your organization's orders. Filters ignore case and accents. A page may have fewer items than \
         `limit`; the list ends when `next_cursor` is null.",
-    params(("showtime" = Option<String>, Query, description = "Only for this showtime"),
+    params(("booking_reference" = Option<String>, Query,
+            description = "A booking reference or ticket number, in any case, with or without spaces and dashes"),
+        ("showtime" = Option<String>, Query, description = "Only for this showtime"),
         ("place" = Option<String>, Query, description = "Only the current order of this seat; needs `showtime`"),
         ("event" = Option<String>, Query, description = "Only for this event"),
         ("state" = Option<String>, Query, description = "Only in this state"),
-        ("buyer" = Option<String>, Query, description = "Part of the buyer's name or e-mail address"),
+        ("buyer" = Option<String>, Query,
+            description = "Part of the buyer's name or e-mail address, or a whole booking reference"),
         ("email" = Option<String>, Query, description = "The buyer's whole e-mail address"),
         ("note" = Option<String>, Query, description = "Part of the staff's note"),
         ("placed_from" = Option<Time>, Query, description = "Placed at this time or later"),

@@ -7,6 +7,8 @@ use booking::keys::Scope;
 use booking::orders::Quote;
 
 use booking::rules_version;
+use documents::receipt::Receipt;
+use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -18,6 +20,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::names;
+use crate::json::places::ReceiptJson;
 use crate::selling::holds::voucher_code;
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -47,6 +50,10 @@ struct ShareJson<'a> {
 #[schema(as = PaymentOptions)]
 pub(crate) struct OptionsJson<'a> {
     total: MoneyJson,
+    receipt: ReceiptJson,
+    /// How much lower the total is with `voucher`; absent without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    discount: Option<MoneyJson>,
     /// Only the gift vouchers that are needed.
     gifts: Vec<ShareJson<'a>>,
     due: MoneyJson,
@@ -67,8 +74,14 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
     }
     app.find(|state: &State| holds.iter().all(|id| state.hold(*id).is_some()).then_some(())).await?;
     let to_problem = |rejection| Problem::rejected(&rejection, None);
-    let quote = app.cluster.state().quote(&holds, staff, voucher_code(voucher)?.as_deref());
-    let Quote { organization, total, parts } = quote.map_err(to_problem)?;
+    let voucher = voucher_code(voucher)?;
+    let (Quote { organization, total, parts }, discount) = {
+        let state = app.cluster.state();
+        let quote = state.quote(&holds, staff, voucher.as_deref()).map_err(to_problem)?;
+        let without_voucher = voucher.and_then(|_| state.quote(&holds, staff, None).ok());
+        let discount = without_voucher.map(|full| full.total.amount - quote.total.amount);
+        (quote, discount)
+    };
     let codes: Vec<Box<str>> = gift_vouchers.iter().map(|typed| names::normalize_code(typed)).collect();
     shop::limit_code_attempts(&app, &request, organization, &codes).await?;
     let now_ms = app.now_ms();
@@ -79,8 +92,15 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
         let left = tender.gift.map_or(0, |gift| state.available_gift_balance(gift)) - tender.amount;
         ShareJson { code: &tender.reference, amount: money(tender.amount), left: money(left) }
     });
+    let mut receipt = Receipt::empty(total.currency);
+    for part in &parts {
+        let view = ShowtimeView::for_places(&state, part.showtime, &part.places);
+        receipt.add(&view.ok_or_else(|| Kind::NotFound.problem())?, &part.places);
+    }
     let options = OptionsJson {
         total: total.into(),
+        receipt: receipt.into(),
+        discount: discount.map(money),
         gifts: gifts.collect(),
         due: money(total.amount - tenders.iter().map(|tender| tender.amount).sum::<i64>()),
         takes_gifts: state.meta().rules_version >= rules_version::REMOTE_PAYMENTS && state.has_gifts(organization),

@@ -4,12 +4,13 @@
 use booking::bank::transfers::Transfer;
 use booking::books::tenders::Method;
 use booking::command::{Pay, PayRest, TenderInput};
-use booking::ids::{HoldId, OrganizationId, PaymentId};
+use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId};
 use booking::keys::Scope;
 use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::payment_status::fill_return_url;
 use super::view::BoxOfficeKind;
 use crate::app::App;
 use crate::finance::books::tenders::{TenderBody, tendering};
@@ -34,7 +35,8 @@ pub(crate) struct PaymentBody {
     kind: Option<BoxOfficeKind>,
     /// At the box office, instead of `kind`.
     tenders: Option<Vec<TenderBody>>,
-    /// For the provider: where to send the buyer afterwards; a page of this cluster.
+    /// For the provider: where to send the buyer afterwards; a page of this cluster. `{PAYMENT_STATUS_TOKEN}` in it is
+    /// replaced with a token for `GET /api/v1/payment-status`.
     #[schema(value_type = Option<String>, max_length = 2000)]
     return_url: Option<Box<str>>,
     /// For the provider: the payment token that the buyer's browser received, if any; otherwise the buyer pays on the
@@ -66,6 +68,7 @@ pub(super) async fn parse_payment(
     request: &WriteRequest,
     body: PaymentBody,
     hold: Option<HoldId>,
+    order: OrderId,
 ) -> Result<(Pay, Option<OrganizationId>), Problem> {
     if &*body.method == "box_office" {
         let organization = request.caller.staff(Scope::Sell)?.organization;
@@ -95,7 +98,7 @@ pub(super) async fn parse_payment(
         };
         return Ok((pay, Some(organization)));
     }
-    let (gifts, rest) = parse_remote_payment(app, body, method::seller(app, hold).await?)?;
+    let (gifts, rest) = parse_remote_payment(app, body, method::seller(app, hold).await?, order)?;
     let pay = match rest {
         PayRest::Online { id, return_url, token } if gifts.is_empty() => Pay::Online { id, return_url, token },
         PayRest::Nothing
@@ -120,6 +123,7 @@ pub(crate) fn parse_remote_payment(
     app: &App,
     body: PaymentBody,
     seller: Option<OrganizationId>,
+    order: OrderId,
 ) -> Result<(Vec<Box<str>>, PayRest), Problem> {
     let allowed = method::expected(app, seller, &body.method);
     if ![FREE, TRANSFER].contains(&&*body.method) && (allowed.is_empty() || *body.method != *allowed) {
@@ -137,10 +141,11 @@ pub(crate) fn parse_remote_payment(
         let allowed = app.config.public_urls.join(", ");
         return Err(invalid_field("/payment/return_url", format!("{url} is not a URL of this cluster: {allowed}")));
     }
+    let return_url = body.return_url.as_deref().map(|url| fill_return_url(app, url, order));
     let rest = match &*body.method {
         FREE => PayRest::Nothing,
         TRANSFER => PayRest::Transfer,
-        _ => PayRest::Online { id: app.mint(PaymentId::mint), return_url: body.return_url, token: body.token },
+        _ => PayRest::Online { id: app.mint(PaymentId::mint), return_url, token: body.token },
     };
     Ok((body.gift_vouchers.iter().map(|typed| names::normalize_code(typed)).collect(), rest))
 }

@@ -7,6 +7,7 @@ use booking::orders::Order;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::finance::books::withdrawal::WithdrawalJson;
 use crate::json::money::MoneyJson;
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -19,6 +20,7 @@ pub(super) struct GiftJson<'a> {
     code: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     balance: Option<MoneyJson>,
+    withdrawal: WithdrawalJson,
 }
 
 pub(super) fn gift<'a>(state: &State, order: &'a Order) -> Option<GiftJson<'a>> {
@@ -29,6 +31,7 @@ pub(super) fn gift<'a>(state: &State, order: &'a Order) -> Option<GiftJson<'a>> 
         message: &ordered.message,
         code: gift.map(|gift| gift.code.to_string()),
         balance: gift.map(|gift| MoneyJson::new(gift.balance, gift.currency)),
+        withdrawal: WithdrawalJson::for_order(state, order)?,
     })
 }
 

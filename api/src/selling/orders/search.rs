@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId};
-use booking::orders::{Order, OrderState, Payment};
+use booking::orders::{BookingReference, Order, OrderState, Payment};
 use search::names::NameQuery;
 
 use super::view::state_name;
@@ -26,7 +26,8 @@ const ID_SKEW_MAX_MS: u64 = 3_600_000;
 const ID_MS_MAX: u64 = (1 << 48) - 1;
 
 /// The query parameters that the list of orders supports.
-pub(super) const FILTERS: [&str; 11] = [
+pub(super) const FILTERS: [&str; 12] = [
+    "booking_reference",
     "showtime",
     "place",
     "event",
@@ -60,6 +61,8 @@ pub(super) struct OrderPage {
 /// The parsed filters and sort order of an order search.
 #[derive(Debug)]
 pub(crate) struct OrderFilter {
+    /// The orders with the requested booking reference, oldest first.
+    referenced: Option<Vec<OrderId>>,
     showtime: Option<ShowtimeId>,
     /// The serial number of the order part that owns the requested seat.
     owner: Option<u64>,
@@ -100,17 +103,31 @@ fn owner(app: &App, organization: OrganizationId, showtime: Option<ShowtimeId>, 
     inventory.map_or(Ok(0), |inventory| Ok(places::cell(inventory, place)?.owner()))
 }
 
+/// The orders whose booking reference or ticket number was typed. Any other text matches no order.
+fn referenced_orders(app: &App, organization: OrganizationId, typed: &str) -> Vec<OrderId> {
+    let Ok(reference) = typed.parse::<BookingReference>() else { return Vec::new() };
+    let state = app.cluster.state();
+    state.orders_by_reference(organization, reference).map(|order| order.id).collect()
+}
+
 impl OrderFilter {
     pub(super) fn from_query(app: &App, organization: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
         query.allow_only(&FILTERS)?;
         let showtime = ListQuery::filter("showtime", query.showtime.as_ref())?;
+        let lookup = |typed: &str| referenced_orders(app, organization, typed);
+        let by_reference = query.booking_reference.as_deref().map(lookup);
+        // Staff have one search field, so `buyer` may hold a booking reference instead of a name.
+        let by_buyer =
+            query.buyer.as_deref().filter(|_| by_reference.is_none()).map(lookup).filter(|ids| !ids.is_empty());
         // Stored addresses have their domain in Punycode, so normalize the search term too.
         let buyer = query
             .buyer
             .as_deref()
+            .filter(|_| by_buyer.is_none())
             .map(|typed| if typed.contains('@') { people::email_for_lookup(typed) } else { typed.into() });
         let event: Option<EventId> = ListQuery::filter("event", query.event.as_ref())?;
         Ok(Self {
+            referenced: by_reference.or(by_buyer),
             showtime,
             owner: query.place.as_deref().map(|place| owner(app, organization, showtime, place)).transpose()?,
             event_showtimes: event.map(|id| app.cluster.state().showtimes_of(id).map(|showtime| showtime.id).collect()),
@@ -192,6 +209,9 @@ impl OrderFilter {
             return Vec::new();
         }
         let state = app.cluster.state();
+        if let Some(ids) = &self.referenced {
+            return self.take_chunk(ids.iter().filter(|id| rest.contains(*id)).filter_map(|id| state.order(*id)));
+        }
         match self.showtime {
             Some(id) if state.showtime(id).is_none_or(|showtime| showtime.organization != organization) => Vec::new(),
             Some(id) => self.take_chunk(state.orders_of_showtime_within(id, rest.clone())),

@@ -105,6 +105,7 @@ impl OrderSpreadsheet {
     pub(super) fn header_row(&self) -> String {
         let mut line = self.locale.line();
         let columns = &self.locale.texts.orders.columns;
+        let booking_reference = self.locale.labels().booking_reference;
         let headings: &[&str] = match self.row_kind {
             RowKind::Order => &[
                 columns.order,
@@ -124,6 +125,7 @@ impl OrderSpreadsheet {
                 columns.refunded,
                 columns.answers,
                 columns.note,
+                booking_reference,
             ],
             RowKind::Ticket => &[
                 columns.order,
@@ -142,6 +144,8 @@ impl OrderSpreadsheet {
                 columns.price,
                 columns.answers,
                 columns.note,
+                booking_reference,
+                columns.ticket_number,
             ],
         };
         for heading in headings {
@@ -178,6 +182,7 @@ impl OrderSpreadsheet {
         line.money(Money { amount: order.refunded_amount(), ..order.total });
         line.text(&answers::text(order, showtimes));
         line.text(&order.note);
+        line.text(&order.booking_reference().to_string());
         line.end()
     }
 
@@ -205,6 +210,8 @@ impl OrderSpreadsheet {
         line.money(Money { amount: priced.map_or(0, |(_, line)| line.unit_total()), ..order.total });
         line.text(&answers::text(order, showtimes));
         line.text(&order.note);
+        line.text(&order.booking_reference().to_string());
+        line.text(&order.ticket_number(ticket.id).to_string());
         line.end()
     }
 }

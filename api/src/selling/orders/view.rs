@@ -8,7 +8,7 @@ use booking::books::tenders::Method;
 use booking::command::Actor;
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, RefundId, ShowtimeId, TicketId};
 use booking::merchants::Mode;
-use booking::orders::{Order, OrderState, OrderStep, Payment};
+use booking::orders::{BookingReference, Order, OrderState, OrderStep, Payment};
 use booking::payments::{OnlinePayment, OnlineState};
 use booking::refunds::{Refund, RefundState};
 use documents::receipt::Receipt;
@@ -110,8 +110,8 @@ struct StepJson<'a> {
     at: Time,
     /// `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`,
     /// `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`,
-    /// `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `buyer_changed`, `buyer_erased` or
-    /// `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`.
+    /// `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `buyer_changed`,
+    /// `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`.
     step: &'static str,
     /// ID of an API key, user or client; or `buyer` or `node`.
     by: String,
@@ -204,6 +204,10 @@ pub(crate) struct RefundJson<'a> {
 pub(crate) struct OrderJson<'a> {
     #[schema(value_type = String)]
     id: OrderId,
+    /// The name by which customers and staff know the order. It is unique in the organization, never changes, and
+    /// gives access to nothing.
+    #[schema(value_type = String, example = "K7TM-4QXP")]
+    booking_reference: BookingReference,
     #[schema(value_type = String)]
     organization: OrganizationId,
     /// `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`.
@@ -286,6 +290,7 @@ fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: Option<Box<s
         OrderStep::PaymentReversed => ("payment_reversed", None, None),
         OrderStep::PayoutReversed(refund) => ("payout_reversed", None, Some(*refund)),
         OrderStep::MethodChanged => ("method_changed", None, None),
+        OrderStep::Withdrawn => ("withdrawn", None, None),
     };
     let ticket = if let OrderStep::Transferred(id) | OrderStep::Reseated(id, ..) | OrderStep::Reissued(id) = order_step
     {
@@ -481,6 +486,7 @@ pub(crate) fn view<'a>(
     let receipt = Receipt::for_order(order, showtimes).into();
     let json = OrderJson {
         id: order.id,
+        booking_reference: order.booking_reference(),
         organization: order.organization,
         state: state_name(order.state),
         buyer: BuyerJson {
@@ -499,8 +505,8 @@ pub(crate) fn view<'a>(
                 title: showtime_view.title(),
                 starts_at: Time(showtime_view.showtime.details.starts_at_ms),
                 zone: &showtime_view.showtime.details.zone,
-                places: places::seats(showtime_view, &part.places),
-                areas: places::areas(showtime_view, &part.places),
+                places: places::seats(showtime_view, &part.places, None),
+                areas: places::areas(showtime_view, &part.places, None),
                 voucher: showtime_view.voucher(),
                 receipt: places::receipt(showtime_view, &part.places),
                 total: places::total(&part.places),

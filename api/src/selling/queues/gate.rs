@@ -53,7 +53,7 @@ async fn admission(
     Ok(queue_position.zip(holder.status(&app.cluster.state(), &queue, app.now_ms())))
 }
 
-async fn admitted_position(
+pub(crate) async fn admitted_position(
     app: &App,
     request: &WriteRequest,
     id: ShowtimeId,

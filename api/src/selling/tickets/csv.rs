@@ -16,7 +16,8 @@ use crate::selling::orders::csv::{Export, format_line};
 use crate::selling::orders::view::state_name;
 
 const COLUMNS: &str = "ticket,state,order,order_state,placed_at,event,title,showtime,starts_at,place,area,label,tier,\
-    ticket_type,currency,price_minor,name,email,holder_name,holder_email,inside_since,code\r\n";
+    ticket_type,currency,price_minor,name,email,holder_name,holder_email,inside_since,code,\
+    booking_reference,number\r\n";
 
 fn line(order: &Order, ticket: &Ticket, title: &str, json: &TicketJson) -> String {
     format_line(&[
@@ -42,6 +43,8 @@ fn line(order: &Order, ticket: &Ticket, title: &str, json: &TicketJson) -> Strin
         json.holder.as_ref().map_or("", |holder| holder.email),
         &json.inside_since.map(|at| at.to_string()).unwrap_or_default(),
         json.code.as_deref().unwrap_or_default(),
+        &order.booking_reference().to_string(),
+        &json.number.to_string(),
     ])
 }
 

@@ -18,7 +18,7 @@ use axum::extract::State as AxumState;
 use booking::State;
 use booking::admission::Direction;
 use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId, TicketId};
-use booking::orders::{Order, Ticket, TicketPlace, TicketState};
+use booking::orders::{Order, Ticket, TicketNumber, TicketPlace, TicketState};
 use documents::qr::QrMatrix;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use documents::ticket::PrintedTicket;
@@ -44,6 +44,10 @@ use crate::selling::orders;
 pub(crate) struct TicketJson<'a> {
     #[schema(value_type = String)]
     id: TicketId,
+    /// The number printed on the ticket: the order's booking reference and three more characters. It stays the same
+    /// when the ticket is transferred or reissued.
+    #[schema(value_type = String, example = "K7TM-4QXP-H3D")]
+    number: TicketNumber,
     #[schema(value_type = String)]
     order: OrderId,
     #[schema(value_type = String)]
@@ -118,6 +122,7 @@ pub(crate) fn view<'a>(
     let tier = showtime_view.tier(line.tier);
     Some(TicketJson {
         id: ticket.id,
+        number: order.ticket_number(ticket.id),
         order: order.id,
         event: showtime_view.showtime.event,
         showtime: showtime_view.showtime.id,
@@ -220,7 +225,7 @@ fn signing_key(state: &State, order: &Order) -> Option<u16> {
 
 /// Builds a ticket's code with the given key. It does not read the state, so that callers can release the state's lock
 /// before signing many codes.
-fn sign(tokens: &Tokens, key: u16, order: &Order, ticket: &Ticket) -> Option<String> {
+pub(crate) fn sign(tokens: &Tokens, key: u16, order: &Order, ticket: &Ticket) -> Option<String> {
     let showtime = order.parts.get(usize::from(ticket.part))?.showtime;
     let claim = code::CodeClaims { key, ticket: ticket.id, showtime, generation: ticket.generation };
     code::encode(tokens, order.organization, &claim)
@@ -281,21 +286,24 @@ async fn pdf_response(
     showtime_views: &[ShowtimeView],
     ids: &[TicketId],
 ) -> Result<ApiResponse, Problem> {
-    let printed_tickets: Option<Vec<PrintedTicket>> = {
-        let state = app.cluster.state();
-        let tickets = ids.iter().map(|id| order.ticket(*id));
-        tickets
-            .map(|ticket| {
-                let ticket = ticket?;
-                let showtime_view = showtime_views.get(usize::from(ticket.part))?;
-                let (code, page) = (code_of(&app.tokens, &state, order, ticket)?, page_url(app, order, ticket));
-                PrintedTicket::build(&state, order, showtime_view, ticket, &code, &page)
-            })
-            .collect()
+    let collect = |state: &State| {
+        let print = |id: &TicketId| {
+            let ticket = order.ticket(*id)?;
+            let (view, page) = (showtime_views.get(usize::from(ticket.part))?, page_url(app, order, ticket));
+            Some((*id, PrintedTicket::build(state, order, view, ticket, &page)?))
+        };
+        signing_key(state, order).zip(ids.iter().map(print).collect::<Option<Vec<_>>>())
     };
-    let printed_tickets = printed_tickets.ok_or_else(|| Kind::Internal.problem())?;
-    let fonts = Arc::clone(&app.selling.fonts);
-    let file = app.selling.print_pool.run(move || documents::ticket::render(&fonts, printed_tickets)).await?;
+    let (key, printed_tickets) = collect(&app.cluster.state()).ok_or_else(|| Kind::Internal.problem())?;
+    let (fonts, tokens, order) = (Arc::clone(&app.selling.fonts), Arc::clone(&app.tokens), Arc::clone(order));
+    let render = move || {
+        let with_code = |(id, printed): (TicketId, PrintedTicket)| {
+            Some((printed, QrMatrix::encode(&sign(&tokens, key, &order, order.ticket(id)?)?)?))
+        };
+        let pages = printed_tickets.into_iter().map(with_code).collect::<Option<Vec<_>>>()?;
+        Some(documents::ticket::render(&fonts, pages))
+    };
+    let file = app.selling.print_pool.run(render).await?.ok_or_else(|| Kind::Internal.problem())?;
     let file = file.map_err(|error| {
         tracing::error!(?error, "cannot write tickets as a PDF");
         Kind::Internal.problem()

@@ -27,7 +27,7 @@ const VENUE: OwnerLookup = |state, id| Some(state.venue(id.parse().ok()?)?.organ
 const PLAN: OwnerLookup = |state, id| Some(state.plan(id.parse().ok()?)?.organization);
 const HOLD: OwnerLookup = |state, id| Some(state.hold(id.parse().ok()?)?.organization);
 
-const ROUTES: [(&str, &str, OwnerLookup); 10] = [
+const ROUTES: [(&str, &str, OwnerLookup); 11] = [
     ("GET", "/api/v1/events/{event}/showtimes", EVENT),
     ("GET", "/api/v1/venues/{venue}", VENUE),
     ("GET", "/api/v1/plans/{plan}/geometry", PLAN),
@@ -36,6 +36,7 @@ const ROUTES: [(&str, &str, OwnerLookup); 10] = [
     ("GET", "/api/v1/showtimes/{showtime}/seats", SHOWTIME),
     ("POST", "/api/v1/showtimes/{showtime}/holds", SHOWTIME),
     ("GET", "/api/v1/holds/{hold}", HOLD),
+    ("PATCH", "/api/v1/holds/{hold}", HOLD),
     ("DELETE", "/api/v1/holds/{hold}", HOLD),
     ("POST", "/api/v1/holds/{hold}/extend", HOLD),
 ];

@@ -11,6 +11,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::brand::SellerJson;
 use crate::catalogue::visibility;
 use crate::http::caller::Caller;
 use crate::http::middleware;
@@ -29,6 +30,11 @@ pub(crate) struct WidgetJson {
     accent: Option<String>,
     /// The cluster's public URLs, to try when a node does not respond.
     nodes: Vec<String>,
+    /// The event's organization, for links to its legal notice and terms.
+    #[schema(value_type = String)]
+    organization: OrganizationId,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    seller: Option<SellerJson>,
 }
 
 #[utoipa::path(get, path = "/api/v1/events/{event}/widget", tag = "Catalogue",
@@ -48,11 +54,14 @@ pub(crate) async fn read(
         require_listed(&app, event.organization, origin.to_str().unwrap_or_default()).await?;
     }
     let state = app.cluster.state();
-    let accent = state.organization(event.organization).and_then(|organization| organization.brand.accent);
+    let organization = state.organization(event.organization);
+    let accent = organization.and_then(|organization| organization.brand.accent);
     let json = WidgetJson {
         title: event.details.title.to_string(),
         accent: accent.map(|rgb| format!("#{}", hex::encode(rgb))),
         nodes: app.config.public_urls.iter().map(|url| url.trim_end_matches('/').to_owned()).collect(),
+        organization: event.organization,
+        seller: organization.and_then(|organization| organization.seller()).map(SellerJson::new),
     };
     Ok(ApiResponse::ok(&json)?.at_index(state.index()).with_body_etag())
 }

@@ -118,7 +118,8 @@ fn add_parameters(route: &Route, operation: &mut Map<String, Value>) {
             gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of \
             members do not matter. At least 16 characters without a token.";
         add("header", "Idempotency-Key", key, key_description);
-        if method == Method::PATCH {
+        // Holds have no versions.
+        if method == Method::PATCH && !path.starts_with("/api/v1/holds/") {
             let version = "The `ETag` of the version you changed. After a 412, read the resource again and send your change \
                 with a new `Idempotency-Key`: the old key repeats the 412.";
             add("header", "If-Match", text(), version);

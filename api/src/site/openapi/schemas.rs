@@ -55,7 +55,10 @@ pub(super) fn complete(document: &mut Value) {
     let patches = document.get_mut("paths").and_then(Value::as_object_mut).into_iter().flatten();
     for schema in patches.filter_map(|(_, m)| m.pointer_mut("/patch/requestBody/content/application~1json/schema/$ref"))
     {
-        *schema = schema.as_str().unwrap_or_default().replace("Body", "Patch").into();
+        let name = schema.as_str().unwrap_or_default();
+        if PATCHED.iter().any(|patched| name.rsplit('/').next() == Some(patched)) {
+            *schema = name.replace("Body", "Patch").into();
+        }
     }
 }
 

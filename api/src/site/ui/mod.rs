@@ -2,8 +2,11 @@
 //! the first API responses that its scripts would request. These URLs are not in the route table, because the OpenAPI
 //! document covers only the API. The UI itself is in the repository's `ui/` folder.
 
+pub(crate) mod event_page;
 pub(crate) mod files;
 mod manifest;
+mod prerender;
+mod robots;
 mod shell;
 
 use axum::extract::{Request, State as AxumState};
@@ -17,7 +20,8 @@ use crate::http::problem::{Kind, Problem};
 use crate::selling::queues::plain;
 
 /// Pages whose path is a single fixed segment.
-const STATIC_PAGES: [&str; 6] = ["account", "find", "help", "accessibility", "terms", "privacy"];
+const STATIC_PAGES: [&str; 9] =
+    ["account", "basket", "find", "withdraw", "help", "accessibility", "terms", "privacy", "legal"];
 /// Pages whose path is `/{segment}/{id}`: the segment, and the prefix that the id must have.
 const RESOURCE_PAGES: [(&str, &str); 10] = [
     ("e", "evt_"),
@@ -69,6 +73,9 @@ pub(crate) async fn fallback(AxumState(app): AxumState<App>, request: Request) -
     }
     if path == manifest::PATH {
         return Ok(manifest::respond(&app));
+    }
+    if path == robots::PATH {
+        return Ok(robots::respond(&app));
     }
     if let Some(file) = app.site.files.serve(path, &parts.headers) {
         return Ok(file);

@@ -1,6 +1,6 @@
 //! Renders the HTML shell for a URL of the web UI. It adds that URL's title, description, picture and schema.org data,
 //! and the API responses that the scripts need first. Links therefore have a preview, and the first view needs no
-//! second round trip.
+//! second round trip. The programme and the pages of events also get their content (see `prerender`).
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use axum::extract::State as AxumState;
 use axum::http::request::Parts;
-use axum::http::{HeaderValue, Uri, header};
+use axum::http::{HeaderMap, HeaderValue, Uri, header};
 use axum::response::{IntoResponse, Response};
 use booking::State;
 use booking::catalogue::Visibility;
@@ -16,10 +16,11 @@ use booking::contacts::Channel;
 use booking::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use booking::organizations::Organization;
 use documents::escape::{in_script, markup};
-use serde::Deserialize;
 
+use super::prerender::{self, HERO_IMAGE_SIZES, Prerendered, Renderer};
 use crate::app::App;
-use crate::catalogue::programme::{base_url, find_public_event, jsonld};
+use crate::catalogue::programme::address::event_in_segment;
+use crate::catalogue::programme::{PublicEvent, base_url, find_public_event, jsonld};
 use crate::catalogue::{brand, events, images, search, showtimes, venues, visibility};
 use crate::finance::books::shop;
 use crate::http::problem::Problem;
@@ -30,43 +31,22 @@ use crate::http::response::ApiResponse;
 /// not used.
 const EVENTS_PAGE_SIZE: u32 = 24;
 const SHOWTIMES_PAGE_SIZE: u32 = 100;
-/// The `sizes` of a page's hero image. It must match `ui/src`, or the image would be fetched twice.
-const HERO_IMAGE_SIZES: &str = "(min-width: 44rem) 50vw, 100vw";
 /// The placeholder in the shell for the URL's title and meta tags.
 const HEAD_PLACEHOLDER: &str = "<!--head-->";
+const CONTENT_PLACEHOLDER: &str = "<!--content-->";
 const BOOT_PLACEHOLDER: &str = "<!--boot-->";
+const NOINDEX: &str = "<meta name=\"robots\" content=\"noindex\">";
 const END_OF_HEAD: &str = "</head>";
 
 #[derive(Default)]
 struct PageContent {
     head: String,
+    /// What the page shows until the scripts take over.
+    body: String,
     /// Preload links for what the scripts will request once they run.
     preload_links: String,
     /// API URLs with their response bodies, to be embedded in the page.
     responses: Vec<(String, Bytes)>,
-}
-
-/// The part of a search response that is needed to choose the home page's hero image.
-#[derive(Deserialize)]
-struct SearchResponse {
-    items: Vec<SearchHit>,
-}
-
-#[derive(Deserialize)]
-struct SearchHit {
-    image: Option<SearchHitImage>,
-}
-
-#[derive(Deserialize)]
-struct SearchHitImage {
-    #[serde(default)]
-    files: Vec<SearchHitFile>,
-}
-
-#[derive(Deserialize)]
-struct SearchHitFile {
-    url: String,
-    width: u16,
 }
 
 impl PageContent {
@@ -93,26 +73,24 @@ impl PageContent {
     }
 
     /// Preloads the hero image, so that the browser fetches it while the scripts are still loading.
-    fn preload_hero_image(&mut self, files: impl Iterator<Item = (String, u16)>) {
-        let files: Vec<String> =
-            files.map(|(url, width)| format!("{} {width}w", url.replace(".jpg", ".webp"))).collect();
-        if !files.is_empty() {
+    fn preload_hero_image(&mut self, srcset: &str) {
+        if !srcset.is_empty() {
             let _ = write!(
                 self.preload_links,
-                "<link rel=\"preload\" as=\"image\" imagesrcset=\"{}\" imagesizes=\"{HERO_IMAGE_SIZES}\">",
-                markup(&files.join(", "))
+                "<link rel=\"preload\" as=\"image\" imagesrcset=\"{srcset}\" imagesizes=\"{HERO_IMAGE_SIZES}\">"
             );
         }
+    }
+
+    fn set_body(&mut self, page: &Prerendered, language: &str) {
+        self.body = format!("<div id=\"prerendered\" lang=\"{language}\">{}</div>", page.html);
+        let _ = write!(self.head, "<meta name=\"usher-style\" content=\"{}\">", page.properties);
     }
 
     /// Redirects a browser without JavaScript to another page.
     fn redirect_without_scripts(&mut self, url: &str) {
         let url = markup(url);
         let _ = write!(self.head, "<noscript><meta http-equiv=\"refresh\" content=\"0; url={url}\"></noscript>");
-    }
-
-    fn set_noindex(&mut self) {
-        self.head.push_str("<meta name=\"robots\" content=\"noindex\">");
     }
 
     /// Embeds an API response if it is successful. Otherwise embeds nothing, and the UI makes the request itself.
@@ -145,51 +123,66 @@ fn requested_organization(uri: &Uri) -> Option<OrganizationId> {
     uri.query()?.split('&').find_map(|pair| pair.strip_prefix("organization="))?.parse().ok()
 }
 
-async fn add_programme(app: &App, uri: &Uri, content: &mut PageContent) {
-    let (name, poster, poster_files, requested) = {
-        let state = app.cluster.state();
-        let requested = requested_organization(uri).and_then(|id| state.organization(id).cloned());
-        let id = requested.as_ref().map(|organization| organization.id);
-        let organization = requested.or_else(|| sole_organization(&state));
-        let poster = organization.as_ref().and_then(|organization| organization.brand.poster.clone());
-        let poster_files = poster.as_ref().map_or_else(Vec::new, |shown| images::urls_with_widths(shown, &state));
-        let poster = poster.and_then(|shown| Some((images::preview_url(&shown, &state)?, shown.alt)));
-        (
-            organization.map_or_else(|| "Usher".into(), |organization| organization.name.clone()),
-            poster,
-            poster_files,
-            id,
-        )
-    };
-    if let Some(id) = requested {
-        add_branding(app, id, content).await;
+async fn add_programme(app: &App, request: &Parts, content: &mut PageContent) {
+    let uri = &request.uri;
+    let requested = requested_organization(uri).and_then(|id| app.cluster.state().organization(id).cloned());
+    let mut canonical = format!("{}/", base_url(app));
+    if let Some(organization) = &requested {
+        add_branding(app, organization.id, content).await;
+        let _ = write!(canonical, "?organization={}", organization.id);
     }
-    let description = "Theatre, concerts and more: choose your seats and get your tickets right away.";
-    content.set_title(&format!("What’s on · {name}"), description);
-    if let Some((path, alt)) = &poster {
-        content.set_preview_image(app, path, alt);
-    }
-    let query = uri.query().filter(|q| !q.is_empty()).map_or_else(String::new, |q| format!("{q}&"));
-    let url = format!("/api/v1/search?{query}limit={EVENTS_PAGE_SIZE}");
+    let organization = requested.or_else(|| sole_organization(&app.cluster.state()));
+    let renderer = Renderer::new(app, &request.headers);
+    let name = organization.as_ref().map_or("Usher", |organization| &*organization.name);
+    content.set_title(&format!("{} · {name}", renderer.texts.title), renderer.texts.description);
+    content.head.push_str(&canonical_tags(&canonical));
+    // Newsletters and social networks add parameters to links, which the search would refuse. `ui/src` drops the same.
+    let is_tracking = |part: &&str| part.starts_with("utm_") || part.starts_with("mc_") || part.contains("clid=");
+    let parts: Vec<&str> =
+        uri.query().unwrap_or_default().split('&').filter(|part| !part.is_empty() && !is_tracking(part)).collect();
+    let is_filtered = parts.iter().any(|part| !part.starts_with("sort=") && !part.starts_with("organization="));
+    let separator = if parts.is_empty() { "" } else { "&" };
+    let url = format!("/api/v1/search?{}{separator}limit={EVENTS_PAGE_SIZE}", parts.join("&"));
     let Ok(api_uri) = url.parse() else { return };
-    content.embed_response(url, search::search(AxumState(app.clone()), ReadRequest::anonymous(api_uri)).await);
-    // The hero image is the organization's poster, or else the first event's picture. A page with a search or a filter
-    // has no hero image.
-    let parts = query.split('&').filter(|part| !part.is_empty());
-    if parts.clone().any(|part| !part.starts_with("sort=") && !part.starts_with("organization=")) {
+    let search_request = ReadRequest::anonymous(api_uri);
+    let Ok((results, _)) = search::run(app, &search_request).await else { return };
+    content.embed_response(url, ApiResponse::ok(&results));
+    let state = app.cluster.state();
+    let page = renderer.programme(&state, organization.as_deref(), &results.items, is_filtered);
+    content.set_body(&page, renderer.language());
+    let poster = organization.as_ref().and_then(|organization| organization.brand.poster.as_ref());
+    let Some(image) = poster.or_else(|| prerender::lead_event(&state, &results.items).map(|(_, image)| image)) else {
         return;
+    };
+    if let Some(path) = images::preview_url(image, &state) {
+        content.set_preview_image(app, &path, &image.alt);
     }
-    if !poster_files.is_empty() {
-        content.preload_hero_image(poster_files.into_iter());
-    } else if let Some((_, body)) = content.responses.last()
-        && let Ok(SearchResponse { items }) = serde_json::from_slice(body)
-    {
-        let first = items.into_iter().filter_map(|event| event.image).find(|image| !image.files.is_empty());
-        content.preload_hero_image(first.into_iter().flat_map(|image| image.files).map(|file| (file.url, file.width)));
+    if !is_filtered {
+        content.preload_hero_image(&prerender::srcset(&state, image));
     }
 }
 
-async fn add_event(app: &App, id: EventId, content: &mut PageContent) -> bool {
+fn canonical_tags(url: &str) -> String {
+    let url = markup(url);
+    format!(
+        "<meta property=\"og:type\" content=\"website\"><meta property=\"og:url\" content=\"{url}\">\
+         <link rel=\"canonical\" href=\"{url}\">"
+    )
+}
+
+/// What search engines are told about an event: its canonical address, its schema.org data, and whether to list it.
+pub(super) fn event_metadata(public_event: &PublicEvent, base: &str) -> String {
+    let is_unlisted = public_event.event.details.visibility == Visibility::Unlisted;
+    format!(
+        "{}<script type=\"application/ld+json\">{}</script>{}",
+        canonical_tags(&format!("{base}{}", public_event.path)),
+        in_script(&jsonld::graph(public_event, base).to_string()),
+        if is_unlisted { NOINDEX } else { "" }
+    )
+}
+
+/// Adds what all pages about an event have in common. Returns the event if it is public.
+async fn add_event(app: &App, id: EventId, content: &mut PageContent) -> Option<PublicEvent> {
     let (public_event, picture) = {
         let state = app.cluster.state();
         let public_event = find_public_event(&state, id);
@@ -197,27 +190,17 @@ async fn add_event(app: &App, id: EventId, content: &mut PageContent) -> bool {
         let picture = first.and_then(|image| Some((images::preview_url(image, &state)?, image.alt.clone())));
         (public_event, picture)
     };
-    let Ok(public_event) = public_event else { return false };
+    let public_event = public_event.ok()?;
     let details = &public_event.event.details;
     content.set_title(&format!("{} · {}", details.title, public_event.organizer), &details.summary);
-    let base = base_url(app);
     if let Some((path, alt)) = &picture {
         content.set_preview_image(app, path, alt);
     }
-    let _ = write!(
-        content.head,
-        "<meta property=\"og:type\" content=\"website\"><link rel=\"canonical\" href=\"{}/events/{id}\">\
-         <script type=\"application/ld+json\">{}</script>",
-        markup(base),
-        in_script(&jsonld::graph(&public_event, base).to_string())
-    );
-    if details.visibility == Visibility::Unlisted {
-        content.set_noindex();
-    }
+    content.head.push_str(&event_metadata(&public_event, base_url(app)));
     let url = format!("/api/v1/events/{id}");
     content.embed_response(url, events::read(AxumState(app.clone()), Id(id), ReadRequest::default()).await);
     add_branding(app, public_event.event.organization, content).await;
-    true
+    Some(public_event)
 }
 
 async fn add_gift_shop(app: &App, id: OrganizationId, content: &mut PageContent) {
@@ -243,11 +226,11 @@ pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Opt
     let path = uri.path();
     let mut exists = is_known_page;
     if path == "/" {
-        add_programme(app, uri, &mut content).await;
-    } else if let Some(id) = path.strip_prefix("/e/") {
-        exists = match id.parse() {
-            Ok(id) => add_event_page(app, id, &mut content).await,
-            Err(_) => false,
+        add_programme(app, request, &mut content).await;
+    } else if let Some(segment) = ["/events/", "/e/"].iter().find_map(|page| path.strip_prefix(page)) {
+        exists = match event_in_segment(segment) {
+            Some(id) => add_event_page(app, id, &request.headers, &mut content).await,
+            None => false,
         };
     } else if let Some(id) = showtime_with_queue(app, path) {
         // The seating plan is not preloaded, because most visitors have to queue and many never reach the seat map.
@@ -270,7 +253,7 @@ pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Opt
     if content.head.is_empty() {
         content.set_title("Usher", "Tickets");
         // Keep private pages, such as orders and holds, and missing pages out of search engines.
-        content.set_noindex();
+        content.head.push_str(NOINDEX);
     }
     let sole_id = sole_organization(&app.cluster.state()).map(|organization| organization.id);
     if let Some(id) = sole_id {
@@ -301,11 +284,11 @@ pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Opt
     // Preloads go after the styles and the main script, which everything waits for, because browsers fetch only a few
     // files at a time.
     let preloads = app.site.files.preload_links(path, &request.headers) + &content.preload_links + END_OF_HEAD;
-    let html = shell.replacen(END_OF_HEAD, &preloads, 1).replacen(HEAD_PLACEHOLDER, &content.head, 1).replacen(
-        BOOT_PLACEHOLDER,
-        &content.boot_json(),
-        1,
-    );
+    let html = shell
+        .replacen(END_OF_HEAD, &preloads, 1)
+        .replacen(BOOT_PLACEHOLDER, &content.boot_json(), 1)
+        .replacen(CONTENT_PLACEHOLDER, &content.body, 1)
+        .replacen(HEAD_PLACEHOLDER, &content.head, 1);
     let mut response = ApiResponse::bytes("text/html; charset=utf-8", html.into()).with_body_etag().into_response();
     response.headers_mut().append(header::VARY, HeaderValue::from_static("accept-language"));
     if !exists {
@@ -325,19 +308,16 @@ fn showtime_with_queue(app: &App, path: &str) -> Option<ShowtimeId> {
     (is_public && state.has_queue(id)).then_some(id)
 }
 
-async fn add_event_page(app: &App, id: EventId, content: &mut PageContent) -> bool {
-    if !add_event(app, id, content).await {
-        return false;
-    }
-    let widths = {
+async fn add_event_page(app: &App, id: EventId, headers: &HeaderMap, content: &mut PageContent) -> bool {
+    let Some(public_event) = add_event(app, id, content).await else { return false };
+    {
+        let renderer = Renderer::new(app, headers);
         let state = app.cluster.state();
-        if state.showtimes_of(id).any(|showtime| state.has_queue(showtime.id)) {
-            content.redirect_without_scripts(&format!("/events/{id}"));
+        content.set_body(&renderer.event(&state, &public_event), renderer.language());
+        if let Some(poster) = public_event.event.details.images.first() {
+            content.preload_hero_image(&prerender::srcset(&state, poster));
         }
-        let first = state.event(id).and_then(|event| event.details.images.first());
-        first.map_or_else(Vec::new, |image| images::urls_with_widths(image, &state))
-    };
-    content.preload_hero_image(widths.into_iter());
+    }
     let url = format!("/api/v1/events/{id}/showtimes?limit={SHOWTIMES_PAGE_SIZE}");
     let Ok(api_uri) = url.parse() else { return true };
     let response = showtimes::list(AxumState(app.clone()), Id(id), ReadRequest::anonymous(api_uri)).await;
@@ -373,7 +353,7 @@ async fn add_showtime_page(app: &App, id: ShowtimeId, content: &mut PageContent)
     };
     let mut plan = None;
     if let Some(showtime) = showtime
-        && add_event(app, showtime.event, content).await
+        && add_event(app, showtime.event, content).await.is_some()
     {
         plan = Some(showtime.details.plan);
     }

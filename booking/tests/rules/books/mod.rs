@@ -18,6 +18,7 @@ mod shop;
 mod time;
 mod transfers;
 mod upgrade;
+mod withdrawal;
 
 use std::ops::Range;
 use std::sync::Arc;

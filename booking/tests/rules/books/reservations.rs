@@ -105,12 +105,30 @@ fn reservations_move_and_end_with_their_showtime() {
     office.update_showtime(SHOW, |details| details.starts_at_ms += 7 * DAY_MS);
     let ends = [relative, fixed].map(|hold| office.fixture.state.hold(hold).unwrap().expires_at_ms);
     assert_eq!(ends, [SHOW_START_MS + 7 * DAY_MS - HOUR_MS / 2, SHOW_START_MS - HOUR_MS]);
+    office.update_showtime(SHOW, |details| details.reason = "the singer is ill".into());
+    office.update_showtime(SHOW, |details| details.state = ShowtimeState::Postponed);
+    assert_eq!(office.state_of(fixed), (HoldState::Active, true));
     office.update_showtime(SHOW, |details| details.state = ShowtimeState::Cancelled);
     assert_eq!(office.state_of(fixed), (HoldState::Released, false));
     assert_eq!(
         office.reservation_messages(relative),
-        [ReservationMessageKind::Confirmed, ReservationMessageKind::Confirmed, ReservationMessageKind::Cancelled]
+        [
+            ReservationMessageKind::Confirmed,
+            ReservationMessageKind::Moved(SHOW_START_MS),
+            ReservationMessageKind::Postponed,
+            ReservationMessageKind::Cancelled
+        ]
     );
+}
+
+#[test]
+fn older_rules_only_confirm_a_moved_reservation_again() {
+    let mut office = BoxOffice::with_rules(8);
+    let hold = office.hold(SHOW, 1);
+    office.reserve(hold, ReservationEnd::BeforeStart(30)).unwrap();
+    office.update_showtime(SHOW, |details| details.starts_at_ms += DAY_MS);
+    office.update_showtime(SHOW, |details| details.state = ShowtimeState::Postponed);
+    assert_eq!(office.reservation_messages(hold), [ReservationMessageKind::Confirmed; 2]);
 }
 
 #[test]
@@ -126,6 +144,7 @@ fn erasing_a_buyer_releases_their_reservation() {
         }))
         .unwrap();
     assert_eq!(office.state_of(hold), (HoldState::Released, false));
+    assert!(office.reservation_messages(hold).is_empty());
 }
 
 #[test]

@@ -16,6 +16,7 @@ use booking::command::{
 use booking::ids::{CreditId, OrderId, OrganizationId, RefundId};
 use booking::limits::DAY_MS;
 use booking::messages::MessageKind;
+use booking::messages::showtime::{ScheduleChange, ScheduleMessage};
 use booking::money::Currency;
 use booking::orders::{Order, OrderState};
 use booking::rejection::Conflict;
@@ -279,6 +280,30 @@ fn orders_follow_a_show_that_is_moved_or_cancelled() {
     office.update_showtime(SHOW, |details| details.state = ShowtimeState::Cancelled);
     office.import(vec![bank_credit(1, TICKET_PRICE, &[order])]);
     assert_eq!(office.credit_status(1), (CreditStatus::ToReturn(Some(OrderState::Cancelled)), TICKET_PRICE));
+}
+
+#[test]
+fn buyers_who_have_yet_to_transfer_hear_of_every_schedule_change() {
+    for rules in [9, 10] {
+        let mut office = BoxOffice::with_rules(rules);
+        office.enable_transfers(25);
+        let order = office.order_by_transfer(1).unwrap();
+        let from_ms = office.fixture.state.showtime(SHOW).unwrap().details.starts_at_ms;
+        office.update_showtime(SHOW, |details| details.starts_at_ms += DAY_MS);
+        office.advance(1);
+        for state in [ShowtimeState::Postponed, ShowtimeState::Cancelled] {
+            office.update_showtime(SHOW, |details| details.state = state);
+            office.advance(1);
+        }
+        let notice =
+            |kind| MessageKind::Showtime(Box::new(ScheduleMessage { showtime: SHOW, order, ticket: None, kind }));
+        let mut expected = vec![MessageKind::BankTransfer(order, TransferMessage::Instructions)];
+        if rules == 10 {
+            expected.extend([ScheduleChange::Moved(from_ms), ScheduleChange::Postponed].map(notice));
+        }
+        expected.push(MessageKind::BankTransfer(order, TransferMessage::Ended));
+        assert_eq!(office.messages(order), expected);
+    }
 }
 
 #[test]

@@ -19,12 +19,14 @@ pub(super) fn records() -> Vec<Record> {
     vec![
         Record::Venue(Arc::new(Venue { details: with_postcode(), ..venue() })),
         Record::Venue(Arc::new(Venue { notes: Added(Some(notes())), views: Added(Some(views())), ..venue() })),
-        super::books::electronic_invoice(),
+        super::books::electronic_invoice(None),
+        super::books::electronic_invoice(Some(order().booking_reference())),
         Record::Gift(Arc::new(Gift { tax_rate: Added(Some(700)), ..Gift::clone(&super::books::gift()) })),
         Record::Event(Arc::new(Event { intervals: Added(Some(1)), ..event() })),
         Record::Showtime(Arc::new(Showtime { briefing: Added(Some("b".into())), ..showtime() })),
         Record::Image(Arc::new(Image { style: Added(Some(STYLE)), ..image() })),
         Record::Order(Arc::new(Order { payee: Added(Some(1)), updated_at_ms: Added(Some(2)), ..order() })),
+        Record::Order(Arc::new(Order { reference_attempt: Added(Some(1)), ..order() })),
         Record::Link(Arc::new(Link {
             id: LinkId(1),
             email: "a@b.cd".into(),

@@ -148,13 +148,14 @@ fn invoice() -> Arc<Invoice> {
     })
 }
 
-/// An invoice with every added field.
-pub(super) fn electronic_invoice() -> Record {
+/// An invoice with every field that rules 9 added.
+pub(super) fn electronic_invoice(booking_reference: Option<booking::orders::BookingReference>) -> Record {
     let details = InvoiceDetails {
         seller_country: "DE".into(),
         buyer_country: "AT".into(),
         exemption_reason: "e".into(),
         purchase_order: "o".into(),
+        booking_reference: Added(booking_reference),
         account: Some(InvoiceAccount { holder: "h".into(), iban: "i".into(), bic: "b".into() }),
         corrected_issued_at_ms: Some(1),
     };

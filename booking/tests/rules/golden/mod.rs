@@ -47,6 +47,7 @@ mod desk;
 mod example;
 mod extra_dates;
 mod frozen;
+mod hold_changes;
 mod images;
 mod imports;
 mod issuer;
@@ -64,9 +65,11 @@ mod privacy;
 mod queues;
 mod rejections;
 mod renamed;
+mod schedule_notices;
 mod time;
 mod waitlist;
 mod wallets;
+mod withdrawal;
 
 use accounts::{LINK, SESSION, USER, account_commands, account_records};
 use audit::{audit_commands, audit_records};
@@ -477,10 +480,11 @@ fn bytes_that_reach_the_disk_never_change() {
         more.chain(import_commands()).chain(book_commands()).chain(bank_commands()).chain(change_feed_commands());
     let more = more.chain(months::commands());
     let more = more.chain(wallet_commands()).chain(added_fields::commands());
-    let more = more.chain(ledger::commands());
+    let more = more.chain(ledger::commands()).chain(withdrawal::commands());
     let more = more.chain(desk::commands()).chain(pauses::commands());
     let more = more.chain(corrections::commands()).chain(credits::commands()).chain(time::commands());
     let more = more.chain(backups::commands()).chain(certificates::commands()).chain(mail_server::commands());
+    let more = more.chain(hold_changes::commands());
     for command in commands().into_iter().chain(more).chain(merchant_commands()).chain(queue_commands()) {
         pinned.pin_command(&command);
     }
@@ -522,8 +526,11 @@ fn bytes_that_reach_the_disk_never_change() {
         let request = Request { actor, idempotency: Some(idempotency), command: Command::Tick, origin };
         pinned.pin("Request", &request);
     }
-    for record in desk::records() {
+    for record in desk::records().into_iter().chain(withdrawal::records()) {
         pinned.pin("Record", &record);
+    }
+    for kind in schedule_notices::KINDS {
+        pinned.pin("ReservationMessageKind", &kind);
     }
     for action in Action::ALL {
         pinned.pin("Action", action);

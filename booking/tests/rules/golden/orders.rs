@@ -96,6 +96,7 @@ pub(super) fn order() -> Order {
         account: Some(USER),
         payee: Added(None),
         updated_at_ms: Added(None),
+        reference_attempt: Added(None),
     }
 }
 

@@ -10,7 +10,7 @@ use super::{IMAGE, ORG};
 fn brand() -> Brand {
     let texts = Texts { help: "h".into(), accessibility: "a".into(), terms: "t".into(), privacy: "p".into() };
     let [logo, poster] = ["l", "p"].map(|alt| Some(EventImage { image: IMAGE, alt: alt.into() }));
-    Brand { accent: Some([1, 2, 3]), logo, email: "e@x".into(), texts, poster }
+    Brand { accent: Some([1, 2, 3]), logo, email: "e@x".into(), texts, poster, seller: booking::Added(None) }
 }
 
 pub(super) fn organization() -> Organization {

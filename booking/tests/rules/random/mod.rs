@@ -23,6 +23,7 @@ use booking::{
 mod accounts;
 mod catalogue;
 mod extra_dates;
+mod hold_changes;
 mod imports;
 mod issuer;
 mod mailings;
@@ -204,11 +205,12 @@ impl Generator {
             return repeated;
         }
         self.last_id += 1;
-        let command = match self.rng.below(31) {
+        let command = match self.rng.below(if self.crowded { 31 } else { 33 }) {
             _ if self.crowded && self.rng.one_in(3) => self.crowded_command(state),
             0..=7 => self.hold(state),
             8 | 9 => Command::ExtendHold(ExtendHold { id: self.some_hold(), organization: self.caller() }),
             10..=12 => Command::ReleaseHold(ReleaseHold { id: self.some_hold(), organization: self.caller() }),
+            31 | 32 => self.change_hold(state),
             13..=15 => self.order(),
             20..=25 => self.paying(state),
             26 | 27 if self.rng.one_in(3) => self.issuer(state),
@@ -278,6 +280,7 @@ impl Observer {
                     self.owners.retain(|_, owner| *owner != Owner::Hold(*id));
                 }
                 Change::HoldPlaced(id) => self.hold_placed(state, *id),
+                Change::HoldChanged(id) => self.hold_changed(state, *id, applied),
                 Change::OrderChanged(id) => self.order_changed(state, *id),
                 Change::AreaChanged { .. }
                 | Change::HoldExtended(_)

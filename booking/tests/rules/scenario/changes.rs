@@ -18,6 +18,7 @@ impl Runner {
                 }
                 Change::AreaChanged { showtime, area, free } => format!("{} {free} free", self.area(showtime, area)),
                 Change::HoldPlaced(id) => format!("placed {}", self.holds.name('H', id.0)),
+                Change::HoldChanged(id) => format!("changed {}", self.holds.name('H', id.0)),
                 Change::HoldExtended(id) => format!("extended {}", self.holds.name('H', id.0)),
                 Change::HoldReleased(id) => format!("released {}", self.holds.name('H', id.0)),
                 Change::HoldExpired(id) => format!("expired {}", self.holds.name('H', id.0)),

@@ -9,9 +9,8 @@ use std::sync::Arc;
 
 use booking::catalogue::{EventState, OrphanRule, ShowtimeState};
 use booking::command::{
-    AreaQuantity, AreaTickets, BestAvailable, BlockPlaces, CreateEvent, CreateOrganization, CreateShowtime,
-    CreateVenue, DeleteEvent, DeleteVenue, ExtendHold, Pay, PlaceHold, PlaceOrder, ReleaseHold, SeatType, TypeQuantity,
-    UnblockPlaces, UpdateEvent, UpdateShowtime,
+    AreaQuantity, BlockPlaces, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue, DeleteEvent, DeleteVenue,
+    ExtendHold, Pay, PlaceOrder, ReleaseHold, UnblockPlaces, UpdateEvent, UpdateShowtime,
 };
 use booking::holds::{Hold, HoldState};
 use booking::ids::{BlockId, EventId, HoldId, OrderId, OrganizationId, PlanId, ShowtimeId, VenueId};
@@ -22,6 +21,7 @@ use booking::prices::{PriceTier, TicketType};
 use booking::{Actor, Added, Applied, Change, Command, Idempotency, Reply, best_available, invariants};
 
 mod changes;
+mod holds;
 mod money;
 mod rejections;
 mod reseating;
@@ -296,65 +296,13 @@ impl Runner {
         states.map(text).join(" ")
     }
 
-    fn hold_command(&mut self, arguments: &Arguments) -> Command {
-        let (showtime, plan) = self.showtime(arguments.positional[1]);
-        let id = HoldId(self.next_id());
-        let split_type =
-            |word: &&str| word.split_once(':').map(|(id, ticket_type)| (id.to_owned(), ticket_type.to_owned()));
-        let seat_names: Vec<String> =
-            arguments.positional[2..].iter().map(|w| split_type(w).map_or((*w).to_owned(), |(id, _)| id)).collect();
-        let seats = self.seats(plan, seat_names.iter().map(String::as_str));
-        let types = seats.iter().zip(&arguments.positional[2..]).filter_map(|(seat, word)| {
-            split_type(word).map(|(_, ticket_type)| SeatType { seat: *seat, ticket_type: ticket_type.as_str().into() })
-        });
-        let types = types.collect();
-        let best = arguments.named.get("best").map(|quantity| {
-            let sections = &self.fixture.state.plan(plan).unwrap().sections;
-            BestAvailable {
-                quantity: number(quantity),
-                tier: arguments.named.get("tier").map(|t| (*t).into()),
-                section: arguments
-                    .named
-                    .get("section")
-                    .map(|name| sections.iter().position(|s| &*s.id == *name).map_or(999, |i| i as u16)),
-                accessible: arguments.named.get("accessible").map_or(0, |n| number(n)),
-                spread: arguments.named.get("spread").map_or(0, |n| number(n)),
-                pick: arguments.named.get("pick").map_or_else(Vec::new, |ids| self.seats(plan, ids.split(','))),
-                types: arguments
-                    .named
-                    .get("types")
-                    .map_or_else(Vec::new, |all| all.split(',').map(type_quantity).collect()),
-            }
-        });
-        let plan_named = arguments.named.get("plan").map_or(plan, |name| PlanId(number(&name[1..])));
-        let stored_plan = self.fixture.state.plan(plan).unwrap();
-        let area = |(name, value): (&&str, &&str)| {
-            let (id, ticket_type) =
-                name.split_once(':').map_or((*name, None), |(id, ticket_type)| (id, Some(ticket_type.into())));
-            let area = stored_plan.area_index(id)?;
-            Some(AreaTickets { area, quantity: number(value), ticket_type })
-        };
-        let areas = arguments.named.iter().filter_map(area).collect();
-        let voucher = arguments.named.get("voucher").map(|code| (*code).into());
-        Command::PlaceHold(PlaceHold {
-            id,
-            showtime,
-            plan: plan_named,
-            seats,
-            best,
-            areas,
-            types,
-            voucher,
-            access: Added(None),
-        })
-    }
-
     fn command(&mut self, who: &str, arguments: &Arguments) -> Option<Command> {
         let by_token = caller(who);
         let staff = organization(who);
         let positional = &arguments.positional;
         Some(match positional[0] {
             "hold" => self.hold_command(arguments),
+            "change" => self.change_command(by_token, arguments),
             "extend" => {
                 Command::ExtendHold(ExtendHold { id: HoldId(self.holds.id(positional[1])), organization: by_token })
             }
@@ -546,12 +494,6 @@ fn tier(text: &str) -> PriceTier {
     PriceTier { id: id.into(), name: id.into(), fees: 0, categories, types: vec![TicketType::unnamed(price)] }
 }
 
-/// Parses `type*quantity`.
-fn type_quantity(text: &str) -> TypeQuantity {
-    let (id, quantity) = text.split_once('*').unwrap();
-    TypeQuantity { ticket_type: id.into(), quantity: number(quantity) }
-}
-
 fn hash(text: &str) -> u128 {
     text.bytes().fold(0xcbf2_9ce4_8422_2325, |h: u128, b| (h ^ u128::from(b)).wrapping_mul(0x0100_0000_01b3))
 }
@@ -590,4 +532,4 @@ macro_rules! scenarios {
     )*};
 }
 
-scenarios! { prices fees vouchers unlocked holds expiry best_available rows spread companions areas orphans orphans_elsewhere orders shares reseating blocks idempotency catalogue precedence }
+scenarios! { prices fees vouchers unlocked holds hold_changes expiry best_available rows spread companions areas orphans orphans_elsewhere orders shares reseating blocks idempotency catalogue precedence }

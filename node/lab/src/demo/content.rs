@@ -23,8 +23,23 @@ pub(super) struct DemoOrganization {
     pub(super) currency: String,
     /// The tax included in all prices.
     pub(super) tax: DemoTax,
+    /// The seller's details, in the API's format. Invoices name the same seller.
+    pub(super) seller: Value,
+    /// With a bank account, the organization offers bank transfers and sells gift vouchers online.
+    pub(super) bank: Option<DemoBank>,
+    /// How long before the start the doors open.
+    pub(super) doors_minutes: Option<u16>,
+    /// The title of the event whose first showtime has the examples of reservations, invoices and other kinds of sale.
+    pub(super) examples: String,
     pub(super) venue: Vec<DemoVenue>,
     pub(super) event: Vec<DemoEvent>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct DemoBank {
+    pub(super) iban: String,
+    pub(super) bic: String,
 }
 
 #[derive(Debug, Deserialize)]
@@ -200,6 +215,7 @@ mod tests {
         assert_eq!(titles.len(), programme.organization.iter().map(|o| o.event.len()).sum::<usize>());
         for organization in &programme.organization {
             let halls: BTreeSet<_> = organization.venue.iter().flat_map(|v| &v.hall).map(|h| &h.name).collect();
+            assert!(organization.event.iter().any(|event| event.title == organization.examples));
             for event in &organization.event {
                 assert!(halls.contains(&event.hall), "{}", event.title);
                 assert!(event.focus.0 <= 100 && event.focus.1 <= 100, "{}", event.title);

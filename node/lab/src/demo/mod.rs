@@ -1,10 +1,13 @@
-//! `usher demo`: runs a cluster of node processes on this machine, with events on sale, until Ctrl-C. It uses only what
-//! every operator has (configuration files, `usher node` and the REST API), plus the mock payment provider.
+//! `usher demo`: runs a cluster of node processes on this machine, with events on sale, until Ctrl-C. It uses what
+//! every operator has (configuration files, `usher node` and the REST API), plus the mock payment provider and a clock
+//! that starts in the past.
 
 mod clerk;
+mod clock;
 mod content;
 mod monitoring;
 mod posters;
+mod sales;
 mod seed;
 
 use std::fs;
@@ -19,7 +22,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::local::{self, LocalCluster, Ports, Provider};
+use clock::DemoClock;
 use monitoring::Monitoring;
+use sales::PROMO_CODE;
 
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// The time that nodes get to hand over leadership and flush their state before they are killed.
@@ -164,6 +169,13 @@ async fn set_up(
     output.print_line(format!("starting {} nodes in {} …", args.nodes, cluster.folder().display()));
     let nodes: Vec<String> = cluster.nodes.iter().map(|n| n.address().to_string()).collect();
     provider.start(&nodes, START_TIMEOUT).await?;
+    let clock = DemoClock::in_folder(cluster.folder());
+    if saved.is_none() {
+        clock.rewind()?;
+    }
+    for node in &mut cluster.nodes {
+        node.clock_lag_file = clock.lag_file();
+    }
     cluster.start(START_TIMEOUT).await?;
     let mut saved = if let Some(saved) = saved {
         saved
@@ -189,7 +201,7 @@ async fn set_up(
     if !saved.filled {
         output.print_line("adding venues, events and orders …");
         let first = cluster.nodes.first().context("no node")?;
-        let filled = seed::seed(&first.address(), &saved.key, saved.founded_at_s).await;
+        let filled = seed::seed(&first.address(), &saved.key, saved.founded_at_s, &clock).await;
         saved.others = filled.context("demo content")?;
         saved.clerk.create_account(&first.address(), &saved).await.context("the demo's clerk")?;
         saved.filled = true;
@@ -224,7 +236,7 @@ fn print_summary(
         let first = cluster.nodes.first().map(url).unwrap_or_default();
         let others = saved.others.iter().map(|o| format!("         {}   {}\n", o.key, o.name));
         format!(
-            "\n{}payments {}   pid {}   test cards: {}\nstaff    {first}/admin   {}, password {}\nAPI key  \
+            "\n{}payments {}   pid {}   test cards: {}\npromo    {PROMO_CODE} takes 10% off\nstaff    {first}/admin   {}, password {}\nAPI key  \
              {key}\n{}folder   {}\n\nBrowse:  {first}/   {first}/docs   {first}/api/v1/events\nTry:     usher --key \
              {key} --server {first} cluster status\n\x20        kill -9 one of the pids: the other nodes keep \
              selling\nWatch:   usher --key {key} --server {first} top\n\x20        {}\n\x20        for Grafana: \

@@ -4,10 +4,12 @@
 use std::collections::BTreeMap;
 
 use anyhow::Context as _;
-use client::{Address, RestClient, text};
+use client::{Address, RestClient, items, text};
 use serde_json::{Value, json};
 
+use super::clock::{DemoClock, HISTORY_DAYS};
 use super::content::{self, DemoEvent, DemoOrganization, DemoTier, DemoVenue};
+use super::sales::{PROMO_CODE, SalesPlan};
 use super::{OtherOrganization, posters};
 
 /// Prices are rounded down to a multiple of half a euro.
@@ -25,13 +27,18 @@ struct Hall<'a> {
     tiers: &'a [DemoTier],
 }
 
-/// Creates everything in the programme and puts it on sale. Returns the organizations after the first.
+/// Puts the programme on sale, and makes the sales of the past weeks. Returns the organizations after the first.
 ///
 /// `key` is the first organization's API key, which also has operator rights. Dates are relative to `now_s`, a Unix
 /// time in seconds. It must be the same in every attempt, or an idempotency key would be reused for a different
 /// request.
-pub(super) async fn seed(address: &Address, key: &str, now_s: u64) -> anyhow::Result<Vec<OtherOrganization>> {
-    let mut others = Vec::new();
+pub(super) async fn seed(
+    address: &Address,
+    key: &str,
+    now_s: u64,
+    clock: &DemoClock,
+) -> anyhow::Result<Vec<OtherOrganization>> {
+    let (mut others, mut seeders) = (Vec::new(), Vec::new());
     let programme = content::programme()?;
     let mut operator = RestClient::new(address.clone(), Some(key));
     for (n, organization) in programme.organization.iter().enumerate() {
@@ -54,8 +61,21 @@ pub(super) async fn seed(address: &Address, key: &str, now_s: u64) -> anyhow::Re
             rest: RestClient::new(address.clone(), Some(key)),
             pictures: RestClient::new(address.clone(), Some(key)).with_header("content-type", "image/webp"),
             now_s,
+            waitlists: Vec::new(),
         };
-        seeder.seed(organization).await.with_context(|| organization.name.clone())?;
+        let plan = seeder.seed(organization).await.with_context(|| organization.name.clone())?;
+        seeders.push((seeder, plan));
+    }
+    for days_ago in (0..=HISTORY_DAYS).rev() {
+        clock.advance(&mut operator, days_ago).await.context("setting the time")?;
+        for (seeder, plan) in &mut seeders {
+            plan.sell(&mut seeder.rest, days_ago).await?;
+        }
+    }
+    for (mut seeder, _) in seeders {
+        for (showtime, people) in std::mem::take(&mut seeder.waitlists) {
+            seeder.fill_waitlist(&showtime, people).await?;
+        }
     }
     Ok(others)
 }
@@ -65,19 +85,63 @@ struct Seeder {
     rest: RestClient,
     pictures: RestClient,
     now_s: u64,
+    /// The showtimes that will sell out, with the number of people who then wait for tickets.
+    waitlists: Vec<(String, usize)>,
 }
 
 impl Seeder {
-    async fn seed(&mut self, organization: &DemoOrganization) -> anyhow::Result<()> {
-        let mut halls = BTreeMap::new();
+    async fn seed(&mut self, organization: &DemoOrganization) -> anyhow::Result<SalesPlan> {
+        let (mut halls, mut id) = (BTreeMap::new(), String::new());
         for venue in &organization.venue {
-            let id = self.create_venue(venue, &mut halls).await?;
-            let branding = json!({"accent": organization.accent, "email": organization.email});
-            self.rest.patch(&format!("/api/v1/organizations/{id}"), &branding).await?;
+            id = self.create_venue(venue, &mut halls).await?;
         }
+        self.save_settings(&id, organization).await?;
+        let mut plan = SalesPlan::new(id);
         for (n, event) in organization.event.iter().enumerate() {
             let hall = halls.get(event.hall.as_str()).with_context(|| format!("no hall {}", event.hall))?;
-            self.create_event(organization, event, hall, n).await.with_context(|| event.title.clone())?;
+            let showtimes =
+                self.create_event(organization, event, hall, n).await.with_context(|| event.title.clone())?;
+            for (showtime, percent) in showtimes.iter().zip(&event.sold) {
+                let places = self.count_places(showtime).await?;
+                plan.add_tickets(showtime, (places * percent).div_ceil(100));
+                if *percent == 100 {
+                    self.waitlists.push((showtime.clone(), event.waiting));
+                }
+            }
+            if let Some(first) = showtimes.first().filter(|_| event.title == organization.examples) {
+                plan.add_examples(first, organization.bank.is_some());
+            }
+        }
+        Ok(plan)
+    }
+
+    async fn save_settings(&mut self, id: &str, organization: &DemoOrganization) -> anyhow::Result<()> {
+        let DemoOrganization { accent, email, currency, seller, .. } = organization;
+        let branding = json!({"accent": accent, "email": email, "seller": seller});
+        self.rest.patch(&format!("/api/v1/organizations/{id}"), &branding).await?;
+        let name = text(seller, "name");
+        let invoices = json!({
+            "seller": {"name": name, "address": text(seller, "address"), "tax_id": text(seller, "vat_id")},
+            "prefix": "R-", "footer": text(seller, "register"), "due_days": 14, "tax_rounding": "per_ticket",
+        });
+        self.rest.put("/api/v1/invoice-settings", &invoices).await?;
+        let promo = json!({"code": PROMO_CODE, "discount": {"basis_points": 1_000}, "note": "For new visitors"});
+        self.rest.post_with_key("/api/v1/vouchers", &promo, &idempotency_key("promo", id)).await?;
+        if let Some(minutes) = organization.doors_minutes {
+            let path = format!("/api/v1/organizations/{id}/message-settings");
+            let settings = json!({"reminder_hours": 24, "doors_minutes": minutes, "thanks": false});
+            self.rest.put(&path, &settings).await?;
+        }
+        if let Some(bank) = &organization.bank {
+            let account = json!({
+                "offered": true, "holder": name, "iban": bank.iban, "bic": bank.bic, "currency": currency,
+                "days": 5, "grace_days": 2, "share": 25,
+            });
+            self.rest.put("/api/v1/bank-account", &account).await?;
+            let shop = json!({
+                "offered": true, "currency": currency, "amounts": [2_500, 5_000, 10_000], "min": 1_000, "max": 25_000,
+            });
+            self.rest.put("/api/v1/gift-shop", &shop).await?;
         }
         Ok(())
     }
@@ -120,13 +184,14 @@ impl Seeder {
         Ok(text(&created, "organization"))
     }
 
+    /// Creates and publishes an event. Returns the ids of its showtimes.
     async fn create_event(
         &mut self,
         organization: &DemoOrganization,
         event: &DemoEvent,
         hall: &Hall<'_>,
         n: usize,
-    ) -> anyhow::Result<()> {
+    ) -> anyhow::Result<Vec<String>> {
         let picture = self.upload_poster(event).await?;
         let alt = format!("Poster: {}", event.title);
         let body = json!({
@@ -159,15 +224,7 @@ impl Seeder {
         let path = format!("/api/v1/events/{id}/showtimes/series");
         let created = self.rest.post_with_key(&path, &series, &idempotency_key("showtimes", &event.title)).await?;
         self.rest.patch(&format!("/api/v1/events/{id}"), &json!({"state": "published"})).await?;
-        let showtimes = created.get("showtimes").and_then(Value::as_array).into_iter().flatten();
-        for (showtime, percent) in showtimes.zip(&event.sold) {
-            let id = text(showtime, "id");
-            self.sell(&id, *percent).await?;
-            if *percent == 100 {
-                self.fill_waitlist(&id, event.waiting).await?;
-            }
-        }
-        Ok(())
+        Ok(items(&created, "showtimes").iter().map(|showtime| text(showtime, "id")).collect())
     }
 
     /// Uploads the event's poster and returns the image's id.
@@ -193,32 +250,12 @@ impl Seeder {
         Ok(())
     }
 
-    /// Sells `percent` of a showtime's places at the box office.
-    async fn sell(&mut self, showtime: &str, percent: u64) -> anyhow::Result<()> {
+    /// Counts places in every state, so that a resumed demo repeats the same requests.
+    async fn count_places(&mut self, showtime: &str) -> anyhow::Result<u64> {
         let availability = self.rest.get(&format!("/api/v1/showtimes/{showtime}/availability")).await?;
-        // Count places in every state, so that a resumed demo repeats the same requests.
         let places =
             |state: &str| availability.pointer(&format!("/places/{state}")).and_then(Value::as_u64).unwrap_or(0);
-        let all = places("free") + places("held") + places("sold");
-        let mut left = (all * percent).div_ceil(100);
-        for n in 0_u32.. {
-            let quantity = left.min(10);
-            if quantity == 0 {
-                break;
-            }
-            let wanted = json!({"best_available": {"quantity": quantity}});
-            let path = format!("/api/v1/showtimes/{showtime}/holds");
-            let hold =
-                self.rest.post_with_key(&path, &wanted, &idempotency_key(&format!("hold-{n}"), showtime)).await?;
-            let cash = json!({"method": "box_office", "kind": "cash"});
-            let buyer = json!({"name": format!("Subscriber {}", n + 1)});
-            let order = json!({"holds": [text(&hold, "id")], "buyer": buyer, "payment": cash});
-            self.rest
-                .post_with_key("/api/v1/orders", &order, &idempotency_key(&format!("order-{n}"), showtime))
-                .await?;
-            left -= quantity;
-        }
-        Ok(())
+        Ok(places("free") + places("held") + places("sold"))
     }
 }
 

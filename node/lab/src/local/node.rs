@@ -1,5 +1,6 @@
 //! One node of a local cluster: a process with its configuration file.
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -13,13 +14,15 @@ pub(crate) struct LocalNode {
     pub(crate) ports: Ports,
     /// The path of the configuration file.
     pub(crate) config: PathBuf,
+    /// Passed to the node as `--clock-lag-file`.
+    pub(crate) clock_lag_file: Option<PathBuf>,
     process: LocalProcess,
 }
 
 impl LocalNode {
     pub(super) fn new(number: usize, ports: Ports, node_dir: &std::path::Path, config: PathBuf) -> Self {
         let process = LocalProcess::new(format!("node {number}"), ports.http, node_dir.join("usher.log"));
-        Self { number, ports, config, process }
+        Self { number, ports, config, clock_lag_file: None, process }
     }
 
     /// The node's HTTP address.
@@ -42,7 +45,12 @@ impl LocalNode {
     }
 
     pub(crate) fn start(&mut self) -> anyhow::Result<()> {
-        self.process.start(&["node".into(), "--config".into(), self.config.clone().into()], &[])
+        let mut arguments: Vec<OsString> = vec!["node".into(), "--config".into(), self.config.clone().into()];
+        if let Some(file) = &self.clock_lag_file {
+            arguments.push("--clock-lag-file".into());
+            arguments.push(file.into());
+        }
+        self.process.start(&arguments, &[])
     }
 
     /// Waits until a GET of `path` succeeds. If the node exits or the timeout passes, the error includes the last lines

@@ -152,7 +152,8 @@ async fn latest(
 fn order_json(later: &State, LaterOrder { order, is_sale_lost, refunded }: &LaterOrder<'_>) -> Value {
     let money = |amount| format!("{} {}", api::format_decimal(amount, order.total.currency), order.total.currency);
     json!({
-        "order": order.id.to_string(), "organization": order.organization.to_string(),
+        "order": order.id.to_string(), "booking_reference": order.booking_reference().to_string(),
+        "organization": order.organization.to_string(),
         "placed_at": timestamp(order.placed_at_ms), "name": order.buyer.name, "email": order.buyer.email,
         "paid": money(if *is_sale_lost { order.received() } else { 0 }), "refunded": money(*refunded),
         "places": later.describe_places(&order.parts),
@@ -162,7 +163,7 @@ fn order_json(later: &State, LaterOrder { order, is_sale_lost, refunded }: &Late
 fn caveats(orders: &[Value], warnings: &[String]) -> Vec<String> {
     let mut lines: Vec<String> = warnings.iter().map(|warning| format!("WARNING: {warning}")).collect();
     if !orders.is_empty() {
-        let head = ["order", "name", "email", "paid", "refunded", "places"];
+        let head = ["order", "booking_reference", "name", "email", "paid", "refunded", "places"];
         let rows: Vec<Vec<String>> = orders.iter().map(|order| head.map(|name| text(order, name)).to_vec()).collect();
         lines.push(format!("\nLater sales and refunds, which are not restored: {}", orders.len()));
         lines.push(table(&head, &rows));

@@ -58,9 +58,9 @@
   {#if effects.length}
     <strong>{correctionWord('correct.effect')}</strong>
     <dl data-effect>
-      {#each effects as { order, buyer, unpaid } (order)}
+      {#each effects as { order, booking_reference: reference, buyer, unpaid } (order)}
         <div>
-          <dt>{buyer ? word('bank.order.of', { name: buyer }) : order}</dt>
+          <dt>{buyer ? word('bank.order.of', { name: buyer }) : reference}</dt>
           <dd class="strong">
             <Filled
               text={correctionWord(unpaid.amount ? 'correct.to_pay' : 'correct.settled')}

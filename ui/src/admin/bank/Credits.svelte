@@ -66,7 +66,7 @@
   }
 </script>
 
-{#snippet orders(credit: Credit)}{#each credit.orders as { id, buyer } (id)}{' '}<a href="/admin/order/{id}">{buyer ? word('bank.order.of', { name: buyer }) : id}</a>{/each}{/snippet}
+{#snippet orders(credit: Credit)}{#each credit.orders as { id, booking_reference: reference, buyer } (id)}{' '}<a href="/admin/order/{id}">{buyer ? word('bank.order.of', { name: buyer }) : reference}</a>{/each}{/snippet}
 
 {#snippet act(credit: Credit, decision: NonNullable<typeof asks>['decision'], label: string)}<button type="button" aria-label="{label}: {credit.payer} {money(credit.amount)}" onclick={() => ([asks, decided, ignored] = [{ credit, decision }, undefined, 0])}>{label}</button>{/snippet}
 

@@ -39,7 +39,11 @@
           </th>
           <td class="whole">
             <span class="tag {TONES[line.outcome] ?? ''}">{word(`bank.will.${line.outcome}`)}</span>
-            {line.orders.map(({ id, buyer }) => (buyer ? word('bank.order.of', { name: buyer }) : id)).join(', ')}
+            {line.orders
+              .map(({ booking_reference: reference, buyer }) =>
+                buyer ? word('bank.order.of', { name: buyer }) : reference,
+              )
+              .join(', ')}
             {#each line.suggestions ?? [] as suggestion (suggestion.order)}<Suggestion {suggestion} />{/each}
           </td>
         </tr>

@@ -5,15 +5,12 @@
   import { word } from './words';
 
   let { suggestion }: { suggestion: Schemas['BankCreditSuggestion'] } = $props();
-  const { order, buyer, invoice, recorded } = $derived(suggestion);
+  const { booking_reference: reference, buyer, invoice, recorded } = $derived(suggestion);
+  const reason = $derived(recorded ? 'recorded' : invoice ? 'invoice' : 'reference');
 </script>
 
 <span class="small dim" data-suggestion>
-  <Filled
-    text={word(recorded ? 'bank.suggestion.recorded' : 'bank.suggestion.invoice')}
-    name={buyer || order}
-    number={invoice ?? ''}
-  />
+  <Filled text={word(`bank.suggestion.${reason}`)} name={buyer || reference} number={invoice ?? reference} />
 </span>
 
 <style>

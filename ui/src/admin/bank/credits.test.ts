@@ -5,7 +5,7 @@ import { candidates, inFours, isFoundBy } from './credits';
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const credit = (more: object = {}) => ({ state: 'unmatched', payer: 'SEDGE WANDA', amount: eur(2_000), rest: eur(2_000), orders: [], ...more }) as unknown as Schemas['BankCredit'];
 const order = (id: string, name: string, amount: object | undefined) =>
-  ({ id, buyer: { name }, state: amount ? 'pending' : 'paid', payments: [], transfer: amount && { amount, reference: 'RF18 5390 0754' } }) as unknown as Schemas['Order'];
+  ({ id, booking_reference: 'K7TM-4QXP', buyer: { name }, state: amount ? 'pending' : 'paid', payments: [], transfer: amount && { amount, reference: 'RF18 5390 0754' } }) as unknown as Schemas['Order'];
 
 test('the payer’s own order is proposed first, then one with the same amount', () => {
   const orders = [order('other', 'Ivo Juniper', eur(900)), order('amount', 'Otis Yarrow', eur(2_000)), order('name', 'Wanda Sedge', eur(3_000))];
@@ -23,7 +23,7 @@ test('a paid order is proposed if the transfer may have been recorded for it by 
 });
 
 test('an order is found by its buyer or by a part of its reference', () => {
-  expect(['sedge', '185390', 'rf18 53', 'Juniper'].map((search) => isFoundBy(order('ord_1', 'Wanda Sedge', eur(1)), search))).toEqual([true, true, true, false]);
+  expect(['sedge', '185390', 'rf18 53', 'k7tm 4qxp', 'Juniper'].map((search) => isFoundBy(order('ord_1', 'Wanda Sedge', eur(1)), search))).toEqual([true, true, true, true, false]);
 });
 
 test('an IBAN is shown in groups of four', () => expect(['at611904300234573201', 'AT61 1904 3002 3457 3201'].map(inFours)).toEqual(Array(2).fill('AT61 1904 3002 3457 3201')));

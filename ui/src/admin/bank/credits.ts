@@ -14,12 +14,12 @@ export const decisionsFor = ({ state }: Credit): Decision[] => DECISIONS[state] 
 /** The money that a decision is about: all of a credit that belongs to no order, and otherwise what is left of it. */
 export const undecided = ({ state, amount, rest }: Credit): Schemas['Money'] => (state === 'unmatched' || state === 'ignored' ? amount : rest);
 
-const compact = (text: string): string => text.replace(/\s/g, '').toUpperCase();
+const compact = (text: string): string => text.replace(/[\s\p{Pd}]/gu, '').toUpperCase();
 /** An IBAN as it is printed. */
 export const inFours = (iban: string): string => compact(iban).replace(/.{4}(?=.)/g, '$& ');
 
-export const isFoundBy = ({ id, buyer, transfer }: Order, search: string): boolean =>
-  has(`${buyer.name ?? ''} ${buyer.email ?? ''} ${id}`, search) || compact(transfer?.reference ?? '').includes(compact(search));
+export const isFoundBy = ({ id, booking_reference: reference, buyer, transfer }: Order, search: string): boolean =>
+  has(`${buyer.name ?? ''} ${buyer.email ?? ''} ${id}`, search) || [transfer?.reference ?? '', reference].some((text) => compact(text).includes(compact(search)));
 
 export const suggestionFor = ({ suggestions }: Credit, order: Order) => suggestions?.find((suggestion) => suggestion.order === order.id);
 

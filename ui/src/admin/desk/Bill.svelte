@@ -1,14 +1,16 @@
 <!-- What a sale costs: an estimate while tickets are being chosen, and the server's figures once they are held. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { money } from '../../i18n/format';
+  import { feeName, money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { estimate, sumOf } from './basket';
+  import Items from './Items.svelte';
+  import type { SaleItem } from './items.svelte';
   import type { Sale } from './sale.svelte';
   import { word } from './words';
 
-  let { sale }: { sale: Sale } = $props();
+  let { sale, onremove }: { sale: Sale; onremove: (item: SaleItem) => void } = $props();
   type Line = { text: string; amount: number };
   const show = (amount: number) => money({ amount, currency: sale.currency });
 
@@ -23,7 +25,7 @@
     return [
       ...[...tickets].map(([name, { quantity, amount }]) => ({ text: `${quantity} × ${name}`, amount })),
       ...(receipt.discount.amount ? [{ text: say('discount'), amount: -receipt.discount.amount }] : []),
-      ...[...receipt.fees, ...receipt.taxes.filter((tax) => !tax.included)].map(({ name, amount }) => ({ text: name, amount: amount.amount })),
+      ...[...receipt.fees, ...receipt.taxes.filter((tax) => !tax.included)].map(({ name, amount }) => ({ text: feeName(name), amount: amount.amount })),
     ];
   }
   function wanted(): Line[] {
@@ -33,16 +35,25 @@
     return once ? [...lines, { text: say('fee.once'), amount: once }] : lines;
   }
   const lines = $derived(sale.hold ? held(sale.hold) : wanted());
-  const total = $derived(sale.hold ? (sale.payment.way === 'free' ? 0 : sale.hold.total.amount) : sumOf(lines.map((line) => line.amount)));
+  const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));
+  const total = $derived(sale.ready ? sale.total?.amount : sum);
 </script>
 
 <div>
-  {#each lines as line, n (n)}<p><span>{line.text}</span><span class="num"><Exact text={show(line.amount)} /></span></p>{/each}
-  <p class="total"><span>{word('desk.total')}</span><b class="num" data-total><Exact text={show(total)} /></b></p>
+  {#if sale.others.length}
+    <div class="items"><Items items={sale.hold ? sale.items : sale.others} onremove={(item) => sale.busy || onremove(item)} /></div>
+  {/if}
+  {#if !sale.others.length || !sale.hold}
+    {#each lines as line, n (n)}<p><span>{line.text}</span><span class="num"><Exact text={show(line.amount)} /></span></p>{/each}
+  {/if}
+  {#if total !== undefined && total !== sum}<p><span>{word('desk.fees.once')}</span><span class="num"><Exact text={show(total - sum)} /></span></p>{/if}
+  <p class="total"><span>{word('desk.total')}</span><b class="num" data-total><Exact text={total === undefined ? '…' : show(sale.payment.way === 'free' ? 0 : total)} /></b></p>
 </div>
 
 <style>
   p { display: flex; justify-content: space-between; align-items: baseline; gap: var(--s3); max-inline-size: none; margin: 0 0 2px; }
+  /* The payment below stays in view however many dates there are. */
+  @media (width > 50em) { .items { max-block-size: max(9.25rem, 100vh - 41rem); overflow-y: auto; } }
   .total { margin-block: var(--s3) 0; padding-block-start: var(--s2); border-block-start: 1px solid var(--ink); font-weight: 600; }
   b { font-size: 2.125rem; line-height: 1.1; letter-spacing: -0.02em; }
 </style>

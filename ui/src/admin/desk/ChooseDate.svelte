@@ -1,10 +1,13 @@
 <!-- Which date to sell for: the next ones, or any other by its title or day. -->
 <script lang="ts">
   import { tick } from 'svelte';
+  import { minutes } from '../../api/clock';
+  import { now } from '../../api/now.svelte';
   import { type Problem, problemOf } from '../../api/problem';
   import { date, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { go } from '../../router.svelte';
   import { startOf } from '../days';
   import Head from '../frame/Head.svelte';
@@ -12,6 +15,8 @@
   import Refusal from '../Refusal.svelte';
   import { tell } from '../words';
   import { nextDates } from './dates';
+  import Items from './Items.svelte';
+  import { saleItems, timeLeft } from './items.svelte';
   import { word } from './words';
 
   const [PAGE, TYPING_MS] = [20, 200];
@@ -21,6 +26,7 @@
   let found: Awaited<ReturnType<typeof nextDates>> | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   let search: HTMLElement | undefined = $state();
+  const left = $derived(now() ? timeLeft(saleItems()) : undefined);
   /** The latest search, which Enter waits for. */
   let finding: () => ReturnType<typeof nextDates>;
 
@@ -48,6 +54,13 @@
 </script>
 
 <Head title={tell('nav.desk')} sub={word('desk.which')}><a class="button" href="/admin/till">{paying('tender.till')}</a></Head>
+{#if saleItems().length}
+  <section class="note sale">
+    <h2>{word('desk.items')}</h2>
+    <Items items={saleItems()} />
+    <p class="small">{word('desk.items.next')} {#if left !== undefined}<strong><Filled text={word('desk.held')} time={minutes(left)} /></strong>{/if}</p>
+  </section>
+{/if}
 {#if found}
   <form class="above" role="search" onsubmit={openFirst}>
     <label class="field"><span>{word('desk.event')}</span><input type="search" autocomplete="off" bind:this={search} bind:value={title} /></label>
@@ -75,5 +88,6 @@
 {:else}<div class="card empty"><h2>{word('desk.none')}</h2><a class="button" href="/admin/programme">{tell('nav.season')}</a></div>{/if}
 
 <style>
+  .sale { max-inline-size: 40rem; }
   .more { margin-block-start: var(--s4); }
 </style>

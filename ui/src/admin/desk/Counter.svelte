@@ -1,6 +1,6 @@
 <!-- Selling for one date, in three columns: tickets, seats and payment. A number and Enter twice make a sale. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import '../../seats/seats.css';
   import type { Schemas } from '../../api/client';
   import { dayShort, time } from '../../i18n/format';
@@ -33,7 +33,7 @@
   const till = new OwnTill();
   // None of these change while the component exists.
   // svelte-ignore state_referenced_locally
-  const sale = new Sale({ house, showtime, version: () => live.version, till, onsold });
+  const sale = new Sale({ house, showtime, title: shown.event.title, zone, version: () => live.version, till, onsold });
 
   let grid: ReturnType<typeof Grid> | undefined = $state();
   let seats: ReturnType<typeof Seats> | undefined = $state();
@@ -42,6 +42,7 @@
   let lastSale: ReturnType<typeof LastSale> | undefined = $state();
   let last: Sold | undefined = $state.raw();
   let reserved: Schemas['Reservation'] | undefined = $state.raw();
+  let lastHeight = $state(0);
   let asks: 'reserve' | 'printer' | undefined = $state();
 
   const known = $derived(live.version > 0);
@@ -55,6 +56,14 @@
   $effect(() => void focusGrid());
   $effect(() => {
     if (sale.refused?.code === 'hold-expired' && asks !== 'printer') back();
+  });
+
+  // The next Enter must not sell what is left of the sale unnoticed.
+  $effect(() => {
+    if (sale.expired) grid?.focus();
+  });
+  $effect(() => {
+    if (sale.saved) void untrack(() => toCollect?.load());
   });
 
   function back(): void {
@@ -80,13 +89,20 @@
     sale.startOver();
     void focusGrid();
   }
+  async function find(): Promise<void> {
+    if (!sale.ready) await sale.find();
+    else await pay?.focus();
+  }
+  async function addDate(): Promise<void> {
+    if (await sale.keep()) go('/admin/desk');
+  }
   async function reserve(): Promise<void> {
     await sale.find();
     if (sale.hold && !sale.busy) asks = 'reserve';
   }
 
   const onkeydown = shortcuts({
-    escape: startOver, r: reserve, d: () => sale.busy || go('/admin/desk'), n: () => pay?.askName(), m: () => seats?.chooseByHand(),
+    escape: startOver, r: reserve, a: addDate, d: () => sale.busy || go('/admin/desk'), n: () => pay?.askName(), m: () => seats?.chooseByHand(),
     c: () => pay?.choose('cash'), k: () => pay?.choose('card'), v: () => pay?.choose('gift'), i: () => pay?.choose('invoice'), f: () => pay?.choose('free'),
     p: () => lastSale?.print(), u: () => lastSale?.undo(),
     '+1': () => seats?.takeOther(0), '+2': () => seats?.takeOther(1), '+3': () => seats?.takeOther(2),
@@ -97,13 +113,15 @@
 <Head title={tell('nav.desk')} window="{tell('nav.desk')}: {shown.event.title}">
   {#snippet sub()}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/snippet}
   <a class="button" href="/admin/desk">{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
+  <button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.add.hint')} onclick={addDate}>{word('desk.add')}<kbd aria-hidden="true">A</kbd></button>
   <button class="button" type="button" disabled={!sale.hold && !sale.tickets} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.reservation ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>
 </Head>
 
-<div class="desk">
-  <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void sale.find(); }}>
+<div class="desk" style:--last-height="{lastHeight}px">
+  <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
     <Step number={1} at={step} title={word('desk.tickets')} />
     {#if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
+    {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
     <Grid bind:this={grid} {sale} {known} />
     {#each sale.overrides as override (override)}
       {@const opens = showtime.on_sale_from ?? ''}
@@ -111,14 +129,14 @@
         {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_MAX, most: GROUP_MAX })} {word('desk.override.log')}</span></label>
     {/each}
     <p class="keys"><span><kbd>←</kbd><kbd>→</kbd><kbd>↑</kbd><kbd>↓</kbd>{word('desk.key.move')}</span><span><kbd>0</kbd>–<kbd>9</kbd>{word('desk.key.count')}</span><span><kbd>↵</kbd>{word('desk.key.enter')}</span></p>
-    <label class="promo"><span>{word('desk.promo')}</span><input class="input" maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" readonly={sale.locked} bind:value={sale.voucher} oninput={() => sale.release()} /></label>
+    <label class="promo"><span>{word('desk.promo')}</span><input class="input" maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" readonly={sale.busy} bind:value={sale.voucher} oninput={() => sale.edit()} /></label>
     <!-- Enter in a cell submits the form, also while the button in the third column is another one. -->
     <button hidden aria-label={word('desk.find')}></button>
   </form>
   <div class="stack seats"><Seats bind:this={seats} {sale} {live} {step} /></div>
-  <div class="pay"><Pay bind:this={pay} {sale} {step} onover={startOver} /></div>
+  <div class="pay"><Pay bind:this={pay} {sale} {step} onover={startOver} onremoved={() => grid?.focus()} /></div>
   <div class="stack collect"><ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} /></div>
-  <div class="last">
+  <div class="last" bind:offsetHeight={lastHeight}>
     <div class="row" aria-live="polite">
       {#if reserved}<p data-reserved><span class="sign ok" aria-hidden="true">✓</span>{word('desk.reserved', { name: reserved.name, when: `${dayShort(reserved.hold.expires_at, zone)}, ${time(reserved.hold.expires_at, zone)}` })}</p>{/if}
       {#key last}{#if last}<LastSale bind:this={lastSale} sold={last} {zone} onback={() => { void till.load(); void focusGrid(); }} />{/if}{/key}

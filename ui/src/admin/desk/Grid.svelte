@@ -54,7 +54,7 @@
             {@const type = offer.types[n]}
             <td>{#if type}
               <label class="cell" class:on={counts[n]}><span><Exact text={money(type.further, true)} /></span>
-                <input inputmode="numeric" autocomplete="off" data-cell="{row} {column}" aria-label={[offer.name, type.id && type.name, money(type.further, true)].filter(Boolean).join(', ')} readonly={sale.locked} value={counts[n] || ''}
+                <input inputmode="numeric" autocomplete="off" data-cell="{row} {column}" aria-label={[offer.name, type.id && type.name, money(type.further, true)].filter(Boolean).join(', ')} readonly={sale.busy} value={counts[n] || ''}
                   onfocus={(e) => e.currentTarget.select()} oninput={(e) => set(e.currentTarget, offer, n)} onkeydown={(e) => move(e, row, column)} /></label>
             {/if}</td>
           {/each}

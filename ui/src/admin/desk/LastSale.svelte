@@ -55,6 +55,7 @@
 <p data-sold={order.id}>
   <span class="sign" class:ok={stands} aria-hidden="true">{stands ? '✓' : '×'}</span>
   <span><a href="/admin/order/{order.id}"><Filled text={word(stands ? 'desk.last' : 'desk.undone')} time={time(order.placed_at, zone)} /></a>:
+    <strong data-reference><Exact text={order.booking_reference} /></strong>,
     <strong>{word('desk.count', { n: order.tickets.length })}, <Exact text={total} /></strong>, <Exact text={placesIn(order.items, 1)} />{#if stands && sold.change}, <strong><Filled text={word('desk.change')} amount={money({ ...order.total, amount: sold.change })} /></strong>{/if}</span>
 </p>
 {#if stands}

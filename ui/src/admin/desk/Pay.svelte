@@ -1,11 +1,13 @@
 <!-- The third column: the bill, the payment, and the button for the next step. -->
 <script lang="ts">
   import { tick } from 'svelte';
+  import { dayShort, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import type { Way } from '../paying/tenders';
   import Tenders from '../paying/Tenders.svelte';
   import { printer } from '../printing/printer.svelte';
   import Refusal from '../Refusal.svelte';
+  import { sumOf } from './basket';
   import Bill from './Bill.svelte';
   import Held from './Held.svelte';
   import { ticketsIn } from './places';
@@ -13,22 +15,30 @@
   import Step from './Step.svelte';
   import { word } from './words';
 
-  let { sale, step, onover }: { sale: Sale; step: number; onover: () => void } = $props();
+  let { sale, step, onover, onremoved }: { sale: Sale; step: number; onover: () => void; onremoved: () => void } = $props();
   const KEYS = { cash: 'C', register: 'C', card: 'K', gift: 'V', invoice: 'I', free: 'F' };
   let tenders: ReturnType<typeof Tenders> | undefined = $state();
   let name: HTMLElement | undefined = $state();
   let foot: HTMLElement | undefined = $state();
   let naming = $state(false);
-  const { hold, payment } = $derived(sale);
+  const { hold, payment, ready } = $derived(sale);
+  const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
+  const canFind = $derived(!sale.hasOtherCurrency && (sale.tickets > 0 || (!!sale.held && !sale.reservation)));
   const isOverLimit = $derived(['too-many-for-buyer', 'too-many-places'].includes(sale.refused?.code ?? ''));
 
+  // The total of several dates arrives after the hold, and the field for cash only appears with it.
+  let focusedFor: typeof hold;
   $effect(() => {
-    if (hold) void tick().then(() => tenders?.focus());
-    else naming = false;
+    if (!hold) [naming, focusedFor] = [false, undefined];
+    else if (hold !== focusedFor) {
+      if (sale.total) focusedFor = hold;
+      void tick().then(() => tenders?.focus());
+    }
   });
   $effect(() => {
     if (sale.refused) foot?.scrollIntoView({ block: 'nearest' });
   });
+  export const focus = () => tenders?.focus();
   export const choose = (way: Way) => sale.busy || tenders?.choose(way);
   export async function askName(): Promise<void> {
     naming = true;
@@ -39,25 +49,31 @@
 
 <form class="stack" onsubmit={(e) => { e.preventDefault(); void sale.sell(); }}>
   <Step number={3} at={step} title={word('desk.pay')} />
-  {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}</p></div>{/if}
+  {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
-  <Bill {sale} />
-  {#if hold}<Tenders bind:this={tenders} {payment} keys={KEYS} />{/if}
+  {#if sale.expired}
+    {@const { title, showtime: { starts_at }, zone } = sale.expired}
+    <div class="note warn" role="alert"><p>{word('desk.expired', { title, when: `${dayShort(starts_at, zone)}, ${time(starts_at, zone)}` })}</p></div>
+  {/if}
+  <Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} />
+  {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} />{/if}
   {#if naming || sale.needsName || sale.buyer.name || sale.buyer.email}
     <label class="field"><span>{say('form.name')} {#if !sale.needsName}<span class="dim">{say('optional')}</span>{/if}</span><input maxlength="200" autocomplete="off" required={sale.needsName} bind:this={name} bind:value={sale.buyer.name} onfocus={() => (naming = true)} /></label>
     <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={sale.buyer.email} onfocus={() => (naming = true)} /></label>
   {/if}
   {#if sale.refused}<Refusal problem={sale.refused} />{/if}
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
-  {#if hold}
-    <button class="button main big wide" aria-disabled={sale.busy || !!payment.missing}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${printer().afterSale ? '.print' : ''}`, { n: ticketsIn(hold) })}<kbd aria-hidden="true">↵</kbd></button>
-    {#if isOverLimit}<button class="button wide" type="button" disabled={sale.busy} onclick={() => sale.sell(true)}>{word('desk.beyond')}</button>{/if}
-  {:else}
-    <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !sale.tickets}>{word(sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd aria-hidden="true">↵</kbd></button>
-    {#if !sale.tickets}<p class="dim small">{word('desk.find.hint')}</p>{/if}
-  {/if}
+  <div class="next">
+    {#if ready}
+      <button class="button main big wide" aria-disabled={sale.busy || !sale.total || !!payment.missing}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${printer().afterSale ? '.print' : ''}`, { n: tickets })}<kbd aria-hidden="true">↵</kbd></button>
+      {#if isOverLimit}<button class="button wide" type="button" disabled={sale.busy} onclick={() => sale.sell(true)}>{word('desk.beyond')}</button>{/if}
+    {:else}
+      <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !canFind}>{word(sale.reservation ? 'desk.reserve.save' : sale.held ? 'desk.update' : sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd aria-hidden="true">↵</kbd></button>
+      {#if !sale.tickets}<p class="dim small">{word(sale.reservation ? 'desk.reserve.empty' : 'desk.find.hint')}</p>{/if}
+    {/if}
+  </div>
   <p class="row" bind:this={foot}>
-    <button class="button quiet" type="button" onclick={onover}>{word(sale.reservation ? 'desk.leave' : 'desk.over')}<kbd aria-hidden="true">Esc</kbd></button>
+    <button class="button quiet" type="button" onclick={onover}>{word(sale.reservation && !sale.others.length ? (hold ? 'desk.leave' : 'desk.reserve.discard') : 'desk.over')}<kbd aria-hidden="true">Esc</kbd></button>
     <button class="button quiet push" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </p>
 </form>
@@ -66,4 +82,10 @@
   .quiet { padding-inline: var(--s1); }
   /* Only where the seats are further down the page. */
   @media (width > 50em) { .held { display: none; } }
+  .next { display: grid; gap: var(--s2); }
+  /* The button stays on the screen, above the bar with the last sale. */
+  @media (width > 50em) and (height > 30em) {
+    .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); }
+    form :global(:is(input, button)) { scroll-margin-block-end: var(--last-height); }
+  }
 </style>

@@ -25,7 +25,7 @@
   let said = $state('');
 
   const named = (seats: Iterable<number>) => seatsIn([...seats].map((seat) => house.labels[seat] ?? '')).join(' · ');
-  const toFind = $derived(sumOf(sale.offers.flatMap((offer) => (offer.area ? [] : sale.counts(offer)))) - sale.chosen.length);
+  const toFind = $derived(sumOf(sale.offers.flatMap((offer) => (offer.area ? [] : sale.counts(offer)))) - sale.mine.size);
   // Once for each hold, so that the list does not change under the clerk's fingers.
   const others = $derived(hold && !sale.reservation ? untrack(() => {
     const [only, second] = sale.offers.filter((offer) => sale.counts(offer).some(Boolean));
@@ -42,23 +42,28 @@
     if (hold && first !== undefined) live.map?.reveal(first);
   });
 
+  $effect(() => {
+    const { spare } = sale;
+    untrack(() => live.showAsFree(house, spare));
+  });
+
   export const takeOther = (n: number) => others[n] && sale.swap(others[n]);
-  /** Lets go of the seats, keeps the numbers, and opens the list that the arrow keys move through. */
+  /** Keeps the numbers, and opens the list that the arrow keys move through. A reservation keeps its seats too. */
   export async function chooseByHand(): Promise<void> {
-    if (sale.locked || !house.count) return;
-    sale.release();
-    [sale.chosen, listed] = [[], true];
+    if (sale.busy || !house.count) return;
+    if (!sale.reservation) sale.clearSeats();
+    listed = true;
     await tick();
     list?.querySelector<HTMLElement>('[role=gridcell][tabindex="0"]')?.focus();
   }
 </script>
 
 <Step number={2} at={step} title={word('desk.seats')}>
-  {#if hold && !sale.reservation}<span data-held><Filled text={word('desk.held')} time={minutes(sale.left)} /></span>{/if}
+  {#if sale.left !== undefined}<span data-held><Filled text={word('desk.held')} time={minutes(sale.left)} /></span>{/if}
 </Step>
 <div class="got" role="status">
   {#if hold}<Held {hold} />
-  {:else if sale.chosen.length}
+  {:else if sale.mine.size}
     <strong><Exact text={named(sale.mine)} /></strong>{#if toFind > 0}<span class="dim">{word('desk.more', { n: toFind })}</span>{/if}
   {:else}<span class="dim">{word(house.count ? 'desk.seats.hint' : 'desk.seats.none')}</span>{/if}
 </div>

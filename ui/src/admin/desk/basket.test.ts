@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { asked, columnsOf, countsOf, estimate, moved, type Offer } from './basket';
+import { asked, columnsOf, countsOf, estimate, moved, type Offer, typedOf, withHeld } from './basket';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const type = (id: string | undefined) => ({ id, name: id ?? 'Only', description: '', total: eur(1_100), further: eur(1_000) });
@@ -27,6 +27,18 @@ test('chosen seats count towards the numbers typed', () => {
   expect(asked([stalls], { s: [1, 1] }, [seat('A1')], none)).toEqual({
     places: [{ id: 'A1', ticket_type: 'adult' }], areas: [], best_available: { quantity: 1, tier: 'stalls', ticket_types: [{ id: 'child', quantity: 1 }] },
   });
+});
+
+test('held seats make up the numbers typed, and keep their ticket types', () => {
+  const held = [{ ...seat('A1'), type: 'child' }, ...['A2', 'A3', 'A4'].map((id) => ({ ...seat(id), type: 'adult' }))];
+  const ticket = { label: '', tier: 'stalls', price: eur(0), fees: eur(0) };
+  const hold = { places: held.map(({ id, type }) => ({ ...ticket, id, ticket_type: type })), areas: [{ ...ticket, area: 'pit', quantity: 2, ticket_type: 'withdrawn' }] };
+  expect(typedOf([stalls, circle, pit], hold)).toEqual({ s: [3, 1], c: [0], p: [2, 0] });
+  const typed = { s: [2, 1] };
+  expect(asked([stalls], typed, withHeld([stalls], typed, [], held), none)).toEqual({
+    places: [{ id: 'A1', ticket_type: 'child' }, { id: 'A2', ticket_type: 'adult' }, { id: 'A3', ticket_type: 'adult' }], areas: [],
+  });
+  expect(withHeld([stalls, circle], { c: [2] }, [], held)).toEqual([]);
 });
 
 test('ticket types are matched by name', () => {

@@ -1,5 +1,6 @@
 //! What a clerk asks for at the desk, and the request that holds it. Numbers are typed into a grid of prices and ticket types.
 //! Seats chosen on the plan count towards those numbers, and the best available seats make up the rest.
+import type { Schemas } from '../../api/client';
 import type { House, TicketType } from '../../seats/house';
 
 /** A row of the grid: the seats of one price, or a standing area. */
@@ -7,8 +8,8 @@ export type Offer = { key: string; tier: string; name: string; area?: string; fr
 
 /** The numbers typed, by offer, in the order of its ticket types. */
 export type Typed = Readonly<Record<string, readonly number[]>>;
-/** A seat chosen on the plan. */
-export type Chosen = { seat: number; id: string; tier: string };
+/** A seat chosen on the plan. `type` is the ticket type that it has in a hold. */
+export type Chosen = { seat: number; id: string; tier: string; type?: string | undefined };
 
 export function offersOf(house: House): Offer[] {
   const seats = new Map<number, { all: number; free: number }>();
@@ -40,6 +41,21 @@ export function countsOf(offer: Offer, typed: Typed, chosen: readonly Chosen[]):
   return counts.map((count, n) => (n ? count : count + extra));
 }
 
+/** The numbers that describe a hold. A ticket type that is no longer offered counts as the first. */
+export function typedOf(offers: readonly Offer[], { places, areas = [] }: Pick<Schemas['Hold'], 'places' | 'areas'>): Typed {
+  return Object.fromEntries(offers.map(({ key, area, tier, types }) => {
+    const tickets = area ? areas.filter((one) => one.area === area) : places.filter((one) => one.tier === tier).map((one) => ({ ...one, quantity: 1 }));
+    const column = (type: string | null | undefined) => Math.max(0, types.findIndex(({ id }) => id === type));
+    return [key, types.map((_, n) => sumOf(tickets.filter((one) => column(one.ticket_type) === n).map(({ quantity }) => quantity)))];
+  }));
+}
+
+/** The chosen seats, and as many of those already held as it takes to make up the numbers typed. */
+export function withHeld(offers: readonly Offer[], typed: Typed, chosen: readonly Chosen[], held: readonly Chosen[]): Chosen[] {
+  const others = held.filter(({ id }) => !chosen.some((seat) => seat.id === id));
+  return [...chosen, ...offers.flatMap((offer) => seatsOf(offer, others).slice(0, sumOf(countsOf(offer, typed, chosen)) - seatsOf(offer, chosen).length))];
+}
+
 /** The names of the grid's columns. A price with only one ticket type has no name for it, and goes in the first column. */
 export function columnsOf(offers: readonly Offer[]): string[] {
   const names = [...new Set(offers.flatMap((offer) => offer.types.flatMap((type) => (type.id ? [type.name] : []))))];
@@ -67,7 +83,13 @@ export function asked(offers: readonly Offer[], typed: Typed, chosen: readonly C
     const counts = countsOf(offer, typed, chosen);
     const types = offer.types.flatMap((type, n) => Array<TicketType>(counts[n] ?? 0).fill(type));
     const seats = seatsOf(offer, chosen);
-    return { offer, counts, places: seats.map(({ id }, n) => place(id, types[n])), open: offer.area ? [] : types.slice(seats.length) };
+    // A held seat keeps its ticket type if that is still wanted, because it then keeps its price too.
+    const kept = seats.map(({ type }) => {
+      const at = type ? types.findIndex(({ id }) => id === type) : -1;
+      return at < 0 ? undefined : types.splice(at, 1)[0];
+    });
+    const places = seats.map(({ id }, n) => place(id, kept[n] ?? types.shift()));
+    return { offer, counts, places, open: offer.area ? [] : types };
   });
   const areas = rows.flatMap(({ offer: { area, types }, counts }) =>
     types.flatMap(({ id }, n) => (area && counts[n] ? [{ area, quantity: counts[n], ...(id ? { ticket_type: id } : {}) }] : [])));

@@ -1,6 +1,6 @@
 //! Seats that the page finds by itself: for a second price in the same sale, and as alternatives to those that are held.
 import { areTogether, bestSeats } from '../../seats/best';
-import type { House } from '../../seats/house';
+import { COMPANION, type House, WHEELCHAIR } from '../../seats/house';
 import { type Chosen, estimate, moved, type Offer, sumOf } from './basket';
 
 export type Alternative = { offer: Offer; counts: number[]; seats: number[]; amount: number };
@@ -15,6 +15,19 @@ export const chosenAt = (house: House, seat: number): Chosen => ({ seat, id: hou
 export function bestOf(house: House, offer: Offer, quantity: number, besides: ReadonlySet<number>): number[] {
   const without: House = Object.assign(Object.create(house), { isFree: (seat: number) => !besides.has(seat) && house.isFree(seat) });
   return bestSeats(without, { quantity, chairs: 0, tiers: new Set([house.tiers.findIndex((tier) => tier.id === offer.tier)]) }, 0);
+}
+
+/** Seats for a party that has grown to `quantity`: those it has and their neighbours. Without such neighbours the server
+    finds the rest, or all of them if the party `mayMove`. */
+export function withNeighbours(house: House, offer: Offer, seats: Chosen[], quantity: number, mayMove: boolean): Chosen[] {
+  const numbers = seats.map(({ seat }) => seat);
+  if (!seats.length || seats.length >= quantity) return seats;
+  const isUsable = (seat: number) => numbers.includes(seat) || (house.isFree(seat) && chosenAt(house, seat).tier === offer.tier && !((house.attributes[seat] ?? 0) & (WHEELCHAIR | COMPANION)));
+  for (let first = Math.min(...numbers); first > Math.max(...numbers) - quantity; first--) {
+    const row = Array.from({ length: quantity }, (_, n) => first + n);
+    if (areTogether(house, row) && row.every(isUsable)) return row.map((seat) => seats.find((one) => one.seat === seat) ?? chosenAt(house, seat));
+  }
+  return mayMove ? [] : seats;
 }
 
 /** Other seats side by side for the same party: at the same price first, then at the others. */

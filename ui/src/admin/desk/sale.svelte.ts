@@ -1,8 +1,6 @@
 //! One sale at the desk, from the numbers typed to the order: what is asked for, what is held, and how it is paid.
-import { onMount } from 'svelte';
+import { onMount, untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
-import { Skew } from '../../api/clock';
-import { holdToken } from '../../api/kept';
 import { now } from '../../api/now.svelte';
 import { type Problem, problemOf, Refused } from '../../api/problem';
 import type { House } from '../../seats/house';
@@ -10,32 +8,38 @@ import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
 import type { OwnTill } from '../paying/till.svelte';
 import { usesOtherRegister } from '../session.svelte';
-import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed } from './basket';
-import { type Alternative, bestOf, chosenAt } from './finding';
+import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
+import { type Alternative, bestOf, chosenAt, withNeighbours } from './finding';
+import { dropItem, extendItems, keepItem, type SaleItem, saleItem, saleItems, skew, timeLeft } from './items.svelte';
 import { lifting, needed, type Override } from './overrides';
 
 type Hold = Schemas['Hold'];
 export type Sold = { order: Schemas['Order']; change?: number | undefined };
-type Desk = { house: House; showtime: Schemas['Showtime']; version: () => number; till: OwnTill; onsold: (sold: Sold) => void };
+type Desk = { house: House; showtime: Schemas['Showtime']; title: string; zone: string; version: () => number; till: OwnTill; onsold: (sold: Sold) => void };
 
 const WAYS = ['cash', 'card', 'gift', 'invoice', 'free'] as const;
 const TICK_MS = 250;
 
-/** Create it while a component is initialised. Seats that are still held when that goes are released. */
+/** Create it while a component is initialised. When that goes, this date's seats are released unless the sale has several dates. */
 export class Sale {
   typed: Typed = $state.raw({});
   chosen: Chosen[] = $state.raw([]);
   voucher = $state('');
   /** The overrides that the clerk has ticked. */
   allowed: Override[] = $state([]);
-  hold: Hold | undefined = $state.raw();
-  /** Set if `hold` is a reservation that is being collected. */
+  /** This date's hold. It stays while the clerk asks for something else, until `find` changes it in one step. */
+  held: Hold | undefined = $state.raw();
+  /** Set if `held` is a reservation that is being collected or changed. */
   reservation: Schemas['Reservation'] | undefined = $state.raw();
+  /** Whether a change to that reservation has been saved. */
+  saved = $state(false);
   buyer = $state({ name: '', email: '' });
   busy = $state(false);
   refused: Problem | undefined = $state.raw();
-  /** Milliseconds until the hold lapses. */
-  left = $state(0);
+  /** Another date whose seats were released because time ran out. */
+  expired: SaleItem | undefined = $state.raw();
+  /** Milliseconds until the first hold of the sale lapses. */
+  left: number | undefined = $state();
   readonly payment: Payment;
   readonly offers: Offer[];
   /** The seats to mark on the plan. */
@@ -43,27 +47,71 @@ export class Sale {
 
   /** Overrides that the server turned out to need. */
   #learnt: Override[] = $state.raw([]);
-  #skew = new Skew();
+  #edited = $state(false);
+  /** Held seats that make up the numbers typed before any others are looked for. */
+  #reusable: Chosen[] = $state.raw([]);
+  /** What several holds cost together, which is less than their sum if there are fees per order. */
+  #quoted: { contents: string; total: Schemas['Money'] } | undefined = $state.raw();
+  /** Changes whenever the total may have. */
+  readonly #contents: string;
   #once = new Once();
   #releasing: Promise<unknown> = Promise.resolve();
   #gone = false;
 
   constructor(readonly desk: Desk) {
-    this.payment = new Payment({ due: () => this.hold?.total ?? { amount: 0, currency: this.currency }, ways: () => WAYS, till: desk.till });
+    this.payment = new Payment({ due: () => this.total ?? { amount: 0, currency: this.currency }, ways: () => WAYS, till: desk.till });
     this.offers = $derived(desk.version() >= 0 ? offersOf(desk.house) : []);
-    this.mine = $derived(new Set(this.hold ? this.hold.places.map(({ id }) => desk.house.ids.indexOf(id)).filter((seat) => seat >= 0) : this.chosen.map(({ seat }) => seat)));
+    this.mine = $derived(new Set((this.hold ? this.#heldSeats : this.#wantedSeats).map(({ seat }) => seat)));
+    this.#contents = $derived(JSON.stringify(this.items.map(({ hold }) => [hold.id, hold.receipt])));
+    $effect(() => {
+      if (this.#contents) void untrack(() => this.#quote());
+    });
     onMount(() => {
+      const kept = saleItem(desk.showtime.id);
+      this.buyer = { ...(saleItems().findLast(({ buyer }) => buyer.name || buyer.email) ?? this).buyer };
+      if (kept) {
+        this.allowed = kept.overrides;
+        this.#load(kept.hold, kept.reservation);
+      }
       const clock = setInterval(() => this.#tick(), TICK_MS);
       return () => {
         clearInterval(clock);
         this.#gone = true;
-        if (!this.busy) this.release();
+        if (!this.busy) this.#leave();
       };
     });
   }
 
-  get currency(): string {
+  /** This date's hold, if it is what the clerk asks for. */
+  get hold(): Hold | undefined {
+    return this.#edited ? undefined : this.held;
+  }
+  /** The other dates in the sale. */
+  get others(): SaleItem[] {
+    return saleItems().filter(({ showtime }) => showtime.id !== this.desk.showtime.id);
+  }
+  get items(): SaleItem[] {
+    return [...this.others, ...(this.held ? [this.#item(this.held)] : [])];
+  }
+  /** Whether all that is asked for is held, so that it can be paid for. */
+  get ready(): boolean {
+    return this.held ? !this.#edited : !this.tickets && this.others.length > 0;
+  }
+  /** The server's total, once it is known. */
+  get total(): Schemas['Money'] | undefined {
+    const [first, second] = this.ready ? this.items : [];
+    if (!second) return first?.hold.total;
+    return this.#quoted?.contents === this.#contents ? this.#quoted.total : undefined;
+  }
+  get #ownCurrency(): string {
     return this.desk.showtime.price_tiers[0]?.price?.currency ?? this.offers[0]?.types[0]?.total.currency ?? 'EUR';
+  }
+  get currency(): string {
+    return this.others[0]?.hold.total.currency ?? this.#ownCurrency;
+  }
+  /** One order has one currency, so this date cannot be added to the sale. */
+  get hasOtherCurrency(): boolean {
+    return this.currency !== this.#ownCurrency;
   }
   counts(offer: Offer): number[] {
     return countsOf(offer, this.typed, this.chosen);
@@ -73,19 +121,41 @@ export class Sale {
   }
   /** The overrides to offer. */
   get overrides(): Override[] {
-    return [...new Set([...needed(this.desk.showtime, this.tickets, now()), ...this.#learnt])];
+    return [...new Set([...(this.#addsNoPlaces ? [] : needed(this.desk.showtime, this.tickets, now())), ...this.#learnt])];
   }
   /** Somebody has to be asked for the money later. */
   get needsName(): boolean {
     return this.payment.tenders.some(({ method }) => method === 'invoice');
   }
-  get locked(): boolean {
-    return this.busy || !!this.reservation;
+  /** Held seats that are no longer asked for. The clerk can choose them again. */
+  get spare(): number[] {
+    return this.#heldSeats.map(({ seat }) => seat).filter((seat) => !this.mine.has(seat));
+  }
+
+  get #heldSeats(): Chosen[] {
+    const { house } = this.desk;
+    const seats = (this.held?.places ?? []).map(({ id, ticket_type }) => ({ ...chosenAt(house, house.ids.indexOf(id)), type: ticket_type ?? undefined }));
+    return seats.filter(({ seat }) => seat >= 0).sort((a, b) => a.seat - b.seat);
+  }
+  get #wantedSeats(): Chosen[] {
+    return withHeld(this.offers, this.typed, this.chosen, this.#reusable);
+  }
+  /** Whether a reservation gets no place that it does not have. Such a change needs no override. */
+  get #addsNoPlaces(): boolean {
+    if (!this.reservation || !this.held) return false;
+    const [had, seats] = [typedOf(this.offers, this.held), this.#heldSeats];
+    return this.offers.every((offer) => sumOf(this.counts(offer)) <= sumOf(had[offer.key] ?? [])) && this.#wantedSeats.every(({ id }) => seats.some((seat) => seat.id === id));
+  }
+
+  /** Call it when the clerk asks for something else. */
+  edit(): void {
+    [this.#edited, this.saved, this.refused] = [true, false, undefined];
+    this.payment.reset();
   }
 
   setCount(offer: Offer, type: number, count: number): void {
-    if (this.locked) return;
-    this.release();
+    if (this.busy) return;
+    this.edit();
     const counts = offer.types.map((_, n) => (n === type ? count : (this.typed[offer.key]?.[n] ?? 0)));
     this.typed = { ...this.typed, [offer.key]: counts };
     // The first type also shows chosen seats that were not typed, so a smaller number there lets go of some.
@@ -93,34 +163,58 @@ export class Sale {
     this.chosen = this.chosen.filter((seat) => !surplus.includes(seat));
   }
 
-  /** A click on a held seat keeps the others. A click on a free one replaces those that were found automatically. */
+  /** A click on a held seat keeps the others. A click on a free one replaces those that were found automatically.
+      A reservation loses or gains just that seat. */
   toggle(seat: number): void {
-    if (this.locked) return;
-    const { house } = this.desk;
-    const chosen = this.mine.has(seat) ? [...this.mine].filter((other) => other !== seat).map((other) => chosenAt(house, other)) : [...this.chosen, chosenAt(house, seat)];
-    this.release();
-    this.chosen = chosen;
+    if (this.busy) return;
+    const [seats, held] = [this.hold ? this.#heldSeats : this.#wantedSeats, this.#heldSeats.find((one) => one.seat === seat)];
+    const clicked = seats.find((one) => one.seat === seat);
+    this.edit();
+    if (clicked && this.reservation) this.#countOneLess(clicked);
+    this.chosen = clicked ? seats.filter((one) => one !== clicked) : [...(this.reservation ? seats : this.chosen), held ?? chosenAt(this.desk.house, seat)];
+    this.#reusable = this.reservation ? this.#reusable.filter((one) => one.seat !== seat) : [];
+  }
+
+  #countOneLess({ tier, type }: Chosen): void {
+    const offer = this.offers.find((one) => !one.area && one.tier === tier);
+    if (!offer) return;
+    const counts = this.counts(offer);
+    const own = offer.types.findIndex(({ id }, n) => id === type && counts[n]);
+    const less = own >= 0 ? own : counts.findIndex(Boolean);
+    this.typed = { ...this.typed, [offer.key]: counts.map((count, n) => (n === less ? count - 1 : count)) };
+  }
+
+  /** Keeps the numbers, and leaves the seats to be chosen again. */
+  clearSeats(): void {
+    this.edit();
+    [this.chosen, this.#reusable] = [[], []];
   }
 
   async swap({ offer, counts, seats }: Alternative): Promise<void> {
-    if (this.locked) return;
-    this.release();
+    if (this.busy) return;
+    this.clearSeats();
     [this.typed, this.chosen] = [{ [offer.key]: counts }, seats.map((seat) => chosenAt(this.desk.house, seat))];
     await this.find();
   }
 
+  /** Holds what is asked for. A hold that exists is changed in one step, so the seats that stay are never released. */
   async find(): Promise<void> {
-    if (this.busy || this.hold || !this.tickets) return;
-    [this.busy, this.refused] = [true, undefined];
-    const { house, showtime } = this.desk;
+    if (this.busy || this.hold || this.hasOtherCurrency) return;
+    // Cancelling a reservation needs a confirmation, which the list of reservations asks for.
+    if (!this.tickets) return this.held && !this.reservation ? this.remove(this.#item(this.held)) : undefined;
+    [this.busy, this.refused, this.expired] = [true, undefined, undefined];
+    const { held } = this;
     try {
       await this.#releasing;
-      const wanted = asked(this.offers, this.typed, this.chosen, (offer, quantity) => bestOf(house, offer, quantity, this.mine).map((seat) => house.ids[seat] ?? ''));
-      if (!wanted) throw new Refused({ code: 'not-enough-places', status: 409 });
-      const [voucher, overrides] = [this.voucher.trim(), this.overrides.filter((one) => this.allowed.includes(one))];
-      const body = { ...wanted, ...(voucher ? { voucher } : {}), ...(overrides.length ? { overrides } : {}) };
-      this.#take(await given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: showtime.id } }, body })));
-      if (this.#gone) this.release();
+      const body = this.#body();
+      const request = held
+        ? client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: held.id } }, body })
+        : client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.desk.showtime.id } }, body });
+      const hold = await given(request);
+      // The time in the answer to a change may be that of an earlier attempt.
+      if (!held) skew.learn(hold.now ?? new Date(now()).toISOString());
+      this.#take({ ...hold, token: hold.token ?? held?.token ?? null });
+      this.saved = !!this.reservation;
     } catch (error) {
       const refused = (this.refused = problemOf(error));
       const override = lifting(refused);
@@ -128,83 +222,175 @@ export class Sale {
       if (refused.code === 'seats-taken') this.chosen = this.chosen.filter(({ id }) => !refused.seats?.some((seat) => seat.id === id));
     }
     this.busy = false;
+    if (this.#gone) this.#leave();
+  }
+
+  #body(): Schemas['HoldBody'] {
+    const { house } = this.desk;
+    const mayMove = !this.reservation && !this.chosen.length;
+    const seats = this.offers.flatMap((offer) => {
+      const wanted = seatsOf(offer, this.#wantedSeats);
+      return this.held ? withNeighbours(house, offer, wanted, sumOf(this.counts(offer)), mayMove) : wanted;
+    });
+    const wanted = asked(this.offers, this.typed, seats, (offer, quantity) => bestOf(house, offer, quantity, this.mine).map((seat) => house.ids[seat] ?? ''));
+    if (!wanted) throw new Refused({ code: 'not-enough-places', status: 409 });
+    const [voucher, overrides] = [this.voucher.trim(), this.#ticked];
+    return { ...wanted, ...(voucher === (this.held?.voucher ?? '') ? {} : { voucher }), ...(overrides.length ? { overrides } : {}) };
+  }
+
+  get #ticked(): Override[] {
+    return this.overrides.filter((one) => this.allowed.includes(one));
+  }
+
+  /** Keeps this date in the sale while the clerk opens another. Returns false if its tickets could not be held. */
+  async keep(): Promise<boolean> {
+    await this.find();
+    if (this.busy || !this.ready) return false;
+    if (this.held) keepItem(this.#item(this.held));
+    this.busy = true;
+    await extendItems();
+    this.busy = false;
+    return true;
   }
 
   collect(reservation: Schemas['Reservation']): void {
     if (this.busy) return;
-    this.startOver();
-    this.reservation = reservation;
+    if (this.held && this.held.id !== reservation.hold.id) this.remove(this.#item(this.held));
     this.buyer = { name: reservation.name, email: reservation.email };
-    this.#take(reservation.hold);
+    this.#load(reservation.hold, reservation);
   }
 
   async sell(beyondLimit = false): Promise<void> {
-    const { hold, payment, reservation } = this;
-    if (!hold || this.busy || payment.missing) return;
+    const { items, payment } = this;
+    if (!this.ready || this.busy) return;
+    // The clerk has to see the total before it is taken.
+    if (!this.total) return this.#quote();
+    if (payment.missing) return;
     [this.busy, this.refused] = [true, undefined];
     const { tenders, change } = payment;
+    const reservation = items.findLast((item) => item.reservation)?.reservation;
     // A total of zero has no tenders, and without cash it cannot be sent as `cash` either.
     const paid = tenders.length ? { tenders } : usesOtherRegister() && payment.way !== 'free' ? { tenders: [{ method: 'register' as const }] } : { kind: payment.way === 'free' ? ('comp' as const) : ('cash' as const) };
     const buyer = { name: this.buyer.name.trim(), email: this.buyer.email.trim(), ...(reservation?.phone ? { phone: reservation.phone } : {}), ...(reservation?.language ? { language: reservation.language } : {}) };
-    const beyond = beyondLimit || (this.allowed.includes('group') && this.overrides.includes('group'));
-    const body = { holds: [hold.id], payment: { method: 'box_office', ...paid }, ...(beyond ? { beyond_limit: true } : {}), ...(buyer.name || buyer.email ? { buyer } : {}) };
+    const beyond = beyondLimit || items.some(({ overrides }) => overrides.includes('group'));
+    const body = { holds: items.map(({ hold }) => hold.id), payment: { method: 'box_office', ...paid }, ...(beyond ? { beyond_limit: true } : {}), ...(buyer.name || buyer.email ? { buyer } : {}) };
     try {
       this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {
-      const order = await orderOf(hold);
+      const own = items.find(({ hold }) => hold.token);
+      const order = own && (await orderOf(own.hold));
       if (order) this.#sold({ order });
       else this.refused = problemOf(error);
     }
     this.busy = false;
   }
 
-  /** Lets go of the held seats, and keeps what was asked for. A reservation stays as it is. */
-  release(): void {
-    const hold = this.reservation ? undefined : this.hold;
-    this.hold = this.reservation = this.refused = undefined;
-    this.payment.reset();
-    if (!hold) return;
-    const request = client.DELETE('/api/v1/holds/{hold}', { params: { path: { hold: hold.id } }, headers: holdToken(hold.token ?? '') });
-    this.#releasing = given(request).catch((error: unknown) => (this.refused = problemOf(error)));
+  /** Takes a date out of the sale and lets go of its seats. A reservation stays as it is. */
+  remove({ hold, showtime, reservation }: SaleItem): void {
+    if (showtime.id === this.desk.showtime.id) this.#clearDate();
+    else dropItem(showtime.id);
+    this.refused = undefined;
+    this.#itemsChanged();
+    if (reservation) return;
+    const request = client.DELETE('/api/v1/holds/{hold}', { params: { path: { hold: hold.id } } });
+    this.#releasing = Promise.all([this.#releasing, given(request).catch((error: unknown) => (this.refused = problemOf(error)))]);
   }
 
-  /** Ready for the next customer. Selling early or late stays allowed, but each group is a new decision. */
+  /** Lets go of all dates, ready for the next customer. */
   startOver(): void {
-    this.release();
-    [this.typed, this.chosen, this.voucher, this.buyer] = [{}, [], '', { name: '', email: '' }];
+    const { items, others } = this;
+    for (const { showtime } of others) dropItem(showtime.id);
+    this.#clearDate();
+    for (const item of items) this.remove(item);
+    this.finish();
+  }
+
+  /** This date's hold has become an order or a reservation, so there is nothing to release. */
+  finish(): void {
+    this.#clearDate();
+    this.refused = this.expired = undefined;
+    if (!this.others.length) this.buyer = { name: '', email: '' };
+    this.#itemsChanged();
+  }
+
+  /** Selling early or late stays allowed, but each group is a new decision. */
+  #clearDate(): void {
+    this.#forgetHold();
+    [this.typed, this.chosen, this.voucher] = [{}, [], ''];
     this.allowed = this.allowed.filter((one) => one !== 'group');
     this.#learnt = this.#learnt.filter((one) => one !== 'group');
   }
 
-  /** The hold has become an order or a reservation, so there is nothing to release. */
-  finish(): void {
-    this.hold = undefined;
-    this.startOver();
+  #forgetHold(): void {
+    dropItem(this.desk.showtime.id);
+    [this.held, this.reservation, this.#reusable, this.saved] = [undefined, undefined, [], false];
+  }
+
+  #leave(): void {
+    if (!this.held) return;
+    if (saleItems().length) keepItem(this.#item(this.held));
+    else this.remove(this.#item(this.held));
+  }
+
+  #item(hold: Hold): SaleItem {
+    const { showtime, title, zone } = this.desk;
+    return { hold, showtime, title, zone, reservation: this.reservation, overrides: this.#ticked, buyer: { ...this.buyer } };
+  }
+
+  /** Puts a hold that was made earlier on the desk. */
+  #load(hold: Hold, reservation: Schemas['Reservation'] | undefined): void {
+    [this.typed, this.chosen, this.voucher, this.reservation] = [typedOf(this.offers, hold), [], hold.voucher ?? '', reservation];
+    [this.saved, this.refused] = [false, undefined];
+    this.#take(hold);
   }
 
   #take(hold: Hold): void {
-    this.#skew.learn(hold.now ?? new Date(now()).toISOString());
-    [this.hold, this.left, this.#once] = [hold, this.#skew.until(hold.expires_at), new Once()];
+    [this.held, this.#edited] = [hold, false];
+    this.#reusable = this.#heldSeats;
+    if (this.reservation) this.reservation = { ...this.reservation, hold };
+    if (saleItem(this.desk.showtime.id)) keepItem(this.#item(hold));
+    this.#itemsChanged();
+  }
+
+  #itemsChanged(): void {
+    [this.left, this.#once] = [timeLeft(this.items), new Once()];
+    this.payment.reset();
+  }
+
+  async #quote(): Promise<void> {
+    const [contents, holds] = [this.#contents, this.items.map(({ hold }) => hold.id)];
+    if (holds.length < 2) return;
+    try {
+      const { total } = await given(client.POST('/api/v1/payment-options', { body: { holds } }));
+      if (contents === this.#contents) this.#quoted = { contents, total };
+    } catch (error) {
+      if (contents === this.#contents) this.refused = problemOf(error);
+    }
   }
 
   #sold(sold: Sold): void {
+    for (const { showtime } of this.others) dropItem(showtime.id);
     this.finish();
     this.desk.onsold(sold);
   }
 
   async #tick(): Promise<void> {
-    const { hold } = this;
+    this.left = timeLeft(this.items);
     // A reservation may have been extended elsewhere: the server decides when it is sold.
-    if (!hold || this.reservation) return;
-    this.left = this.#skew.until(hold.expires_at);
-    if (this.left || this.busy) return;
+    const lapsed = this.items.find((item) => timeLeft([item]) === 0);
+    if (!lapsed || this.busy) return;
     this.busy = true;
-    const order = await orderOf(hold);
+    const order = await orderOf(lapsed.hold);
     this.busy = false;
     if (order) return this.#sold({ order });
-    this.hold = undefined;
-    this.payment.reset();
-    this.refused = { code: 'hold-expired', status: 410 };
+    if (lapsed.showtime.id === this.desk.showtime.id) {
+      this.#forgetHold();
+      this.refused = { code: 'hold-expired', status: 410 };
+    } else {
+      dropItem(lapsed.showtime.id);
+      [this.expired, this.refused] = [lapsed, undefined];
+    }
+    this.#itemsChanged();
   }
 }
 

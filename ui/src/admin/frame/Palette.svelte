@@ -48,7 +48,7 @@
     if (who.length < 3 || !organization()) return;
     const timer = setTimeout(async () => {
       const found = await given(client.GET('/api/v1/orders', { params: { query: { buyer: who, sort: 'newest', limit: MOST } } })).catch(() => undefined);
-      if (found && who === words.trim()) orders = found.items.map((order) => ({ href: `/admin/order/${order.id}`, name: nameOf(order), more: order.buyer.email ?? '' }));
+      if (found && who === words.trim()) orders = found.items.map((order) => ({ href: `/admin/order/${order.id}`, name: nameOf(order), more: [order.booking_reference, order.buyer.email].filter((text) => text && text !== nameOf(order)).join(' · ') }));
     }, PAUSE_MS);
     return () => clearTimeout(timer);
   });

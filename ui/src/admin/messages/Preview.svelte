@@ -21,7 +21,7 @@
   {#if orders.length}
     <label class="row as"><span class="small dim">{tell('see.as')}</span>
       <select class="input" value={mail.order} onchange={(e) => onorder(e.currentTarget.value)}>
-        {#each orders as order (order.id)}<option value={order.id}>{order.buyer.name || order.buyer.email || order.id}</option>{/each}
+        {#each orders as order (order.id)}<option value={order.id}>{order.buyer.name || order.buyer.email || order.booking_reference}</option>{/each}
       </select></label>
   {:else if !mail.order}
     <span class="small dim">{tell('see.example')}</span>

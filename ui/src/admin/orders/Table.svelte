@@ -21,7 +21,7 @@
     <thead><tr><th scope="col">{tell('orders.when')}</th><th scope="col">{tell('orders.who')}</th><th scope="col">{word('orders.event')}</th><th scope="col">{tell('orders.places')}</th><th scope="col">{tell('orders.state')}</th><th scope="col" class="n">{tell('orders.total')}</th>{#if owed}<th scope="col" class="n">{owed.name}</th>{/if}</tr></thead>
     <tbody>
       {#each orders as order (order.id)}
-        <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, zone, { dateStyle: 'short', timeStyle: 'short' })}</a></td>
+        <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, zone, { dateStyle: 'short', timeStyle: 'short' })}</a><br /><span class="small dim"><Exact text={order.booking_reference} /></span></td>
           <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}</td>
           <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each datesOf(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{dayShort(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
           <td class="whole"><Exact text={placesIn(order.items)} /></td>

@@ -40,7 +40,6 @@
   .flow > div { display: grid; gap: 1.5mm; }
   .flow [data-field='title'] { font-size: 15pt; }
   .flow [data-field='seat'] { font-size: 13pt; }
-  .flow [data-field='number'] { font-size: 7.5pt; }
   .a4 { grid-template-columns: minmax(0, 1fr) auto; width: 186mm; padding: 5mm 8mm; border: 1px dashed #666; }
   .a4 + .a4 { margin-top: 2mm; }
   .a4 img { width: 41mm; }

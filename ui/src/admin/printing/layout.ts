@@ -16,7 +16,7 @@ const at = (x: number, y: number, size: number): Position => ({ shown: true, x, 
 /** The stock is the usual 5.5 by 2 inches. */
 export const standard = (): Layout => ({
   paper: 'a4', afterSale: true, width: 140, height: 51,
-  fields: { house: at(6, 4, 8), title: at(6, 9, 14), when: at(6, 17, 10), seat: at(6, 25, 13), price: at(6, 33, 9), number: at(6, 43, 7), code: at(96, 6, 39) },
+  fields: { house: at(6, 4, 8), title: at(6, 9, 14), when: at(6, 17, 10), seat: at(6, 25, 13), price: at(6, 33, 9), number: at(6, 42, 9), code: at(96, 6, 39) },
 });
 
 const within = (value: unknown, { min, max }: typeof SIDE, otherwise: number): number =>

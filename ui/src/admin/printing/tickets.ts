@@ -40,7 +40,7 @@ async function printed(order: Schemas['Order'], ticket: Schemas['Ticket'], showt
     // The section comes last, because narrow stock cuts off the end.
     seat: section ? `${seat} · ${section}` : seat,
     price: [type, priceOf(order, ticket), ticket.entrance && say('entrance', { name: ticket.entrance })].filter(Boolean).join(' · '),
-    number: ticket.id,
+    number: ticket.number,
     code: asAddress(await codeOf(ticket.id, credentials())),
   };
 }

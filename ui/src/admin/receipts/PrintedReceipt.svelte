@@ -78,7 +78,7 @@
   {/if}
   <section class="detail">
     {@render row(word('receipts.number'), receipt.number)}
-    {#if receipt.order}{@render row(word('receipts.order'), receipt.order)}{/if}
+    {#if receipt.booking_reference}{@render row(word('receipts.order'), receipt.booking_reference)}{/if}
     {#if receipt.desk}{@render row(word('receipts.till'), receipt.desk)}{/if}
     {#if receipt.clerk}{@render row(word('receipts.clerk'), receipt.clerk)}{/if}
     {#if receipt.tenders.some((tender) => tender.method === 'register')}<div>{word('receipts.register')}</div>{/if}

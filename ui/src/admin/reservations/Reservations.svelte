@@ -85,7 +85,7 @@
 {/if}
 
 {#if changing}
-  <Reserve hold={changing.hold} startsAt={changing.starts_at} zone={changing.zone} known={changing} ondone={({ name }) => finish(word('reserve.changed', { name }))} onno={() => (changing = undefined)} />
+  <Reserve hold={changing.hold} startsAt={changing.starts_at} zone={changing.zone} known={changing} ticketsLink="/admin/desk/{changing.hold.showtime}?collect={changing.hold.id}" ondone={({ name }) => finish(word('reserve.changed', { name }))} onno={() => (changing = undefined)} />
 {:else if cancelling}
   {@const one = cancelling}
   <Confirm title={word('reserve.cancel.sure', { name: one.name })} does={word('reserve.cancel.do')} grave busy={work.busy} onyes={() => cancel(one)} onno={() => (cancelling = undefined)}>

@@ -15,8 +15,8 @@
 
   type Reservation = Schemas['Reservation'];
   /** `known` is the reservation to change, or what is known of the buyer for a new one. */
-  type Props = { hold: Schemas['Hold']; startsAt: string; zone: string; known: Partial<Reservation>; ondone: (reservation: Reservation) => void; onno: () => void };
-  let { hold, startsAt, zone, known, ondone, onno }: Props = $props();
+  type Props = { hold: Schemas['Hold']; startsAt: string; zone: string; known: Partial<Reservation>; ticketsLink?: string; ondone: (reservation: Reservation) => void; onno: () => void };
+  let { hold, startsAt, zone, known, ticketsLink, ondone, onno }: Props = $props();
   const work = new Work();
   let who = $state(untrack(() => ({ name: known.name ?? '', email: known.email ?? '', phone: known.phone ?? '', note: known.note ?? '', language: known.language ?? language() })));
   let deadline = $state(untrack(() => deadlineOf(startsAt, zone, now(), known.hold && { minutes: known.minutes_before, at: known.hold.expires_at })));
@@ -31,7 +31,7 @@
 </script>
 
 <Confirm title={word(known.hold ? 'reserve.change.title' : 'reserve.title')} does={known.hold ? say('save') : word('reserve.do', { n: ticketsIn(hold) })} busy={work.busy} ready={isAhead} onyes={save} {onno}>
-  <p><Exact text="{placesIn([hold])}, {money(hold.total)}" /></p>
+  <p><Exact text="{placesIn([hold])}, {money(hold.total)}" />{#if ticketsLink}{' · '}<a href={ticketsLink}>{word('reserve.change.tickets')}</a>{/if}</p>
   <div class="fields">
     <label class="field"><span>{say('form.name')}</span><input required maxlength="200" autocomplete="off" bind:value={who.name} /></label>
     <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={who.phone} /></label>

@@ -23,8 +23,8 @@
   <section class="wrap stack" data-similar>
     <h2>{say('similar')}</h2>
     <ul class="plain">
-      {#each others as { id, title, image, showtimes: [next] } (id)}
-        <li><a href="/e/{id}">{#if image}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 56rem) 22vw, 45vw" />{/if}<strong>{title.map(({ text }) => text).join('')}</strong></a>
+      {#each others as { id, path = `/e/${id}`, title, image, next_showtime: next } (id)}
+        <li><a href={path}>{#if image}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 56rem) 22vw, 45vw" />{/if}<strong>{title.map(({ text }) => text).join('')}</strong></a>
           {#if next}<div class="small dim">{dayShort(next.starts_at, next.zone)}, {next.venue_name}</div>{/if}</li>
       {/each}
     </ul>

@@ -6,10 +6,10 @@
   import { type Problem, problemOf, told } from '../../api/problem';
   import { money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
-  import { ofHouse } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
+  import SaleTerms from '../../parts/SaleTerms.svelte';
   import { amountOf } from '../../paying/amount';
   import Method from '../../paying/Method.svelte';
   import Voucher from '../../paying/Voucher.svelte';
@@ -83,9 +83,9 @@
     // Not the request's key, which would let whoever sees the address repeat the request and get the order's token.
     const key = unanswered.key.slice(0, 8);
     try {
-      const payment = { method, return_url: `${location.origin}/gift/${organization}?placed=${key}` };
+      const payment = { method, return_url: `${location.origin}/gift/${organization}?placed=${key}&payment={PAYMENT_STATUS_TOKEN}` };
       const { order, hold, token } = await given(client.POST('/api/v1/gift-orders', { headers: { 'Idempotency-Key': unanswered.key }, body: { ...wanted, payment } }));
-      keep({ hold, token, showtime: '', title: offer.name, startsAt: order.placed_at, zone, order: order.id, gift: { value: order.total, key } });
+      keep({ hold, token, showtime: '', title: offer.name, startsAt: order.placed_at, zone, order: order.id, paysUntil: Date.parse(order.payments[0]?.pays_until ?? '') || 0, gift: { value: order.total, key } });
       const [link, page] = [`/o/${order.id}#${token}`, order.payments[0]?.page];
       if (!page) return go(link);
       // Back from the payment page leads to the order, not to this form.
@@ -129,9 +129,10 @@
       {#if refusal}<ProblemBox problem={refusal} />{/if}
       {#if online.test && method !== 'transfer'}<div class="note warn" data-test-mode><p><strong>{say('pay.test')}</strong></p></div>{/if}
       {#if method}
-        <button class="button main wide" disabled={busy}>{#if busy}{say('paying')}{:else}<span><Filled text={!value ? tell('shop.buy') : method === 'transfer' ? tell('pay.transfer') : say('pay')} price={value ? money(value) : ''} /></span>{/if}</button>
-        {#if method !== 'transfer'}<p class="small dim">{tell('shop.pay.more')}</p>{/if}
-        <div class="row small"><a href="/terms{ofHouse()}" target="_blank">{say('nav.terms')}</a><a href="/privacy{ofHouse()}" target="_blank">{say('nav.privacy')}</a></div>
+        <SaleTerms {organization}>
+          <button class="button main wide" disabled={busy}>{#if busy}{say('paying')}{:else}<span><Filled text={!value ? tell('shop.buy') : method === 'transfer' ? tell('pay.transfer') : say('pay')} price={value ? money(value) : ''} /></span>{/if}</button>
+          {#if method !== 'transfer'}<p class="small dim">{tell('shop.pay.more')}</p>{/if}
+        </SaleTerms>
       {:else}<p>{tell('shop.none')}</p>{/if}
     </div>
   </form>

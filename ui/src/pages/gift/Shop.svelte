@@ -31,10 +31,11 @@
   onMount(() => (kept ? go(`/o/${kept.order}#${kept.token}`, true) : void load()));
 </script>
 
-<Title text={say('gifts')} />
-{#if offer || problem}
+{#if placed && !kept}
+  {#await import('../../basket/PaymentOutcome.svelte') then { default: PaymentOutcome }}<PaymentOutcome token={new URLSearchParams(here.query).get('payment') ?? ''} buying="gift" />{/await}
+{:else if offer || problem}
+  <Title text={say('gifts')} />
   <h1>{say('gifts')}</h1>
-  {#if placed}<p class="note" role="status">{tell('shop.elsewhere')}</p>{/if}
   {#if offer}
     <p class="say">{tell('shop.lead', { house: offer.name })}</p>
     <Buy organization={id} {offer} />

@@ -1,19 +1,20 @@
 <!-- A ticket is transferred to somebody else, who gets it by e-mail or by a link. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import { copy } from '../../parts/copy';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { inWords } from '../../show/rows';
   import { tell } from './words';
 
   /** Who passes on a ticket that was passed on to them is told nothing of its order. */
-  type Props = { tickets: Schemas['Ticket'][]; headers: Record<string, string>; onpassed: (ticket: string, order?: Schemas['Order']) => void };
-  let { tickets, headers, onpassed }: Props = $props();
+  type Props = { tickets: Schemas['Ticket'][]; headers: Record<string, string>; onpassed: (ticket: string, order?: Schemas['Order']) => void; nameOf: (ticket: Schemas['Ticket']) => string };
+  let { tickets, headers, onpassed, nameOf }: Props = $props();
   const work = new Work();
   let [which, name, email] = $state(['', '', '']);
   let passed: { name: string; link: string } | undefined = $state.raw();
+  let confirmation: HTMLElement | undefined = $state();
   let copied = $state(false);
   const ticket = $derived(tickets.find((one) => one.id === which) ?? tickets[0]);
 
@@ -25,6 +26,8 @@
       passed = { name: name.trim(), link: `${location.origin}/t/${id}#${answer.token}` };
       [which, name, email, copied] = ['', '', '', false];
       onpassed(id, 'id' in answer ? answer : undefined);
+      await tick();
+      confirmation?.focus();
     });
   };
 </script>
@@ -32,12 +35,12 @@
 <details class="no-print">
   <summary>{tell('pass')}</summary>
   {#if passed}
-    <div class="note good" role="status"><p>{tell('pass.done', { name: passed.name })}<br /><a href={passed.link}>{passed.link}</a></p><p><button class="button small" type="button" onclick={async () => { copied = await copy(passed?.link ?? ''); }}>{copied ? say('link.copied') : tell('pass.copy')}</button></p></div>
+    <div class="note good" role="status" tabindex="-1" bind:this={confirmation}><p>{tell('pass.done', { name: passed.name })}<br /><a href={passed.link}>{passed.link}</a></p><p><button class="button small" type="button" onclick={async () => { copied = await copy(passed?.link ?? ''); }}>{copied ? say('link.copied') : tell('pass.copy')}</button></p></div>
   {/if}
   {#if ticket}
     <form class="stack" onsubmit={pass}>
       <p class="small">{tell('pass.more')}</p>
-      {#if tickets.length > 1}<label class="field"><span>{tell('pass.which')}</span><select bind:value={which}>{#each tickets as one, n (one.id)}<option value={n ? one.id : ''}>{inWords([one.label])[0]}</option>{/each}</select></label>{/if}
+      {#if tickets.length > 1}<label class="field"><span>{tell('pass.which')}</span><select bind:value={which}>{#each tickets as one, n (one.id)}<option value={n ? one.id : ''}>{nameOf(one)}</option>{/each}</select></label>{/if}
       <label class="field"><span>{tell('pass.name')}</span><input maxlength="200" required autocomplete="off" bind:value={name} /></label>
       <label class="field"><span>{tell('pass.email')} <span class="dim">({say('optional')})</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={email} /><span class="hint">{tell('pass.email.hint')}</span></label>
       {#if work.problem}<ProblemBox problem={work.problem} />{/if}

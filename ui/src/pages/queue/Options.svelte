@@ -1,12 +1,17 @@
 <!-- Below the waiting room: what is left, taking one's place along, the members' code, and the draw. -->
 <script lang="ts">
+  import type { Schemas } from '../../api/client';
   import { problemOf, told } from '../../api/problem';
+  import { money } from '../../i18n/format';
   import { copy } from '../../parts/copy';
   import Exact from '../../parts/Exact.svelte';
+  import { listed } from '../../seats/tiers';
   import type { Place, Queue } from './place.svelte';
   import { tell } from './words';
 
-  let { id, queue, place }: { id: string; queue: Queue; place: Place } = $props();
+  let { showtime, queue, place }: { showtime: Schemas['Showtime']; queue: Queue; place: Place } = $props();
+  const { id } = $derived(showtime);
+  const prices = $derived(new Map(listed(showtime).map(({ name, types }) => [name, types[0]?.total])));
   const ticket = $derived(queue.state !== 'sold_out' && queue.ticket && ['gathering', 'waiting'].includes(queue.ticket.state) ? queue.ticket : undefined);
   let copied = $state(false);
   let code = $state('');
@@ -29,7 +34,7 @@
 <section>
   <h2>{tell('left')}</h2>
   <ul class="plain">
-    {#each queue.tiers as tier, nth (nth)}<li data-left={tier.free}><strong>{tier.name}</strong>: {tier.free ? tell('left.free', { n: tier.free }) : tell('left.none')}{#if tier.held}<span class="dim">{', '}{tell('left.held', { n: tier.held })}</span>{/if}</li>{/each}
+    {#each queue.tiers as tier, nth (nth)}{@const price = prices.get(tier.name)}<li data-left={tier.free}><strong>{tier.name}{#if price}, <Exact text={money(price, true)} />{/if}</strong>: {tier.free ? tell('left.free', { n: tier.free }) : tell('left.none')}{#if tier.held}<span class="dim">{', '}{tell('left.held', { n: tier.held })}</span>{/if}</li>{/each}
   </ul>
 </section>
 {#if ticket}
@@ -49,8 +54,12 @@
 <section>
   <h2>{tell('fair')}</h2>
   <p>{tell('fair.lead')}</p>
-  <p class="small dim hash"><Exact text={queue.draw.seed_hash} /></p>
-  <a href="/q/{id}?draw" target="_blank">{tell('fair.check')}</a>
+  <details>
+    <summary>{tell('fair.how')}</summary>
+    <p>{tell('fair.more')}</p>
+    <p class="small dim hash"><Exact text={queue.draw.seed_hash} /></p>
+    <a href="/q/{id}?draw" target="_blank">{tell('fair.check')}</a>
+  </details>
 </section>
 
 <style>

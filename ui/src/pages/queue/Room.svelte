@@ -4,13 +4,16 @@
   import { minutes } from '../../api/clock';
   import { queued } from '../../api/kept';
   import { now } from '../../api/now.svelte';
-  import { date, time } from '../../i18n/format';
+  import { itemFor } from '../../basket/store.svelte';
+  import { date, money, time } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { printOn } from '../../parts/paper.svelte';
   import Poster from '../../parts/Poster.svelte';
   import Title from '../../parts/Title.svelte';
   import { go, here, rename } from '../../router.svelte';
+  import { lowest } from '../../show/sale';
   import type { Show } from '../../show/show';
   import ByMail from './ByMail.svelte';
   import Options from './Options.svelte';
@@ -33,6 +36,10 @@
     return () => place.stop();
   });
 
+  const price = lowest(showtime);
+  /** Seats that were held during the turn can still be bought. */
+  const held = $derived(now() ? itemFor(id) : undefined);
+
   const queue = $derived(place.queue);
   const ticket = $derived(queue?.ticket);
   const stage = $derived.by(() => {
@@ -52,6 +59,7 @@
     if (stage === 'gathering' && !countdown) return tell('room.drawing');
     if (stage === 'joining') return place.isProving ? say('proof.working') : '';
     if (stage === 'refused') return tell(place.refusal?.code === 'address-limit' ? 'room.crowded' : 'room.refused.lead');
+    if (held && (stage === 'lapsed' || stage === 'sold_out')) return tell('room.held');
     if (stage !== 'waiting') return tell(`room.${stage}.lead`, { when: when(queue?.opens_at) });
     if (queue?.state === 'paused' || queue?.state === 'all_held') return tell(`room.${queue.state}`);
     if (ticket?.unlikely) return tell('room.unlikely');
@@ -91,11 +99,12 @@
       {/if}
       {#if lead}<p class="say">{lead}</p>{/if}
       {#if place.trouble}<p class="small" data-trouble>{tell(ticket ? 'room.trouble.kept' : 'room.trouble')}</p>{/if}
+      {#if held && stage !== 'admitted'}<a class="button main" href="/basket">{tell('room.basket')}</a>{/if}
       {#if stage === 'admitted'}<a class="button main" href="/s/{id}">{say('choose.seats')}</a>
-      {:else if stage === 'lapsed'}<button class="button main" type="button" disabled={place.isProving} onclick={() => place.join().catch(() => undefined)}>{tell('room.again')}</button>
-      {:else if stage === 'sold_out' && showtime.waitlist.open}<a class="button main" href="/w/{id}">{tell('room.waitlist')}</a>{/if}
+      {:else if stage === 'lapsed'}<button class="button" class:main={!held} type="button" disabled={place.isProving} onclick={() => place.join().catch(() => undefined)}>{tell('room.again')}</button>
+      {:else if stage === 'sold_out' && showtime.waitlist.open}<a class="button" class:main={!held} href="/w/{id}">{tell('room.waitlist')}</a>{/if}
       {#if stage === 'sold_out' || stage === 'closed'}<a href="/e/{event.id}">{say('back.event')}</a>{/if}
-      <p class="small"><strong>{event.title}</strong><br />{date(showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(showtime.starts_at, zone)} />{#if venue}{' · '}{venue.name}{/if}</p>
+      <p class="small"><strong>{event.title}</strong><br />{date(showtime.starts_at, zone, { weekday: 'long', day: 'numeric', month: 'long' })}, <Exact text={time(showtime.starts_at, zone)} />{#if venue}{' · '}{venue.name}{/if}{#if price}<br />{#if price.amount}<Filled text={tell('room.price')} price={money(price, true)} />{:else}{say('price.free')}{/if}{/if}</p>
     </div>
     {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 44rem) 50vw, 100vw" eager />{/if}
   </div>
@@ -103,12 +112,12 @@
 <p class="vh" role="status">{said}</p>
 <div class="wrap more">
   {#if stage === 'refused' || (stage === 'joining' && place.isProving)}<ByMail {id} />{/if}
-  {#if queue && stage !== 'closed'}<Options {id} {queue} {place} />{/if}
+  {#if queue && stage !== 'closed'}<Options {showtime} {queue} {place} />{/if}
 </div>
 
 <style>
   .room { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s6); align-items: center; padding-block: var(--s5) var(--s7); }
-  .room :global(.poster) { display: none; }
+  .room :global(.poster) { justify-self: center; inline-size: min(100%, 24rem); block-size: auto; }
   .words { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s5); justify-items: start; }
   .words p { margin: 0; }
   .big { font: 800 min(clamp(6.5rem, 4rem + 9vw, 11rem), 21vw)/0.85 var(--display); letter-spacing: -0.035em; font-variant-numeric: tabular-nums; }
@@ -118,6 +127,6 @@
   .more :global(h2) { margin-block-end: var(--s3); font-size: var(--t-l); }
   @media (min-width: 56rem) {
     .room { grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr); gap: var(--s8); }
-    .room :global(.poster) { display: block; justify-self: end; inline-size: min(100%, 24rem); block-size: auto; }
+    .room :global(.poster) { justify-self: end; }
   }
 </style>

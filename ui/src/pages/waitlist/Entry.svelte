@@ -15,7 +15,6 @@
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
   import Ask from './Ask.svelte';
-  import Offer from './Offer.svelte';
   import Options from './Options.svelte';
   import Related from './Related.svelte';
   import { formOf, wishesOf } from './wishes';
@@ -123,7 +122,9 @@
     {/if}
   </div>
 {:else if entry?.state === 'offered' && hold && show}
-  <Offer {entry} {hold} {show} {skew} {work} ondecline={decline} onover={load} />
+  {#await import('./Offer.svelte') then { default: Offer }}
+    <Offer {entry} bind:hold {show} {skew} {work} ondecline={decline} onover={load} />
+  {:catch error}<div class="wrap alone"><ProblemBox problem={problemOf(error)} retry={() => location.reload()} /></div>{/await}
 {:else if entry && show}
   {@const { state, buyer, position, chance } = entry}
   <Title text="{heading}, {show.event.title}" />
@@ -160,6 +161,7 @@
     {#if work.problem}<ProblemBox problem={work.problem} />{/if}
     {#if state === 'waiting'}<p><button class="button quiet" type="button" disabled={work.busy} onclick={() => (leaving = true)}>{tell('leave')}</button></p>
     {:else if state === 'claimed'}<p class="more"><a class="button main" href={entry.order ? `/o/${entry.order}#${entry.order_token}` : '/find'}>{tell('entry.claimed.go')}</a></p>
+    {:else if state === 'unconfirmed'}<p class="more"><a href="/w/{show.showtime.id}">{tell('unconfirmed.wrong')}</a></p>
     {:else if waitingFor(show.showtime).open}<p class="more"><a class="button main" href="/w/{show.showtime.id}">{tell('again')}</a></p>{/if}
   </Halves>
   {#if leaving}<Ask title={tell('leave.ask')} more={tell('leave.more')} does={tell('leave')} not={tell('stay')} onyes={leave} onno={() => (leaving = false)} />{/if}

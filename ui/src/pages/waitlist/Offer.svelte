@@ -2,13 +2,13 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { minutes, type Skew } from '../../api/clock';
-  import { allWaiting } from '../../api/kept';
+  import { allWaiting, holdToken } from '../../api/kept';
   import { rowsOf } from '../../show/rows';
   import type { Show } from '../../show/show';
   import { client, given } from '../../api/client';
   import { type Entry, ofEntry } from '../../api/waitlist';
-  import { date, dayKey, dayShort, money, time } from '../../i18n/format';
-  import { language, say } from '../../i18n/words.svelte';
+  import { date, dayKey, dayShort, list, money, time } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { printOn } from '../../parts/paper.svelte';
@@ -18,10 +18,11 @@
   import Title from '../../parts/Title.svelte';
   import type { Work } from '../../parts/work.svelte';
   import Ask from './Ask.svelte';
+  import OfferTickets from './OfferTickets.svelte';
   import { tell } from './words';
 
   type Props = { entry: Entry; hold: Schemas['Hold']; show: Show; skew: Skew; work: Work; ondecline: () => void; onover: () => void };
-  let { entry, hold, show, skew, work, ondecline, onover }: Props = $props();
+  let { entry, hold = $bindable(), show, skew, work, ondecline, onover }: Props = $props();
   /** What is spoken when so much is left, in minutes. */
   const SPOKEN = [60, 30, 10, 5, 2, 1];
   const [MINUTE_MS, DAY_MS] = [60_000, 86_400_000];
@@ -37,6 +38,14 @@
   printOn('whole', () => image);
   /** At an extra date, to somebody who keeps their place in line for another. */
   const extra = $derived(!!entry.invited_from?.length);
+
+  const token = $derived(entry.offer?.token ?? '');
+  const change = (body: Schemas['HoldBody']) => work.do(async () => {
+    hold = await given(client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: hold.id } }, headers: holdToken(token), body }));
+    said = tell('offer.changed', { price: money(hold.total) });
+  });
+  /** The basket must not open with the total from before a change. */
+  const book = (event: Event) => work.busy && event.preventDefault();
 
   let left = $state(0);
   let said = $state('');
@@ -79,7 +88,6 @@
     others = found.flat().sort().map((at) => date(at, zone, { weekday: 'long', day: 'numeric', month: 'long' }));
   }
   void findOthers();
-  const list = (texts: string[]) => new Intl.ListFormat(language()).format(texts);
 </script>
 
 <Title text="{heading}, {show.event.title}" />
@@ -102,19 +110,22 @@
           {#if row}<div><dt><Exact text={section} /></dt><dd><Exact text={tell('row', { row })} /></dd></div><div><dt>{tell('seat', { n: seats.length })}</dt><dd><Exact text={seats.join(', ')} /></dd></div>
           {:else}<div><dt>{tell('seat', { n: 1 })}</dt><dd><Exact text={section} /></dd></div>{/if}
         {/each}
-        {#each areas as area (area.area + area.ticket_type)}<div><dt><Exact text={area.label} /></dt><dd>{tell('tickets.n', { n: area.quantity })}</dd></div>{/each}
+        {#each new Set(areas.map((area) => area.label)) as label (label)}<div><dt><Exact text={label} /></dt><dd>{tell('tickets.n', { n: areas.reduce((n, area) => n + (area.label === label ? area.quantity : 0), 0) })}</dd></div>{/each}
         {#if hold.places.length > 1 && typeof hold.together === 'boolean'}<div><dt>{tell('beside')}</dt><dd>{say(hold.together ? 'yes' : 'no')}</dd></div>{/if}
       </dl>
+      <div class="who">
+        <OfferTickets {hold} busy={work.busy} onchange={change} />
+        {#if work.problem}<ProblemBox problem={work.problem} />{/if}
+      </div>
     </div>
     {#snippet stub()}
       <div class="stub">
         <div role="timer" aria-live="off"><span class="small dim">{tell('left')}</span><br /><span class="clock-big">{#if left > 2 * DAY_MS}{tell('left.days', { n: Math.floor(left / DAY_MS) })}{:else}<Exact text={minutes(left)} />{/if}</span></div>
-        <a class="button main wide" href="/c/{hold.id}#{entry.offer?.token}">{#if hold.total.amount}<Filled text={tell('book')} price={money(hold.total, true)} />{:else}{tell('book.free')}{/if}</a>
+        <a class="button main wide" href="/basket#{hold.id}={token}" onclick={book}>{#if hold.total.amount}<Filled text={tell('book')} price={money(hold.total, true)} />{:else}{tell('book.free')}{/if}</a>
         <button class="button quiet small" type="button" disabled={work.busy} onclick={() => (asking = true)}>{tell('decline')}</button>
       </div>
     {/snippet}
   </Ticket>
-  {#if work.problem}<ProblemBox problem={work.problem} />{/if}
   {#if others.length}<p class="dim after"><Filled text={tell('others')} dates={list(others)} /></p>{/if}
 </div>
 {#if asking}<Ask title={tell('decline.ask')} more={tell(extra ? 'extra.decline' : 'decline.more')} does={tell('decline.do')} not={tell('decline.not')} onyes={() => { asking = false; ondecline(); }} onno={() => (asking = false)} />{/if}
@@ -136,10 +147,11 @@
   .after { margin-block-start: var(--s5); }
   @media (min-width: 56rem) {
     .show { padding: var(--s6); block-size: 100%; min-block-size: 18rem; }
-    .show.pictured { grid-template: 'art title' auto 'art facts' 1fr / 15rem minmax(0, 1fr); gap: var(--s5) var(--s6); padding: 0; }
+    .show.pictured { grid-template: 'art title' auto 'art facts' 1fr 'art who' auto / 15rem minmax(0, 1fr); gap: var(--s5) var(--s6); padding: 0; }
     .pictured :global(.poster) { display: block; grid-area: art; inline-size: 100%; block-size: 100%; min-block-size: 18rem; object-fit: cover; }
     .pictured h2 { margin: var(--s6) var(--s5) 0 0; }
-    .pictured dl { align-self: end; margin: 0 var(--s5) var(--s6) 0; }
+    .pictured dl { align-self: end; margin-inline-end: var(--s5); }
+    .pictured .who { margin: 0 var(--s5) var(--s6) 0; }
     .stub { min-inline-size: 15rem; }
   }
 </style>

@@ -1,0 +1,155 @@
+//! The tickets that an e-mail carries, as QR codes and as a PDF, and the receipt for them.
+
+use std::sync::Arc;
+
+use booking::ids::TicketId;
+use booking::inventory::PlaceState;
+use booking::orders::{Order, Ticket};
+use documents::receipt::{Receipt, TIER_FEES};
+use translations::fill;
+
+use super::{EmailContent, OrderContext};
+use crate::Links;
+
+/// The most QR codes in one e-mail. Nobody scrolls through more at the door, so larger orders get only the PDF.
+const CODES_MAX: usize = 10;
+/// The most tickets in an attached PDF. Larger orders get only the link.
+const PDF_PAGES_MAX: usize = 100;
+
+/// The text above and below a ticket's QR code.
+#[derive(Debug)]
+pub(crate) struct Stub {
+    pub(crate) place: String,
+    /// The showtime if the e-mail is about several, the ticket type and the entrance.
+    pub(crate) lines: Vec<String>,
+    /// The ticket number, with its label.
+    pub(crate) number: String,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct EnclosedTickets {
+    /// One for each QR code, in the order of `to_print`.
+    pub(crate) stubs: Vec<Stub>,
+    /// Says where the tickets are that are not shown.
+    pub(crate) note: String,
+    /// The tickets of the PDF. `None` if there is no PDF, and in previews, whose codes open no door.
+    pub(crate) to_print: Option<(Arc<Order>, Vec<TicketId>)>,
+}
+
+/// Whether the buyer may have a ticket's code. The code of a transferred ticket is only for its holder.
+pub(super) fn is_buyers(ticket: &Ticket) -> bool {
+    ticket.is_valid() && ticket.holder.is_none()
+}
+
+impl OrderContext<'_> {
+    pub(super) fn tickets(&self) -> Option<EmailContent> {
+        if self.order.place_state() != Some(PlaceState::Sold) {
+            return None;
+        }
+        let mut content = self.buyers_tickets();
+        content.variables.push(("total", self.format_money(self.order.total.amount).into()));
+        self.texts.ticket.booked.clone_into(&mut content.banner.news);
+        Some(EmailContent {
+            totals: self.totals(),
+            included_taxes: self.included_taxes(),
+            refunds: self.refund_section(|_| true),
+            calendar: self.calendar(),
+            confirms_tickets: true,
+            ..content
+        })
+    }
+
+    /// The content with all valid tickets, and the codes of those that the buyer has not transferred.
+    pub(super) fn buyers_tickets(&self) -> EmailContent {
+        let mut tickets = self.enclose(is_buyers);
+        if self.order.tickets.iter().any(|ticket| ticket.is_valid() && ticket.holder.is_some()) {
+            if !tickets.note.is_empty() {
+                tickets.note.push(' ');
+            }
+            tickets.note.push_str(self.texts.ticket.transferred);
+        }
+        let content = self.buyer_content(self.texts.buttons.show_tickets, Ticket::is_valid);
+        EmailContent { tickets, visit: self.visit_sections(Ticket::is_valid), ..content }
+    }
+
+    /// Encloses the selected tickets, which must be the recipient's own.
+    pub(super) fn enclose(&self, is_selected: impl Fn(&Ticket) -> bool) -> EnclosedTickets {
+        let tickets: Vec<&Ticket> = self.order.tickets.iter().filter(|ticket| is_selected(ticket)).collect();
+        let (texts, count) = (&self.texts.ticket, tickets.len());
+        let note = match count {
+            0 => return EnclosedTickets::default(),
+            1 => texts.one_attached,
+            2..=CODES_MAX => texts.attached,
+            _ if count <= PDF_PAGES_MAX => texts.only_attached,
+            _ => texts.only_online,
+        };
+        let shown = (1..).zip(&tickets).filter(|_| count <= CODES_MAX);
+        let is_printed = self.links == Links::Shown && count <= PDF_PAGES_MAX;
+        EnclosedTickets {
+            stubs: shown.map(|(nth, ticket)| self.stub(ticket, nth, count)).collect(),
+            note: fill(note, &[("n", &count.to_string())]),
+            to_print: is_printed.then(|| (Arc::clone(&self.order), tickets.iter().map(|ticket| ticket.id).collect())),
+        }
+    }
+
+    fn stub(&self, ticket: &Ticket, nth: usize, count: usize) -> Stub {
+        let labels = self.formatter.texts;
+        let number = format!("{}: {}", labels.ticket_number, self.order.ticket_number(ticket.id));
+        let Some(view) = self.showtimes.get(usize::from(ticket.part)) else {
+            return Stub { place: String::new(), lines: Vec::new(), number };
+        };
+        let showtime = (count > 1 && self.has_several_showtimes()).then(|| self.showtime_name(view));
+        let kind = ticket.line(&self.order).map(|line| view.ticket_type_name(line.tier, line.ticket_type).to_owned());
+        let position = (count > 1)
+            .then(|| fill(self.texts.ticket.position, &[("nth", &nth.to_string()), ("n", &count.to_string())]));
+        let kind: Vec<String> = kind.into_iter().chain(position).filter(|part| !part.is_empty()).collect();
+        let entrance = view.entrance(ticket.place).map(|entrance| format!("{}: {entrance}", labels.entrance));
+        let lines = showtime.into_iter().chain([kind.join(" · ")]).chain(entrance).filter(|line| !line.is_empty());
+        Stub { place: self.formatter.format_place(view, ticket.place), lines: lines.collect(), number }
+    }
+
+    /// The rows that add up to the order's total, followed by the total.
+    pub(super) fn totals(&self) -> Vec<(String, String)> {
+        let (receipt, texts) = (Receipt::for_order(&self.order, &self.showtimes), &self.texts.receipt);
+        let mut rows = self.ticket_rows();
+        if rows.iter().map(|(_, amount)| amount).sum::<i64>() != receipt.subtotal {
+            rows = vec![(texts.subtotal.to_owned(), receipt.subtotal)];
+        }
+        let mut totals: Vec<_> = rows.into_iter().map(|(name, amount)| (name, self.format_money(amount))).collect();
+        if receipt.discount != 0 {
+            totals.push((texts.discount.to_owned(), format!("−{}", self.format_money(receipt.discount))));
+        }
+        for fee in &receipt.fees {
+            let name = if &*fee.name == TIER_FEES { texts.fees } else { &*fee.name };
+            totals.push((name.to_owned(), self.format_money(fee.amount)));
+        }
+        let added_taxes = receipt.taxes.iter().filter(|tax| !tax.included);
+        totals.extend(added_taxes.map(|tax| (tax.name.to_string(), self.format_money(tax.amount))));
+        totals.push((texts.total.to_owned(), self.format_money(receipt.total)));
+        totals
+    }
+
+    /// One row for each ticket type and price, such as "2 × Adult", with the sum before discounts and fees.
+    fn ticket_rows(&self) -> Vec<(String, i64)> {
+        let mut rows: Vec<(String, i64, i64)> = Vec::new();
+        for ticket in &self.order.tickets {
+            let Some((view, line)) = self.showtimes.get(usize::from(ticket.part)).zip(ticket.line(&self.order)) else {
+                continue;
+            };
+            let kind = view.ticket_type_name(line.tier, line.ticket_type);
+            let kind = if kind.is_empty() { self.formatter.texts.ticket } else { kind };
+            let name = if self.has_several_showtimes() { format!("{kind}, {}", view.title()) } else { kind.to_owned() };
+            match rows.iter_mut().find(|(known, price, _)| *known == name && *price == line.price) {
+                Some((.., count)) => *count += 1,
+                None => rows.push((name, line.price, 1)),
+            }
+        }
+        rows.into_iter().map(|(name, price, count)| (format!("{count} × {name}"), price * count)).collect()
+    }
+
+    pub(super) fn included_taxes(&self) -> Vec<(String, String)> {
+        let taxes = Receipt::for_order(&self.order, &self.showtimes).taxes.into_iter().filter(|tax| tax.included);
+        let label = |name: &str| fill(self.texts.receipt.included_tax, &[("name", name)]);
+        taxes.map(|tax| (label(&tax.name), self.format_money(tax.amount))).collect()
+    }
+}

@@ -1,0 +1,79 @@
+//! The e-mails about withdrawing from the purchase of a gift voucher.
+
+use booking::books::withdrawal::WithdrawalMessage;
+use booking::orders::Order;
+use translations::fill;
+
+use super::{Card, EmailContent, OrderContext};
+
+impl OrderContext<'_> {
+    pub(super) fn withdrawal(&self, kind: WithdrawalMessage, to: &str) -> Option<EmailContent> {
+        match kind {
+            WithdrawalMessage::Links => self.withdrawal_links(to),
+            WithdrawalMessage::Received => self.withdrawal_received(),
+        }
+    }
+
+    /// The notice of the right of withdrawal in the e-mail that delivers a voucher.
+    pub(super) fn withdrawal_card(&self) -> Card {
+        let texts = &self.texts.withdrawal;
+        let link = Some(self.withdrawal_link(&self.order));
+        Card { title: texts.title.to_owned(), lines: vec![texts.right.to_owned()], link, ..Card::default() }
+    }
+
+    fn withdrawal_link(&self, order: &Order) -> String {
+        let hold = order.access_holds().next().unwrap_or_default();
+        self.link(&format!("/withdraw?order={}", order.id), || self.composer.signer.order_token(hold))
+    }
+
+    /// A voucher has no performance, so times are those of the organization's first venue, and name their zone.
+    fn format_local_time(&self, ms: u64) -> String {
+        let venue = self.state.venues().find(|venue| venue.organization == self.order.organization);
+        let zone = venue.map_or("UTC", |venue| &*venue.details.zone);
+        format!("{} ({zone})", self.formatter.format_time_in_zone(ms, zone))
+    }
+
+    fn contract_card(&self, order: &Order) -> Card {
+        let texts = &self.texts.withdrawal;
+        Card {
+            title: format!("{} · {}", self.texts.gift_voucher.title, self.formatter.format_money(order.total)),
+            lines: vec![
+                fill(texts.reference, &[("reference", &order.booking_reference().to_string())]),
+                fill(texts.ordered, &[("time", &self.format_local_time(order.placed_at_ms))]),
+                format!("{}, {}", order.buyer.name, order.buyer.email),
+            ],
+            ..Card::default()
+        }
+    }
+
+    fn withdrawal_links(&self, to: &str) -> Option<EmailContent> {
+        let texts = self.texts.withdrawal.links;
+        let orders = self.state.orders_in_withdrawal_period(to);
+        let cards: Vec<Card> = orders
+            .filter(|order| order.organization == self.order.organization)
+            .map(|order| Card { link: Some(self.withdrawal_link(order)), ..self.contract_card(order) })
+            .collect();
+        (!cards.is_empty()).then(|| EmailContent {
+            subject: texts.subject.to_owned(),
+            before: [self.greeting(), vec![texts.text.to_owned()]].concat(),
+            cards,
+            after: vec![self.texts.ignore_if_not_requested.to_owned()],
+            ..EmailContent::default()
+        })
+    }
+
+    fn withdrawal_received(&self) -> Option<EmailContent> {
+        let texts = &self.texts.withdrawal;
+        let time = self.format_local_time(self.order.withdrawn_at_ms()?);
+        let outcome = if self.order.was_paid() { texts.refund_follows } else { texts.order_cancelled };
+        let paragraphs =
+            vec![fill(texts.received.text, &[("time", &time)]), texts.declaration.to_owned(), outcome.to_owned()];
+        Some(EmailContent {
+            subject: texts.received.subject.to_owned(),
+            before: [self.greeting(), paragraphs].concat(),
+            cards: vec![self.contract_card(&self.order)],
+            link: Some((self.texts.buttons.view_order, self.order_link(&self.order))),
+            ..EmailContent::default()
+        })
+    }
+}

@@ -1,0 +1,196 @@
+//! The demo's sales of the past weeks: tickets at the desk, a promo code, reservations, invoices, bank transfers and a
+//! gift voucher. Each sale is planned for a day, and made when the demo's clock shows that day.
+
+use anyhow::Context as _;
+use client::{RestClient, text};
+use serde_json::{Value, json};
+
+use super::clock::HISTORY_DAYS;
+
+/// Takes 10% off in every organization.
+pub(super) const PROMO_CODE: &str = "WELCOME10";
+const TICKETS_PER_ORDER: u64 = 10;
+const GIFT_CENTS: i64 = 5_000;
+const FIRST_NAMES: [&str; 7] = ["Ilse", "Tobias", "Selin", "Henrik", "Marlene", "Kerem", "Paula"];
+const LAST_NAMES: [&str; 6] = ["Haberl", "Brandl", "Aydemir", "Petersen", "Novotny", "Whitlock"];
+
+#[derive(Debug, Clone, Copy)]
+enum SaleKind {
+    Cash,
+    Card,
+    PromoCode,
+    Reservation,
+    Invoice { school: &'static str, is_paid: bool },
+    Transfer { is_paid: bool },
+    GiftVoucher,
+}
+
+/// The days ago, kind and number of tickets of the sales that every organization has.
+const DESK_EXAMPLES: [(u64, SaleKind, u64); 6] = [
+    (20, SaleKind::Invoice { school: "Lindenschule", is_paid: true }, 10),
+    (9, SaleKind::PromoCode, 2),
+    (6, SaleKind::Reservation, 4),
+    (5, SaleKind::Invoice { school: "Gymnasium am Park", is_paid: false }, 8),
+    (2, SaleKind::PromoCode, 3),
+    (1, SaleKind::Reservation, 2),
+];
+/// The same for organizations with a bank account.
+const TRANSFER_EXAMPLES: [(u64, SaleKind, u64); 3] = [
+    (12, SaleKind::Transfer { is_paid: true }, 2),
+    (3, SaleKind::GiftVoucher, 0),
+    (1, SaleKind::Transfer { is_paid: false }, 4),
+];
+
+struct Sale {
+    days_ago: u64,
+    showtime: String,
+    kind: SaleKind,
+    tickets: u64,
+}
+
+/// The planned sales of one organization.
+pub(super) struct SalesPlan {
+    organization: String,
+    sales: Vec<Sale>,
+}
+
+impl SalesPlan {
+    pub(super) const fn new(organization: String) -> Self {
+        Self { organization, sales: Vec::new() }
+    }
+
+    /// Plans the sale of this many tickets at the desk.
+    pub(super) fn add_tickets(&mut self, showtime: &str, tickets: u64) {
+        let (orders, stagger) = (tickets.div_ceil(TICKETS_PER_ORDER), self.sales.len() as u64);
+        for n in 0..orders {
+            self.sales.push(Sale {
+                days_ago: order_days_ago(n, orders, stagger),
+                showtime: showtime.to_owned(),
+                kind: if n % 3 == 0 { SaleKind::Cash } else { SaleKind::Card },
+                tickets: (tickets - n * TICKETS_PER_ORDER).min(TICKETS_PER_ORDER),
+            });
+        }
+    }
+
+    /// Plans examples of the other kinds of sale.
+    pub(super) fn add_examples(&mut self, showtime: &str, has_bank_account: bool) {
+        let transfers = TRANSFER_EXAMPLES.into_iter().filter(|_| has_bank_account);
+        for (days_ago, kind, tickets) in DESK_EXAMPLES.into_iter().chain(transfers) {
+            self.sales.push(Sale { days_ago, showtime: showtime.to_owned(), kind, tickets });
+        }
+    }
+
+    /// Makes the sales that are planned for this day.
+    pub(super) async fn sell(&self, rest: &mut RestClient, days_ago: u64) -> anyhow::Result<()> {
+        for (number, sale) in self.sales.iter().enumerate().filter(|(_, sale)| sale.days_ago == days_ago) {
+            let mut seller = SaleRequests { rest: &mut *rest, sale, number };
+            seller.send(&self.organization).await.with_context(|| format!("sale {number}, {:?}", sale.kind))?;
+        }
+        Ok(())
+    }
+}
+
+/// How long ago the `n`th of a showtime's `orders` was placed. Sales pick up towards the present, and `stagger` keeps
+/// showtimes from all selling on the same days.
+const fn order_days_ago(n: u64, orders: u64, stagger: u64) -> u64 {
+    const STEPS: u64 = 7;
+    let (age, whole) = ((orders - 1 - n) * STEPS + stagger % STEPS, orders * STEPS);
+    HISTORY_DAYS * age * (age + whole) / (2 * whole * whole)
+}
+
+/// Sends the requests of one sale.
+struct SaleRequests<'a> {
+    rest: &'a mut RestClient,
+    sale: &'a Sale,
+    number: usize,
+}
+
+impl SaleRequests<'_> {
+    async fn send(&mut self, organization: &str) -> anyhow::Result<()> {
+        let name = self.buyer_name();
+        let at_desk = json!({"name": name});
+        let online = json!({"name": name, "email": format!("{}@example.com", name.to_lowercase().replace(' ', "."))});
+        let tender = |method: &str| json!({"method": "box_office", "tenders": [{"method": method}]});
+        let transfer = json!({"method": "transfer"});
+        match self.sale.kind {
+            SaleKind::Cash => {
+                self.order(at_desk, json!({"method": "box_office", "kind": "cash"})).await?;
+            }
+            SaleKind::Card | SaleKind::PromoCode => {
+                self.order(at_desk, tender("card")).await?;
+            }
+            SaleKind::Reservation => {
+                let hold = self.hold().await?;
+                self.post("reservations", json!({"hold": hold, "name": name, "note": "Booked by phone"})).await?;
+            }
+            SaleKind::Invoice { school, is_paid } => {
+                let id = text(&self.order(json!({"name": school}), tender("invoice")).await?, "id");
+                let buyer = json!({"name": school, "address": "Schulweg 4\n12345 Musterstadt"});
+                self.post(&format!("orders/{id}/invoices"), json!({"buyer": buyer})).await?;
+                if is_paid {
+                    self.post(&format!("orders/{id}/payments"), json!({"tenders": [{"method": "transfer"}]})).await?;
+                }
+            }
+            SaleKind::Transfer { is_paid } => {
+                let order = self.order(online, transfer).await?;
+                if is_paid {
+                    self.receive_transfer(&order).await?;
+                }
+            }
+            SaleKind::GiftVoucher => {
+                let body = json!({
+                    "organization": organization, "amount": GIFT_CENTS, "message": "Happy birthday!",
+                    "buyer": online, "payment": transfer,
+                });
+                let ordered = self.post("gift-orders", body).await?;
+                self.receive_transfer(ordered.get("order").context("no order")?).await?;
+            }
+        }
+        Ok(())
+    }
+
+    fn buyer_name(&self) -> String {
+        let pick = |names: &[&'static str]| names.get(self.number % names.len()).copied().unwrap_or_default();
+        format!("{} {}", pick(&FIRST_NAMES), pick(&LAST_NAMES))
+    }
+
+    async fn hold(&mut self) -> anyhow::Result<String> {
+        let voucher = matches!(self.sale.kind, SaleKind::PromoCode).then_some(PROMO_CODE);
+        let wanted = json!({"best_available": {"quantity": self.sale.tickets}, "voucher": voucher});
+        let path = format!("showtimes/{}/holds", self.sale.showtime);
+        Ok(text(&self.post(&path, wanted).await?, "id"))
+    }
+
+    async fn order(&mut self, buyer: Value, payment: Value) -> anyhow::Result<Value> {
+        let hold = self.hold().await?;
+        self.post("orders", json!({"holds": [hold], "buyer": buyer, "payment": payment})).await
+    }
+
+    async fn receive_transfer(&mut self, order: &Value) -> anyhow::Result<()> {
+        let amount = order.pointer("/total/amount").and_then(Value::as_i64).context("no total")?;
+        self.post("bank-credits", json!({"order": text(order, "id"), "amount": amount})).await?;
+        Ok(())
+    }
+
+    /// A sale posts to each resource at most once, so that name completes the idempotency key.
+    async fn post(&mut self, path: &str, body: Value) -> anyhow::Result<Value> {
+        let resource = path.rsplit('/').next().unwrap_or(path);
+        let key = format!("demo-{resource}-{}-{}", self.number, self.sale.showtime);
+        Ok(self.rest.post_with_key(&format!("/api/v1/{path}"), &body, &key).await?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tickets_are_sold_in_order_over_the_past_weeks() {
+        let mut plan = SalesPlan::new(String::new());
+        plan.add_tickets("showtime", 195);
+        let days: Vec<u64> = plan.sales.iter().map(|sale| sale.days_ago).collect();
+        assert_eq!(plan.sales.iter().map(|sale| sale.tickets).sum::<u64>(), 195);
+        assert!(days.iter().rev().is_sorted(), "{days:?}");
+        assert!((21..=HISTORY_DAYS).contains(&days[0]) && days.last() == Some(&0), "{days:?}");
+    }
+}

@@ -1,0 +1,251 @@
+//! The seat page on a phone: who is coming, price filters, standing places, changing the basket, and small screens.
+import assert from 'node:assert/strict';
+import { api, until } from './demo.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import {
+  addToBasket,
+  fillIn,
+  findBest,
+  holdInBasket,
+  live,
+  openLarge,
+  PHONE,
+  setParty,
+  showPlan,
+  takeBest,
+  tooWide,
+  visitor,
+} from './visitor.mjs';
+
+const euros = (amount) => ({ amount: amount * 100, currency: 'EUR' });
+const tier = (name, adult, child) => ({
+  id: name.toLowerCase(),
+  name,
+  categories: [name],
+  ticket_types: [
+    { id: 'adult', name: 'Adult', price: euros(adult) },
+    { id: 'child', name: 'Child', price: euros(child) },
+  ],
+});
+
+/** A section of `rows` by `width` seats in the category of its name. */
+function section(name, y, rows, width, wheelchair = '') {
+  const seat = (row, n) => ({
+    seat_guid: `${name}-${row}-${n}`,
+    seat_number: `${n}`,
+    category: name,
+    position: { x: n * 20, y: 0 },
+    attributes: `${row}-${n}` === wheelchair ? ['wheelchair'] : [],
+  });
+  const row = (_, index) => ({
+    row_number: `${index + 1}`,
+    position: { x: 0, y: index * 24 },
+    seats: Array.from({ length: width }, (_, n) => seat(index + 1, n + 1)),
+  });
+  return { name, zone_id: name, position: { x: 0, y }, areas: [], rows: Array.from({ length: rows }, row) };
+}
+const FLOOR = {
+  area_id: 'floor',
+  name: 'Floor',
+  capacity: 500,
+  category: 'Standing',
+  shape: 'rectangle',
+  position: { x: 20, y: 0 },
+  rectangle: { width: 580, height: 80 },
+};
+const HALL = [
+  { name: 'Floor', zone_id: 'Floor', position: { x: 0, y: 60 }, rows: [], areas: [FLOOR] },
+  section('Stalls', 200, 10, 30, '10-30'),
+  section('Gallery', 520, 2, 8),
+];
+const TIERS = [tier('Stalls', 60, 30), tier('Gallery', 15, 8), tier('Standing', 10, 5)];
+
+/** A performance on sale, by default with stalls, a small gallery at the back and a standing floor. */
+export async function performance(demo, zones = HALL, tiers = TIERS) {
+  const venue = await api(demo, 'POST', '/api/v1/venues', { name: 'Corn Exchange', zone: 'Europe/Vienna' });
+  const plan = await api(demo, 'POST', `/api/v1/venues/${venue.id}/plans`, {
+    name: 'Hall',
+    size: { width: 640, height: 600 },
+    categories: tiers.map(({ name }) => ({ name, color: '#1878CC' })),
+    zones,
+  });
+  const event = await api(demo, 'POST', '/api/v1/events', { title: 'The Tin Drum Band', state: 'published' });
+  const { id } = await api(demo, 'POST', `/api/v1/events/${event.id}/showtimes`, {
+    plan: plan.id,
+    zone: 'Europe/Vienna',
+    starts_at: '2099-01-01T15:00:00Z',
+    state: 'on_sale',
+    price_tiers: tiers,
+  });
+  return id;
+}
+
+async function openSeats(demo, showtime, options = PHONE, browser = undefined) {
+  const page = await visitor(options, browser);
+  await page.goto(`${demo.url}/s/${showtime}`);
+  await live(page);
+  return page;
+}
+const button = (page, name) => page.getByRole('button', { name });
+const bar = (page, text) => page.getByRole('complementary').getByText(text).waitFor();
+const said = (page, text) => page.locator('[data-said]').getByText(text).waitFor();
+
+/** How many pixels of the plan have the full colour of a price, counted from the dearest. */
+const pixelsOf = (page, index) =>
+  page.evaluate((index) => {
+    const colour = getComputedStyle(document.querySelector(`.swatch[data-tier="${index}"]`)).backgroundColor;
+    const wanted = colour.match(/\d+/g).map(Number);
+    const canvas = document.querySelector('[data-map]');
+    const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+    let count = 0;
+    for (let i = 0; i < data.length; i += 4) count += Number(wanted.every((value, k) => data[i + k] === value));
+    return count;
+  }, index);
+
+/** The height of the plan, and the controls that lie on it. */
+const planRoom = (page) =>
+  page.evaluate(() => {
+    const plan = document.querySelector('[data-map]').getBoundingClientRect();
+    const covers = (element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect();
+      return left < plan.right - 1 && right > plan.left + 1 && top < plan.bottom - 1 && bottom > plan.top + 1;
+    };
+    const controls = [...document.querySelectorAll('.pick :is(a, button, p, h1, aside)')];
+    return { height: plan.height, covering: controls.filter(covers).map((element) => element.className) };
+  });
+
+/** Tabs through the page, and fails if something lies on the focused control. */
+async function checkFocusIsVisible(page, what) {
+  for (let stop = 0; stop < 10; stop++) {
+    await page.keyboard.press('Tab');
+    const hidden = await page.evaluate(() => {
+      const focused = document.activeElement;
+      const { x, y, width, height } = focused.getBoundingClientRect();
+      const top = Math.max(1, Math.min(innerHeight - 1, y + height / 2));
+      return focused.closest('.pick') && !focused.contains(document.elementFromPoint(x + width / 2, top))
+        ? focused.outerHTML
+        : '';
+    });
+    assert.equal(hidden, '', what);
+  }
+}
+
+export const seats = (demo) => ({
+  'seats: a family says who is coming, pays child prices, and keeps its seats through reload and Back': async () => {
+    const page = await openSeats(demo, await performance(demo), SMALL_PHONE);
+    await page.getByRole('listitem').filter({ hasText: 'Child' }).getByText('€5 to €30').waitFor();
+    await setParty(page, 2, 'Child');
+    await setParty(page, 1, 'Adult');
+    await checkAllViews(page, 'who is coming');
+    await findBest(page);
+    await said(page, '2 × Child at €30');
+    const chosen = await page.locator('[data-places]').textContent();
+    await page.reload();
+    await bar(page, chosen);
+    await bar(page, '€120.00');
+    await checkAllViews(page, 'chosen seats');
+
+    await addToBasket(page);
+    await fillIn(page);
+    await button(page, 'Pay €120.00').click();
+    await page.locator('input[name=number]').waitFor();
+    await page.goBack();
+    await page.locator('h1[data-state]').waitFor();
+    await page.goBack();
+    await bar(page, 'You’ve ordered 3 tickets but not paid yet');
+    await page.getByRole('link', { name: 'Go to your order' }).click();
+    await page.getByRole('link', { name: 'Pay €120.00' }).waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'seats: a price moves the plan to its seats and counts them, and a standing price chooses places': async () => {
+    const showtime = await performance(demo);
+    const page = await openSeats(demo, showtime);
+    await showPlan(page);
+    await button(page, 'Zoom in').waitFor();
+    const whole = await until('the gallery is drawn', () => pixelsOf(page, 1));
+    await button(page, /^€15/).tap();
+    await said(page, '16 seats available: Gallery');
+    await until('the gallery is larger', async () => (await pixelsOf(page, 1)) > whole * 3);
+    await findBest(page);
+    await bar(page, '€30.00');
+    await button(page, /^Wheelchair spaces/).tap();
+    await said(page, '1 wheelchair space available: Stalls');
+
+    await button(page, /^€10/).tap();
+    await said(page, '500 places available: Floor');
+    await bar(page, '2 × Floor');
+    // With a place missing, the button looks for the best at the standing price.
+    await page.setViewportSize({ width: 1280, height: 860 });
+    await button(page, /^Remove/).click();
+    await takeBest(page);
+    await button(page, 'Pay €20.00').waitFor();
+
+    // Whoever holds places is not sent to a queue to see them. For more places they queue once, and keep their choice.
+    await api(demo, 'PUT', `/api/v1/showtimes/${showtime}/queue/settings`, { enabled: true });
+    await page.goto(`${demo.url}/s/${showtime}`);
+    await bar(page, '2 tickets in your basket');
+    await setParty(page, 1, 'Child');
+    await addToBasket(page, 'Update basket');
+    await page.locator('[data-turn]').waitFor();
+    await addToBasket(page, 'Update basket');
+    await button(page, 'Pay €25.00').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'seats: changing the basket gives nothing to somebody on the waitlist': async () => {
+    const showtime = await performance(demo, [section('Gallery', 100, 1, 3)], [tier('Gallery', 15, 8)]);
+    const page = await openSeats(demo, showtime);
+    await setParty(page, 3);
+    await takeBest(page);
+    const before = await api(demo, 'GET', `/api/v1/holds/${await holdInBasket(page)}`);
+    const buyer = { name: 'Nora', email: `nora-${showtime}@example.org` };
+    const nora = await api(demo, 'POST', `/api/v1/showtimes/${showtime}/waitlist`, { quantity: 2, buyer });
+
+    await page.goBack();
+    await bar(page, '3 tickets in your basket');
+    await setParty(page, 1, 'Adult');
+    await setParty(page, 2, 'Child');
+    await showPlan(page);
+    await addToBasket(page, 'Update basket');
+    await button(page, 'Pay €31.00').waitFor();
+    const after = await api(demo, 'GET', `/api/v1/holds/${await holdInBasket(page)}`);
+    assert.deepEqual([after.id, after.expires_at], [before.id, before.expires_at]);
+    assert.equal((await api(demo, 'GET', `/api/v1/waitlist/${nora.id}`)).state, 'waiting');
+
+    const late = await openSeats(demo, showtime);
+    await late.locator('[data-sold-out]').waitFor();
+    assert.equal(await button(late, /^Find best/).count(), 0);
+    await api(demo, 'PATCH', `/api/v1/showtimes/${showtime}`, { on_sale_until: '2020-01-01T00:00:00Z' });
+    await late.reload();
+    await bar(late, 'Sales closed');
+  },
+
+  'seats: only one button lies on the plan at 320 px, in landscape, at 400% zoom and with large text': async () => {
+    const showtime = await performance(demo);
+    const check = async (page, what, least) => {
+      const { height, covering } = await planRoom(page);
+      assert.deepEqual([covering, await tooWide(page)], [['zoom'], ''], what);
+      assert.ok(height >= least, `${what}: the plan is ${height} px high`);
+      await checkFocusIsVisible(page, what);
+    };
+    const page = await openSeats(demo, showtime);
+    await findBest(page);
+    for (const [width, height, least] of [
+      [320, 568, 280],
+      [844, 390, 390],
+      [320, 256, 200],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await check(page, `${width} × ${height}`, least);
+    }
+    const large = await openLarge();
+    try {
+      const reader = await openSeats(demo, showtime, PHONE, large);
+      await findBest(reader);
+      await check(reader, 'large text', 380);
+    } finally {
+      await large.close();
+    }
+  },
+});

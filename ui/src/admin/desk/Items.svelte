@@ -1,0 +1,62 @@
+<!-- The performances in a sale, each with its tickets and a link back to its seats. -->
+<script lang="ts">
+  import { dayShort, money, time } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import type { SaleItem } from './items.svelte';
+  import { placesIn, ticketsIn } from './places';
+  import { word } from './words';
+
+  let { items, onremove }: { items: SaleItem[]; onremove?: (item: SaleItem) => void } = $props();
+  const sorted = $derived(items.toSorted((a, b) => a.showtime.starts_at.localeCompare(b.showtime.starts_at)));
+</script>
+
+<ul class="plain" aria-label={word('desk.items')}>
+  {#each sorted as item (item.hold.id)}
+    {@const { hold, showtime, title, zone } = item}
+    {@const when = `${dayShort(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`}
+    <li data-item={showtime.id}>
+      <div>
+        <a href="/admin/desk/{showtime.id}"><strong>{title}</strong>, <Exact text={when} /></a>
+        <span class="dim small">
+          {hold.places.length ? `${word('desk.count', { n: ticketsIn(hold) })}: ` : ''}
+          <Exact text={placesIn([hold], hold.places.length ? 1 : 3)} />
+        </span>
+      </div>
+      <span class="num"><Exact text={money(hold.total)} /></span>
+      {#if onremove}
+        <button
+          class="button quiet"
+          type="button"
+          aria-label="{say('remove')}: {title}, {when}"
+          onclick={() => onremove(item)}
+        >
+          ×
+        </button>
+      {/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding-block: var(--s1);
+    line-height: 1.3;
+  }
+  div {
+    display: grid;
+    flex: 1;
+    justify-items: start;
+    min-inline-size: 0;
+  }
+  a {
+    min-block-size: 1.5rem;
+  }
+  .quiet {
+    flex: none;
+    padding-inline: var(--s2);
+  }
+</style>

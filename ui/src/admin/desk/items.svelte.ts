@@ -1,0 +1,54 @@
+//! The performances in the sale that is being made. They outlast the page of one date, so that the clerk can open
+//! another date and take one payment for all of them.
+import { client, given, type Schemas } from '../../api/client';
+import { Skew } from '../../api/clock';
+import { organization } from '../session.svelte';
+import type { Override } from './overrides';
+
+export type SaleItem = {
+  hold: Schemas['Hold'];
+  showtime: Schemas['Showtime'];
+  title: string;
+  zone: string;
+  /** Set if the hold is a reservation. It has no timer and is never released here. */
+  reservation: Schemas['Reservation'] | undefined;
+  overrides: Override[];
+  buyer: { name: string; email: string };
+};
+
+let items: SaleItem[] = $state.raw([]);
+/** The cluster's time, as the answers about holds tell it. */
+export const skew = new Skew();
+
+export const saleItems = (): SaleItem[] => items.filter(({ showtime }) => showtime.organization === organization());
+export const saleItem = (showtime: string): SaleItem | undefined =>
+  saleItems().find((item) => item.showtime.id === showtime);
+
+/** Adds an item, or replaces the one for its performance. */
+export function keepItem(item: SaleItem): void {
+  const id = item.showtime.id;
+  items = saleItem(id) ? items.map((other) => (other.showtime.id === id ? item : other)) : [...items, item];
+}
+
+/** Takes a performance out of the sale without releasing its seats. */
+export function dropItem(showtime: string): void {
+  items = items.filter((item) => item.showtime.id !== showtime);
+}
+
+/** Milliseconds until the first of these holds expires, or `undefined` if all are reservations. */
+export function timeLeft(all: SaleItem[]): number | undefined {
+  const times = all.filter((item) => !item.reservation).map(({ hold }) => skew.until(hold.expires_at));
+  return times.length ? Math.min(...times) : undefined;
+}
+
+/** Gives the clerk the full time again for the next date. A hold that cannot be extended keeps its deadline. */
+export async function extendItems(): Promise<void> {
+  const extend = async ({ hold, showtime }: SaleItem) => {
+    const params = { path: { hold: hold.id } };
+    const { expires_at, extensions_left } = await given(client.POST('/api/v1/holds/{hold}/extend', { params }));
+    const item = saleItem(showtime.id);
+    if (item?.hold.id === hold.id) keepItem({ ...item, hold: { ...item.hold, expires_at, extensions_left } });
+  };
+  const extendable = saleItems().filter(({ hold, reservation }) => !reservation && hold.extensions_left > 0);
+  await Promise.allSettled(extendable.map(extend));
+}

@@ -1,0 +1,280 @@
+<!-- One form and one payment for all performances of a seller. A second click, a reload, a second tab or a lost answer
+     never lead to a second order. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { client, drawn, given, type Schemas } from '../api/client';
+  import { type Problem, problemOf, told } from '../api/problem';
+  import { money } from '../i18n/format';
+  import { language, say, sayIf } from '../i18n/words.svelte';
+  import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import { changed } from '../parts/questions';
+  import SaleTerms from '../parts/SaleTerms.svelte';
+  import { go } from '../router.svelte';
+  import { PaymentMethod } from '../show/payment-method.svelte';
+  import BuyerForm from './BuyerForm.svelte';
+  import { type BasketContents, type Line, tokensOf } from './contents.svelte';
+  import { Details } from './details.svelte';
+  import PromoCode from './PromoCode.svelte';
+  import { questionsOf } from './questions';
+  import { forgetCodes, Quote, summaryRows } from './quote.svelte';
+  import { markOrdered } from './store.svelte';
+  import Summary from './Summary.svelte';
+  import { tell } from './words';
+
+  /** `lines` are active and never empty. `onordered` is called just before the page is left. */
+  type Props = { contents: BasketContents; lines: Line[]; organization: string; onordered: () => void };
+  let { contents, lines, organization, onordered }: Props = $props();
+  type Paying = typeof import('../paying/checkout');
+
+  let details = $state(new Details());
+  const quote = new Quote(() => lines);
+  const provider = new PaymentMethod();
+  /** Bank transfers and gift vouchers, loaded where the organization offers them. */
+  let paying: Paying | undefined = $state.raw();
+  let redeem: ReturnType<Paying['Redeem']> | undefined = $state();
+  let promoCode: ReturnType<typeof PromoCode> | undefined = $state();
+  let form: ReturnType<typeof BuyerForm> | undefined = $state();
+  let heading: HTMLElement | undefined = $state();
+  let refusal: Problem | undefined = $state.raw();
+  let isOrdering = $state(false);
+  let isBelowScreen = $state(false);
+  let idempotencyKey = drawn();
+
+  const { options, basis } = $derived(quote);
+  /** A single hold without codes has its own final price, so paying by card need not wait for a quote. */
+  const ownReceipt = $derived(
+    lines.length === 1 && !quote.promo && !quote.gifts.length ? lines[0]?.hold.receipt : undefined,
+  );
+  const receipt = $derived(ownReceipt ?? options?.receipt);
+  const due = $derived(ownReceipt?.total ?? options?.due);
+  const isSettled = $derived(!contents.isChanging && (!!ownReceipt || quote.isCurrent));
+  const method = $derived.by(() => {
+    if (!due) return undefined;
+    if (!due.amount) return 'free';
+    return options?.transfer && paying && (details.choices.transfer || !provider.name) ? 'transfer' : provider.name;
+  });
+  /** A buyer who chose a transfer before a reload must not be offered the card meanwhile. */
+  const awaitsTransfer = $derived(
+    details.choices.transfer && !quote.problem && (!options || (!!options.transfer && !paying)),
+  );
+  const byCard = $derived(!!method && method === provider.name);
+  const label = $derived.by(() => {
+    if (isOrdering) return say('paying');
+    if (byCard) return say('pay');
+    if (paying && (method === 'transfer' || quote.gifts.length))
+      return paying.tell(method === 'free' ? 'pay.gift' : 'pay.transfer');
+    return tell('order.free');
+  });
+  const questions = $derived(questionsOf(lines));
+  const fields = $derived(questions.flatMap((event) => event.fields));
+  const count = $derived(lines.reduce((sum, line) => sum + line.tickets.length, 0));
+
+  async function refresh(): Promise<void> {
+    await quote.refresh();
+    if (quote.problem?.code === 'hold-expired' || quote.problem?.code === 'conflict') await contents.load();
+    if (!quote.options?.takes_gifts && !quote.options?.transfer) return;
+    try {
+      paying = await import('../paying/checkout');
+    } catch (error) {
+      quote.problem = problemOf(error);
+    }
+  }
+  $effect(() => {
+    if (basis) void untrack(refresh);
+  });
+  onMount(() => {
+    void provider.load(organization);
+    void details.prefill(lines.map(({ hold }) => hold.showtime));
+    // Loaded now, because a node with another build may answer later.
+    import('../pages/Order.svelte').catch(() => undefined);
+    // The margin makes everything above the screen count as seen, so a jump past the heading is noticed too.
+    const observer = new IntersectionObserver((entries) => (isBelowScreen = !entries.at(-1)?.isIntersecting), {
+      rootMargin: '100000px 0px -120px',
+    });
+    if (heading) observer.observe(heading);
+    return () => observer.disconnect();
+  });
+
+  async function order(): Promise<void> {
+    if (isOrdering || !isSettled || awaitsTransfer || !method || !due) return;
+    [isOrdering, refusal] = [true, undefined];
+    if ((await promoCode?.finish()) || (await redeem?.finish())) {
+      isOrdering = false;
+      return;
+    }
+    const [holds, token, shown] = [lines.map(({ hold }) => hold.id), lines[0]?.item.token, due];
+    const { name, email, phone } = details.buyer;
+    try {
+      const placed = await given(
+        client.POST('/api/v1/orders', {
+          headers: { ...tokensOf(lines), 'Idempotency-Key': idempotencyKey },
+          body: {
+            holds,
+            buyer: {
+              name: name.trim(),
+              email: email.trim(),
+              language: language(),
+              ...(phone.trim() ? { phone: phone.trim() } : {}),
+            },
+            payment: {
+              method,
+              return_url: `${location.origin}/c/${holds[0]}?payment={PAYMENT_STATUS_TOKEN}`,
+              gift_vouchers: quote.gifts,
+            },
+            text_messages: !!phone.trim() && details.choices.texts,
+            voucher: quote.promo || null,
+            answers: changed(fields, details.answers),
+          },
+        }),
+      );
+      onordered();
+      markOrdered(holds, placed);
+      details.finish();
+      forgetCodes();
+      leaveFor(placed, `#${token}`, shown);
+    } catch (error) {
+      await explain(problemOf(error));
+      isOrdering = false;
+    }
+  }
+
+  function leaveFor({ id, state, payments: [payment] }: Schemas['Order'], hash: string, shown: Schemas['Money']): void {
+    // A code changed at the last moment. Nobody is sent to pay an amount that they have not seen.
+    if (state === 'pending' && payment?.amount.amount !== shown.amount) return go(`/o/${id}?repriced${hash}`, true);
+    if (!payment?.page) return go(`/o/${id}${hash}`, true);
+    // Back from the payment page leads to the order, not to this form.
+    history.replaceState(null, '', `/o/${id}${hash}`);
+    location.assign(payment.page);
+  }
+
+  /** Shows a refusal where the buyer can do something about it. */
+  async function explain(problem: Problem): Promise<void> {
+    const isFinal = problem.status >= 400 && problem.status < 500;
+    // A refusal is its key's answer for good, so the next attempt needs a new one.
+    if (isFinal) idempotencyKey = drawn();
+    const member = /^\/buyer\/(name|email|phone)$/.exec(problem.pointer ?? '')?.[1];
+    if (member)
+      return form?.showErrors({ [member]: (member === 'phone' && sayIf('messages.sms.wrong')) || told(problem) });
+    if (problem.code === 'answer-wrong' && (await askAgain(problem))) return;
+    const isRestTooSmall = problem.code === 'amount-too-small' && quote.gifts.length;
+    refusal = isRestTooSmall ? { ...problem, code: 'rest-too-small' } : (paying?.explained(problem) ?? problem);
+    if (!isFinal) return;
+    // A hold may have ended or been ordered, and a code may have been used up.
+    await contents.load();
+    if (lines.length) await refresh();
+  }
+
+  /** The event's questions have changed: shows them as they are now. Says whether the refused one is among them. */
+  async function askAgain({ event: id = '', question, ticket }: Problem): Promise<boolean> {
+    const event = await given(client.GET('/api/v1/events/{event}', { params: { path: { event: id } } })).catch(
+      () => undefined,
+    );
+    for (const line of lines) if (event && line.show.event.id === id) line.show = { ...line.show, event };
+    const field = fields.find(
+      (one) => one.event === id && one.question.id === question && one.ticket === (ticket ?? undefined),
+    );
+    if (field) await form?.showErrors({ [field.key]: say('answer.needed', { question: field.question.text }) });
+    return !!field;
+  }
+
+  function jumpToCheckout(clicked: Event): void {
+    clicked.preventDefault();
+    heading?.scrollIntoView();
+    heading?.focus({ preventScroll: true });
+  }
+</script>
+
+<div class="stack">
+  <h2 bind:this={heading} id="checkout" tabindex="-1">{tell('checkout.title')}</h2>
+  <BuyerForm bind:this={form} bind:details {questions} namesEvents={lines.length > 1} onsubmit={order} />
+  <div class="panel">
+    {#if receipt?.total.amount !== 0 || quote.promo}
+      <PromoCode
+        bind:this={promoCode}
+        {quote}
+        {lines}
+        redeemGift={async (code) => !!redeem && (await redeem.take(code))}
+      />
+    {/if}
+    {#if receipt}
+      <Summary
+        rows={ownReceipt ? summaryRows(lines) : quote.rows}
+        {receipt}
+        promo={quote.promo}
+        discount={ownReceipt ? undefined : options?.discount}
+      />
+    {/if}
+    {#if paying && options?.takes_gifts && options.total.amount}<paying.Redeem
+        bind:this={redeem}
+        {quote}
+        {options}
+      />{/if}
+    {#if paying && options?.transfer && due?.amount}
+      <paying.Method
+        bind:byTransfer={details.choices.transfer}
+        takesCards={!!provider.name}
+        payBy={options.transfer.pay_by}
+        zone={lines[0]?.item.zone ?? 'UTC'}
+        buying="tickets"
+      />
+    {/if}
+    {#if refusal}<ProblemBox problem={refusal} />{/if}
+    {#if quote.problem && !(ownReceipt && method)}<ProblemBox problem={quote.problem} retry={refresh} />{/if}
+    {#if provider.test && byCard}<div class="note warn" data-test-mode>
+        <p><strong>{say('pay.test')}</strong></p>
+      </div>{/if}
+    {#if method && receipt && due}
+      <SaleTerms {organization} events={lines.map(({ show }) => show.event)}>
+        <button class="button main wide pay" form="order" disabled={isOrdering || !isSettled || awaitsTransfer}>
+          <span><Filled text={label} price={money(due.amount ? due : receipt.total)} /></span>
+        </button>
+      </SaleTerms>
+      {#if due.amount}<p class="small dim">
+          {byCard ? tell('order.card.more') : paying?.tell('pay.transfer.more')}
+        </p>{/if}
+    {:else if options && !options.transfer}
+      <div class="note warn">
+        <p>{paying && quote.gifts.length ? paying.tell('pay.rest.none') : tell('order.none')}</p>
+      </div>
+    {/if}
+  </div>
+  {#if isBelowScreen && receipt}
+    <div class="summary-bar">
+      <div class="small">
+        {say('places.n', { n: count })}<strong class="timer"><Exact text={money(receipt.total)} /></strong>
+      </div>
+      <a class="button main" href="#checkout" onclick={jumpToCheckout}>{tell('checkout.go')}</a>
+    </div>
+  {/if}
+</div>
+
+<style>
+  h2 {
+    outline: none;
+  }
+  .panel > :global(* + *) {
+    margin-block: var(--s4) 0;
+  }
+  .summary-bar {
+    display: none;
+  }
+  strong.timer {
+    display: block;
+  }
+  @media (max-width: 61.99rem) and (min-height: 30rem) {
+    .summary-bar {
+      position: fixed;
+      inset: auto 0 0;
+      z-index: 1;
+      display: flex;
+      flex-wrap: wrap;
+      align-items: center;
+      justify-content: space-between;
+      padding: var(--s2) var(--gutter) max(var(--s2), env(safe-area-inset-bottom));
+      background: var(--card);
+      box-shadow: var(--float);
+    }
+  }
+</style>

@@ -1,0 +1,277 @@
+<!-- One performance in the basket: its tickets with their types, or what can be done once its seats are released. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { date, money, time } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
+  import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import { paperColours } from '../parts/paper.svelte';
+  import Poster from '../parts/Poster.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import WaitlistLink from '../parts/WaitlistLink.svelte';
+  import { inWords, rowsOf, seatNotes } from '../show/rows';
+  import type { BasketContents, Line } from './contents.svelte';
+  import { type HeldTicket, priceOf } from './tickets';
+  import { tell } from './words';
+
+  let { line, contents }: { line: Line; contents: BasketContents } = $props();
+  const id = $props.id();
+  const { hold, tickets } = $derived(line);
+  const { showtime, event, venue } = $derived(line.show);
+  const zone = $derived(showtime.zone ?? 'UTC');
+  const image = $derived(event.images?.[0]);
+  const [light, dark, ink] = $derived(paperColours(image));
+  const rows = $derived(rowsOf(hold.places.map((place) => place.label)));
+  const orderFees = $derived(tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, hold.total.amount));
+  let element: HTMLElement | undefined = $state();
+
+  const fullName = ({ label, seat }: HeldTicket) => (seat ? (inWords([label])[0] ?? label) : label);
+  /** `F7`, as long as the section is clear from the ticket's other half. */
+  function shortName({ label, seat }: HeldTicket): string {
+    const [place] = rowsOf([label]);
+    if (!seat || !place?.row || rows.some(({ section }) => section !== place.section)) return label;
+    return `${place.row}${/\d$/.test(place.row) ? '-' : ''}${place.seats[0]}`;
+  }
+  const typeName = ({ tier, ticket_type }: HeldTicket) =>
+    showtime.price_tiers.find((one) => one.id === tier)?.ticket_types?.find((one) => one.id === ticket_type)?.name;
+
+  async function setType(select: HTMLSelectElement, key: string): Promise<void> {
+    await contents.setType(line, key, select.value);
+    // After a refusal the field must show what is still held.
+    if (!contents.isChanging) select.value = line.tickets.find((ticket) => ticket.key === key)?.ticket_type ?? '';
+  }
+  /** The button that was pressed is gone after most changes, so the focus moves to Undo or to the title. */
+  async function thenFocus(change: Promise<boolean>): Promise<void> {
+    if (!(await change)) return;
+    await tick();
+    (element?.querySelector<HTMLElement>('[data-undo]') ?? element?.querySelector('h2'))?.focus();
+  }
+</script>
+
+{#snippet undo(text: string, restore: () => Promise<boolean>)}
+  <p class="row small">
+    <span id="{id}-removed">{text}</span>
+    <button
+      class="button quiet small"
+      type="button"
+      data-undo
+      aria-describedby="{id}-removed"
+      onclick={() => thenFocus(restore())}
+    >
+      {tell('undo')}
+    </button>
+  </p>
+{/snippet}
+
+{#snippet refusal()}
+  {#if line.problem}
+    <ProblemBox problem={line.problem} />
+    {#if line.problem.code === 'queue-required'}<p>
+        <a class="button main" href="/q/{showtime.id}">{say('queue.join')}</a>
+      </p>
+    {:else if !line.isActive && line.problem.status === 409}<WaitlistLink {showtime} />{/if}
+  {/if}
+{/snippet}
+
+<article bind:this={element} aria-label={event.title} data-hold={hold.id}>
+  {#if line.isRemoved && !line.problem}
+    <div class="note">{@render undo(tell('removed.show', { title: event.title }), () => contents.holdAgain(line))}</div>
+  {:else}
+    <div class="torn across">
+      <div
+        class="brief"
+        style:background={light ? `light-dark(${light}, ${dark})` : 'var(--soft)'}
+        style:color={ink ? `light-dark(${ink}, #faf0ee)` : undefined}
+      >
+        {#if image?.files?.length}<Poster
+            image={{ ...image, alt: '' }}
+            sizes="(min-width: 56rem) 8.5rem, 5.25rem"
+            eager
+          />{/if}
+        <div>
+          <h2 tabindex="-1">{event.title}</h2>
+          <p class="small">
+            <strong>
+              {date(showtime.starts_at, zone, { weekday: 'short', day: 'numeric', month: 'long' })}, <Exact
+                text={time(showtime.starts_at, zone)}
+              />
+            </strong>
+            {#if venue}<br />{venue.name}{/if}
+            {#each inWords(hold.places.map((place) => place.label)) as text (text)}<br /><Exact {text} />{/each}
+          </p>
+        </div>
+      </div>
+      <div class="stub">
+        {#if line.isActive}
+          <ul class="plain">
+            {#each tickets as ticket (ticket.key)}
+              {@const price = priceOf(ticket)}
+              <li data-ticket={ticket.key}>
+                <strong><Exact text={shortName(ticket)} /></strong>
+                {#if ticket.ticket_types}
+                  <!-- The price comes first, so that a long name cannot push it out of sight. -->
+                  <select
+                    class="input"
+                    aria-label={tell('type.of', { seat: fullName(ticket) })}
+                    value={ticket.ticket_type}
+                    onchange={(changed) => setType(changed.currentTarget, ticket.key)}
+                  >
+                    {#each ticket.ticket_types as type (type.id)}
+                      <option value={type.id}>
+                        {money(type.id === ticket.ticket_type ? price : type.price, true)} · {type.name}
+                      </option>
+                    {/each}
+                  </select>
+                {:else}
+                  <span class="type">
+                    {typeName(ticket) ? `${typeName(ticket)} · ` : ''}<Exact text={money(price, true)} />
+                  </span>
+                {/if}
+                <button
+                  class="round"
+                  type="button"
+                  aria-label={tell('remove.ticket', { seat: fullName(ticket) })}
+                  onclick={() => thenFocus(contents.removeTicket(line, ticket.key))}
+                >
+                  <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
+                </button>
+                {#if seatNotes(ticket)}<p class="small">{seatNotes(ticket)}</p>{/if}
+              </li>
+            {/each}
+          </ul>
+          {#if line.removedTicket}
+            {@render undo(tell('removed.ticket', { seat: fullName(line.removedTicket) }), () =>
+              contents.restoreTicket(line),
+            )}
+          {/if}
+          {#if hold.together === false && hold.places.length > 1}<p class="small">{tell('seats.apart')}</p>{/if}
+          {#if hold.voucher}<p class="small">{tell('promo.included', { code: hold.voucher })}</p>{/if}
+          {#if orderFees > 0}<p class="small dim">
+              <Filled text={tell('fees.order')} sum={money({ ...hold.total, amount: orderFees })} />
+            </p>{/if}
+          {@render refusal()}
+          <div class="row">
+            <a class="button quiet small" href="/s/{showtime.id}">
+              {tell(hold.places.length ? 'change.seats' : 'change.tickets')}
+            </a>
+            <button
+              class="button quiet small"
+              type="button"
+              aria-label={tell('remove.show', { title: event.title })}
+              onclick={() => thenFocus(contents.remove(line))}
+            >
+              {tell('remove.all')}
+            </button>
+            <strong class="num sum"><Exact text={money(hold.total)} /></strong>
+          </div>
+        {:else}
+          <div role="alert">
+            <h3>{tell(hold.state === 'expired' ? 'lapsed.expired' : 'lapsed.released')}</h3>
+            <p class="small">{tell(hold.state === 'expired' ? 'lapsed.expired.more' : 'lapsed.released.more')}</p>
+          </div>
+          {@render refusal()}
+          <div class="row">
+            <button class="button main small" type="button" onclick={() => thenFocus(contents.holdAgain(line))}>
+              {tell('lapsed.same')}
+            </button>
+            {#if hold.places.length}
+              <button class="button small" type="button" onclick={() => thenFocus(contents.holdAgain(line, true))}>
+                {tell('lapsed.similar')}
+              </button>
+            {/if}
+            <a class="button quiet small" href="/s/{showtime.id}">{say('choose.again')}</a>
+            <button
+              class="button quiet small"
+              type="button"
+              aria-label={tell('remove.show', { title: event.title })}
+              onclick={() => contents.dismiss(line)}
+            >
+              {tell('remove.all')}
+            </button>
+          </div>
+        {/if}
+      </div>
+    </div>
+  {/if}
+</article>
+
+<style>
+  .torn > .brief {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s4);
+    padding: var(--s4) var(--s4) var(--s5);
+  }
+  .brief > div {
+    flex: 1 1 9rem;
+    min-inline-size: 0;
+  }
+  .brief :global(.poster) {
+    inline-size: clamp(5.25rem, 7.5vw, 8.5rem);
+    aspect-ratio: 4 / 5;
+    object-fit: cover;
+    border-radius: var(--r-paper);
+  }
+  h2 {
+    font-size: min(var(--t-xl), 11vw);
+    outline: none;
+  }
+  p {
+    margin: var(--s1) 0 0;
+    line-height: 1.4;
+  }
+  .torn > .stub,
+  ul {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s2);
+    align-content: center;
+  }
+  .torn > .stub {
+    padding: var(--s5) var(--s4) var(--s2);
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s2);
+  }
+  li strong {
+    min-inline-size: 2.6rem;
+    font: 750 var(--t-l) / 1.1 var(--display);
+  }
+  li p {
+    flex-basis: 100%;
+  }
+  li :is(select, .type) {
+    flex: 1 1 7rem;
+    inline-size: 0;
+  }
+  li select {
+    min-block-size: 2.75rem;
+    padding: 0 var(--s2);
+    font-size: 1rem;
+    text-overflow: ellipsis;
+  }
+  li .round {
+    background: none;
+  }
+  .stub > .row {
+    gap: 0 var(--s2);
+  }
+  .sum {
+    margin-inline-start: auto;
+  }
+  @media (min-width: 56rem) {
+    .torn.across {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    }
+    .torn > .brief {
+      padding: var(--s5) var(--s4);
+    }
+    .torn > .stub {
+      padding: var(--s4) var(--s4) var(--s2) var(--s5);
+    }
+  }
+</style>

@@ -1,0 +1,107 @@
+<!-- The promo code. It has a form of its own, so Enter applies the code and never places the order. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { told } from '../api/problem';
+  import { money } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import { codeIn } from '../paying/codes';
+  import type { Line } from './contents.svelte';
+  import type { Quote } from './quote.svelte';
+  import { tell } from './words';
+
+  /** `redeemGift` is offered a code that is no promo code, and says whether it was a gift voucher's. */
+  type Props = { quote: Quote; lines: Line[]; redeemGift: (code: string) => Promise<boolean> };
+  let { quote, lines, redeemGift }: Props = $props();
+  let typed = $state('');
+  let error = $state('');
+  let busy = false;
+  let field: HTMLInputElement | undefined = $state();
+  const saving = $derived(quote.options?.discount);
+
+  /** Applies a code, or says why it cannot be used. */
+  async function whyNot(code: string): Promise<string> {
+    if (!code) return tell('promo.missing');
+    const holder = lines.find(({ hold }) => codeIn(hold.voucher ?? '') === code);
+    if (holder) return tell('promo.already', { title: holder.show.event.title });
+    const refusal = await quote.use({ promo: code });
+    if (!refusal) return '';
+    // A code with characters that no promo code has is refused as malformed.
+    if (refusal.code !== 'voucher-invalid' && refusal.status !== 400) return told(refusal);
+    if (await redeemGift(code)) return '';
+    return tell(lines.every(({ hold }) => hold.voucher) ? 'promo.second' : 'promo.unknown');
+  }
+
+  async function apply(): Promise<void> {
+    if (busy) return;
+    [busy, error] = [true, ''];
+    error = await whyNot(codeIn(typed));
+    busy = false;
+    if (error) field?.focus();
+    else typed = '';
+  }
+
+  async function remove(): Promise<void> {
+    const refusal = await quote.use({ promo: '' });
+    error = refusal ? told(refusal) : '';
+    await tick();
+    field?.focus();
+  }
+
+  /** Applies a code that was typed and left in the field. Says whether the buyer has to look again before paying. */
+  export async function finish(): Promise<boolean> {
+    if (!typed.trim()) return false;
+    await apply();
+    field?.focus();
+    return true;
+  }
+</script>
+
+<form
+  class="field"
+  onsubmit={(submitted) => {
+    submitted.preventDefault();
+    void apply();
+  }}
+>
+  <label for="promo">{say('voucher')}</label>
+  <div class="row">
+    <input
+      id="promo"
+      bind:this={field}
+      bind:value={typed}
+      oninput={() => (error = '')}
+      maxlength="40"
+      autocomplete="off"
+      autocapitalize="characters"
+      spellcheck="false"
+      aria-invalid={!!error}
+      aria-describedby="promo-answer"
+    />
+    <button class="button">{tell('promo.apply')}</button>
+  </div>
+  <div id="promo-answer" role="status">
+    {#if error}<span class="wrong">{error}</span>{/if}
+    {#if quote.dropped.length}<span class="wrong">
+        {tell('promo.dropped', { code: quote.dropped.join(', ') })}
+      </span>{/if}
+    {#if quote.promo && saving}<span class="hint saved">
+        <Filled text={tell('promo.applied')} code={quote.promo} sum={money(saving)} />
+      </span>{/if}
+  </div>
+  {#if quote.promo}<button class="button quiet small" type="button" onclick={remove}>
+      {tell('promo.remove')}
+    </button>{/if}
+</form>
+
+<style>
+  .row input {
+    flex: 1 1 6rem;
+    inline-size: 0;
+    text-transform: uppercase;
+  }
+  .field .saved {
+    color: var(--ok);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,243 @@
+//! What the basket page shows and changes: each hold with its performance, as the cluster last confirmed it.
+import { client, drawn, given, type Schemas } from '../api/client';
+import { Skew } from '../api/clock';
+import { allKept, holdToken, ofHold, queueTicket } from '../api/kept';
+import { type Problem, problemOf } from '../api/problem';
+import { alike, lacking } from '../seats/alike';
+import { readShow, type Show } from '../show/show';
+import {
+  type BasketItem,
+  changeHold,
+  dropItem,
+  type Hold,
+  isWorthShowing,
+  loadHold,
+  releaseHold,
+  saveItem,
+} from './store.svelte';
+import { type HeldTicket, requestFor, ticketsOf } from './tickets';
+
+/** One performance in the basket. */
+export class Line {
+  item: BasketItem;
+  hold: Hold;
+  show: Show;
+  /** Why the last change was refused. */
+  problem: Problem | undefined = $state.raw();
+  /** The ticket that was removed last, for Undo. */
+  removedTicket: HeldTicket | undefined = $state.raw();
+  /** Whether the buyer removed the whole performance, which Undo can bring back. */
+  isRemoved = $state(false);
+  /** The last attempt to hold the seats again that got no answer. Repeating it must not compete with itself. */
+  unanswered = { body: '', key: '' };
+
+  constructor(item: BasketItem, hold: Hold, show: Show) {
+    this.item = $state.raw(item);
+    this.hold = $state.raw(hold);
+    this.show = $state.raw(show);
+  }
+
+  get tickets(): HeldTicket[] {
+    return ticketsOf(this.hold);
+  }
+  get isActive(): boolean {
+    return this.hold.state === 'active';
+  }
+  /** An order has one organization and one currency, so only lines with the same seller are paid together. */
+  get seller(): string {
+    return `${this.show.event.organization} ${this.hold.total.currency}`;
+  }
+}
+
+const describe = ({ showtime, event }: Show) => ({
+  showtime: showtime.id,
+  title: event.title,
+  startsAt: showtime.starts_at,
+  zone: showtime.zone ?? 'UTC',
+  organization: event.organization,
+});
+
+export class BasketContents {
+  lines: Line[] = $state.raw([]);
+  isLoaded = $state(false);
+  problem: Problem | undefined = $state.raw();
+  /** Whether the URL names a hold that the cluster does not know, or has a wrong token for it. */
+  hasDeadLink = $state(false);
+  /** Set once a hold turns out to have been ordered, in another tab or by a request whose answer was lost. */
+  ordered: BasketItem | undefined = $state.raw();
+  /** More exact than the shared clock, which knows only whole seconds. */
+  readonly clock = new Skew();
+  private changes = $state(0);
+  private queue: Promise<unknown> = Promise.resolve();
+
+  /** `linked` are the holds that the page's URL names. They are shown however long ago they expired. */
+  constructor(private readonly linked: string[]) {}
+
+  get isChanging(): boolean {
+    return this.changes > 0;
+  }
+
+  /** Runs requests one after another, because each starts from the hold that the one before it left. */
+  private enqueue<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(task);
+    this.queue = result.catch(() => undefined);
+    return result;
+  }
+
+  readonly load = (): Promise<void> => this.enqueue(() => this.read());
+
+  private async read(): Promise<void> {
+    try {
+      const linked = this.linked.map(ofHold);
+      if (linked.length && linked.every((item) => item?.order)) return void (this.ordered = linked[0]);
+      const items = allKept().filter((item) => !item.order);
+      const loaded = await Promise.all(items.map((item) => this.readLine(item)));
+      const holds = [...this.lines.map((line) => line.item), ...items].map((item) => item.hold);
+      this.ordered = holds.map(ofHold).find((item) => item?.order);
+
+      const released = this.lines.filter((line) => line.hold.state === 'released' && !loaded.includes(line));
+      const lines = [...loaded.filter((line) => !!line), ...released];
+      const isReplaced = (line: Line) =>
+        !line.isActive && lines.some((other) => other.isActive && other.hold.showtime === line.hold.showtime);
+      for (const line of lines.filter(isReplaced)) dropItem(line.item);
+      this.lines = lines
+        .filter((line) => !isReplaced(line))
+        .sort((a, b) => Date.parse(a.item.startsAt) - Date.parse(b.item.startsAt) || (a.hold.id < b.hold.id ? -1 : 1));
+      [this.problem, this.isLoaded] = [undefined, true];
+    } catch (error) {
+      this.problem = problemOf(error);
+    }
+  }
+
+  private async readLine(item: BasketItem): Promise<Line | undefined> {
+    const hold = await loadHold(item);
+    if (!hold && this.linked.includes(item.hold)) this.hasDeadLink = true;
+    if (!hold || hold.order) return undefined;
+    this.clock.learn(hold.now ?? undefined);
+    const known = this.lines.find((line) => line.hold.id === hold.id);
+    if (known) {
+      known.hold = hold;
+      return known;
+    }
+    if (!isWorthShowing(Date.parse(hold.expires_at)) && !this.linked.includes(hold.id)) return void dropItem(item);
+    const show = await readShow(hold.showtime);
+    const described = { ...item, ...describe(show) };
+    saveItem(described, hold);
+    return new Line(described, hold, show);
+  }
+
+  /** Makes a change and says whether it worked. A refusal is shown on the line. */
+  private async change(line: Line, work: () => Promise<void>): Promise<boolean> {
+    this.changes += 1;
+    await this.enqueue(async () => {
+      line.problem = undefined;
+      try {
+        await work();
+      } catch (error) {
+        const wasActive = line.isActive;
+        line.problem = problemOf(error);
+        // The hold may have ended, or changed although no answer came.
+        if (wasActive) await this.read();
+        if (wasActive && !line.isActive) line.problem = undefined;
+      }
+    });
+    this.changes -= 1;
+    return !line.problem;
+  }
+
+  private async replaceTickets(line: Line, tickets: HeldTicket[]): Promise<void> {
+    line.hold = await changeHold(line.item, requestFor(tickets));
+  }
+
+  setType(line: Line, key: string, type: string): Promise<boolean> {
+    const withType = (ticket: HeldTicket) => (ticket.key === key ? { ...ticket, ticket_type: type } : ticket);
+    return this.change(line, () => this.replaceTickets(line, line.tickets.map(withType)));
+  }
+
+  removeTicket(line: Line, key: string): Promise<boolean> {
+    return this.change(line, async () => {
+      const [removed, rest] = [line.tickets.find((t) => t.key === key), line.tickets.filter((t) => t.key !== key)];
+      if (!removed) return;
+      if (!rest.length) return this.release(line);
+      await this.replaceTickets(line, rest);
+      line.removedTicket = removed;
+    });
+  }
+
+  restoreTicket(line: Line): Promise<boolean> {
+    return this.change(line, async () => {
+      if (line.removedTicket) await this.replaceTickets(line, [...line.tickets, line.removedTicket]);
+      line.removedTicket = undefined;
+    });
+  }
+
+  remove(line: Line): Promise<boolean> {
+    return this.change(line, () => this.release(line));
+  }
+
+  private async release(line: Line): Promise<void> {
+    await releaseHold(line.item);
+    if (ofHold(line.hold.id)?.order) return this.read();
+    line.hold = { ...line.hold, state: 'released' };
+    [line.isRemoved, line.removedTicket] = [true, undefined];
+  }
+
+  /** Takes a line whose hold has ended off the page. */
+  dismiss(line: Line): void {
+    dropItem(line.item);
+    this.lines = this.lines.filter((other) => other !== line);
+  }
+
+  /** Holds the line's places again after they were released, or with `similar` the best ones like them. */
+  holdAgain(line: Line, similar = false): Promise<boolean> {
+    return this.change(line, async () => {
+      if (line.isActive) return;
+      const { showtime, voucher } = line.hold;
+      const same = requestFor(line.tickets);
+      const best = similar ? alike(line.hold.places) : undefined;
+      const body = { ...(best ? { best_available: best, areas: same.areas } : same), ...(voucher ? { voucher } : {}) };
+      if (line.unanswered.body !== JSON.stringify(body)) line.unanswered = { body: JSON.stringify(body), key: drawn() };
+      try {
+        const hold = await placeHold(showtime, body as Schemas['HoldBody'], line.unanswered.key);
+        dropItem(line.item);
+        line.item = { ...describe(line.show), hold: hold.id, token: hold.token ?? '' };
+        saveItem(line.item, hold);
+        [line.hold, line.isRemoved, line.removedTicket] = [hold, false, undefined];
+        line.unanswered = { body: '', key: '' };
+      } catch (error) {
+        const problem = lacking(problemOf(error), best);
+        if (problem.status >= 400 && problem.status < 500) line.unanswered = { body: '', key: '' };
+        line.problem = problem;
+      }
+    });
+  }
+
+  /** Extends every hold that can still be extended. */
+  async extend(): Promise<void> {
+    const extendOne = (line: Line) =>
+      this.change(line, async () => {
+        if (!line.isActive || !line.hold.extensions_left) return;
+        const request = { params: { path: { hold: line.hold.id } }, headers: holdToken(line.item.token) };
+        line.hold = await given(client.POST('/api/v1/holds/{hold}/extend', request));
+        saveItem(line.item, line.hold);
+      });
+    await Promise.all(this.lines.filter((line) => line.isActive).map(extendOne));
+  }
+}
+
+function placeHold(showtime: string, body: Schemas['HoldBody'], key: string): Promise<Hold> {
+  const ask = (proof = {}) =>
+    given(
+      client.POST('/api/v1/showtimes/{showtime}/holds', {
+        params: { path: { showtime } },
+        headers: { 'Idempotency-Key': key, ...queueTicket(showtime), ...proof },
+        body,
+      }),
+    );
+  return ask().catch(async (error: unknown) => {
+    if (problemOf(error).code !== 'proof-required') throw error;
+    return (await import('../pages/queue/proof')).withProof(error, ask);
+  });
+}
+
+export const tokensOf = (lines: Line[]) => holdToken(lines.map((line) => line.item.token).join(','));

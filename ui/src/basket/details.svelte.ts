@@ -1,0 +1,56 @@
+//! What the buyer types at the checkout. It is kept for this tab until the order is placed, so it survives a reload,
+//! Back, and a visit to other pages.
+import { client, given } from '../api/client';
+import { allWaiting, type Buyer, isSignedIn, rememberBuyer, rememberedBuyer } from '../api/kept';
+import { store, stored, visit } from '../api/storage';
+import { ofEntry } from '../api/waitlist';
+import type { Answers } from '../parts/questions';
+
+const FORM = 'usher.form';
+type Choices = { remember: boolean; texts: boolean; transfer: boolean };
+
+/** To be made while a component is. */
+export class Details {
+  buyer: Buyer;
+  answers: Answers;
+  choices: Choices;
+  /** Whether the details are those that this device remembers, which need not be shown as a form. */
+  readonly isRemembered: boolean;
+  private isFinished = false;
+
+  constructor() {
+    const remembered = rememberedBuyer();
+    const [buyer, answers, choices] = stored<[Buyer?, Answers?, Choices?]>(FORM, [], visit);
+    const hasTyped = buyer && (buyer.name || buyer.email);
+    this.buyer = $state((hasTyped ? buyer : remembered) ?? { name: '', email: '', phone: buyer?.phone ?? '' });
+    this.answers = $state(answers ?? {});
+    this.choices = $state(choices ?? { remember: !!remembered, texts: false, transfer: false });
+    this.isRemembered = JSON.stringify(this.buyer) === JSON.stringify(remembered);
+    $effect(() => {
+      if (!this.isFinished) store(FORM, [this.buyer, this.answers, this.choices], visit);
+    });
+  }
+
+  /** Fills in what is still empty from the buyer's place on a waitlist for these performances, or from their account. */
+  async prefill(showtimes: string[]): Promise<void> {
+    if (this.buyer.name && this.buyer.email) return;
+    const waiting = allWaiting().find(({ showtime }) => showtimes.includes(showtime));
+    try {
+      const known = waiting
+        ? (await given(client.GET('/api/v1/waitlist/{entry}', ofEntry(waiting.entry, waiting.token)))).buyer
+        : isSignedIn() && (await given(client.GET('/api/v1/account')));
+      if (!known) return;
+      this.buyer.name ||= known.name ?? '';
+      this.buyer.email ||= known.email ?? '';
+    } catch {
+      // The buyer types them instead.
+    }
+  }
+
+  /** Called once the order is placed. */
+  finish(): void {
+    this.isFinished = true;
+    visit.set(FORM);
+    rememberBuyer(this.choices.remember ? $state.snapshot(this.buyer) : undefined);
+  }
+}

@@ -1,0 +1,30 @@
+//! The questions of all events in a basket.
+import { dayShort, time } from '../i18n/format';
+import { type Field, fieldsOf, keyOf } from '../parts/questions';
+import type { Line } from './contents.svelte';
+
+export type EventFields = { event: string; title: string; fields: Field[] };
+
+/**
+ * An order numbers its tickets across all performances, so the numbers shift when the basket changes. Each field's key
+ * therefore names its seat, and an answer stays with it.
+ */
+export function questionsOf(lines: Line[]): EventFields[] {
+  const tickets = lines.flatMap((line) => line.tickets.map((ticket) => ({ ticket, ...line.show })));
+  const events = new Map(lines.map(({ show }) => [show.event.id, show.event]));
+  return [...events.values()]
+    .map(({ id, title, questions = [] }) => {
+      const hasSeveralDates = lines.filter(({ show }) => show.event.id === id).length > 1;
+      const numbered = tickets.flatMap(({ ticket, event, showtime: { starts_at, zone } }, number) => {
+        const when = `${dayShort(starts_at, zone ?? 'UTC')}, ${time(starts_at, zone ?? 'UTC')}`;
+        return event.id === id ? [{ number, label: hasSeveralDates ? `${when}: ${ticket.label}` : ticket.label }] : [];
+      });
+      const fields = fieldsOf(id, questions, numbered).map((field) => {
+        const place = field.ticket === undefined ? undefined : tickets[field.ticket];
+        const seat = place ? encodeURIComponent(`${place.showtime.id}-${place.ticket.key}`) : '';
+        return { ...field, key: keyOf(id, field.question.id) + seat };
+      });
+      return { event: id, title, fields };
+    })
+    .filter(({ fields }) => fields.length);
+}

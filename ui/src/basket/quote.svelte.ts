@@ -1,0 +1,88 @@
+//! What the basket costs as one order, with its promo code and gift vouchers, as the cluster calculates it.
+import { client, given, type Schemas } from '../api/client';
+import { type Problem, problemOf } from '../api/problem';
+import { store, stored, visit } from '../api/storage';
+import { keepCodes, keptCodes } from '../paying/codes';
+import { type Line, tokensOf } from './contents.svelte';
+
+type Codes = { promo: string; gifts: string[] };
+export type SummaryRow = { text: string; total: Schemas['Money'] };
+const PROMO = 'usher.promo';
+
+/** A refusal that asking again would not change. */
+const isFinal = ({ status }: Problem) => status >= 400 && status < 500 && status !== 429;
+
+export const summaryRows = (lines: Line[]): SummaryRow[] =>
+  lines.map(({ tickets, show, hold }) => ({ text: `${tickets.length} × ${show.event.title}`, total: hold.total }));
+
+export class Quote {
+  options: Schemas['PaymentOptions'] | undefined = $state.raw();
+  /** The performances as they were when `options` was calculated, so that the summary always adds up. */
+  rows: SummaryRow[] = $state.raw([]);
+  promo = $state(stored(PROMO, '', visit));
+  gifts: string[] = $state.raw(keptCodes());
+  /** Why there is no quote for the present basket. */
+  problem: Problem | undefined = $state.raw();
+  /** Codes that were taken off because they no longer apply. */
+  dropped: string[] = $state.raw([]);
+  private quotedFor = $state('');
+  private queue: Promise<unknown> = Promise.resolve();
+
+  constructor(private readonly lines: () => Line[]) {}
+
+  /** Changes whenever the price may have. */
+  get basis(): string {
+    return JSON.stringify(this.lines().map(({ hold }) => [hold.id, hold.total, hold.places, hold.areas]));
+  }
+
+  get isCurrent(): boolean {
+    return this.quotedFor === this.basis;
+  }
+
+  private enqueue<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(task);
+    this.queue = result;
+    return result;
+  }
+
+  private async ask({ promo, gifts }: Codes): Promise<Problem | undefined> {
+    const [lines, basis, rows] = [this.lines(), this.basis, summaryRows(this.lines())];
+    const body = { holds: lines.map(({ hold }) => hold.id), gift_vouchers: gifts, voucher: promo || null };
+    try {
+      this.options = await given(client.POST('/api/v1/payment-options', { headers: tokensOf(lines), body }));
+    } catch (error) {
+      return problemOf(error);
+    }
+    [this.promo, this.gifts] = [promo, this.options.gifts.map((gift) => gift.code)];
+    [this.quotedFor, this.rows, this.problem] = [basis, rows, undefined];
+    store(PROMO, promo, visit);
+    keepCodes(this.gifts);
+    return undefined;
+  }
+
+  /** Uses these codes from now on, or says why not and changes nothing. */
+  readonly use = (codes: Partial<Codes>): Promise<Problem | undefined> =>
+    this.enqueue(() => {
+      this.dropped = [];
+      return this.ask({ promo: this.promo, gifts: this.gifts, ...codes });
+    });
+
+  /** Asks for the present basket, and drops the codes that it is refused with. */
+  readonly refresh = (): Promise<void> =>
+    this.enqueue(async () => {
+      const { promo, gifts } = this;
+      this.problem = await this.ask({ promo, gifts });
+      if (!this.problem || !isFinal(this.problem) || !(promo || gifts.length)) return;
+      this.problem = await this.ask({ promo: '', gifts: [] });
+      if (this.problem) return;
+      const dropped = promo && (await this.ask({ promo, gifts: [] })) ? [promo] : [];
+      for (const gift of gifts)
+        if (await this.ask({ promo: this.promo, gifts: [...this.gifts, gift] })) dropped.push(gift);
+      this.dropped = dropped;
+    });
+}
+
+export function forgetCodes(): void {
+  visit.set(PROMO);
+  keepCodes([]);
+}

@@ -1,0 +1,141 @@
+<!-- The basket, at `/basket` and at `/c/HOLD`. The second is also where the payment provider sends buyers back to, so a
+     hold that has been ordered leads to its order. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { ofHold, tokenIn } from '../api/kept';
+  import Checkout from '../basket/Checkout.svelte';
+  import { BasketContents } from '../basket/contents.svelte';
+  import Performance from '../basket/Performance.svelte';
+  import { adoptFromLink, basketItems } from '../basket/store.svelte';
+  import Timer from '../basket/Timer.svelte';
+  import { tell } from '../basket/words';
+  import { list } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
+  import { home, wear } from '../parts/brand.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import Title from '../parts/Title.svelte';
+  import { go, here } from '../router.svelte';
+
+  let { id }: { id: string } = $props();
+  // The page is made anew for each path.
+  const pathHold = untrack(() => id);
+  const linkedHolds = (): string[] => here.hash.match(/hld_\w+(?==)/g) ?? (pathHold ? [pathHold] : []);
+  const adopt = () => adoptFromLink(pathHold && tokenIn(here.hash) ? `${pathHold}=${tokenIn(here.hash)}` : here.hash);
+  adopt();
+  const contents = new BasketContents(linkedHolds());
+  const query = new URLSearchParams(here.query);
+  const paymentToken = query.get('payment') ?? '';
+  /** This browser has no token for the hold in the URL, and its own basket is not what the buyer came for. */
+  const isForeign =
+    !!pathHold && !ofHold(pathHold) && (!!paymentToken || query.has('redirect_status') || !basketItems().length);
+
+  let chosenSeller: string | undefined = $state();
+  let hasOrdered = false;
+  /** At first the seller of the hold in the URL, or else of the newest hold. Ids sort by time. */
+  const shown = $derived.by(() => {
+    const newest = contents.lines.toSorted((a, b) => (a.hold.id < b.hold.id ? 1 : -1));
+    const first =
+      newest.find((line) => line.seller === chosenSeller) ??
+      newest.find((line) => line.hold.id === pathHold) ??
+      newest.find((line) => line.isActive) ??
+      newest[0];
+    return { seller: first?.seller, organization: first?.show.event.organization };
+  });
+  const { seller, organization } = $derived(shown);
+  const lines = $derived(contents.lines.filter((line) => line.seller === seller));
+  const active = $derived(lines.filter((line) => line.isActive));
+  const elsewhere = $derived(contents.lines.filter((line) => line.seller !== seller && line.isActive));
+  const otherSellers = $derived([...new Set(elsewhere.map((line) => line.seller))]);
+  const titles = (of: string) =>
+    list([...new Set(elsewhere.filter((line) => line.seller === of).map((line) => line.show.event.title))]);
+
+  $effect(() => {
+    // Reading a performance dresses the page as its organization, so this runs again after each load.
+    if (contents.isLoaded && contents.lines) void untrack(() => wear(organization));
+    chosenSeller = seller;
+  });
+  $effect(() => {
+    const { ordered } = contents;
+    if (ordered && !hasOrdered) untrack(() => go(`/o/${ordered.order}#${ordered.token}`, true));
+  });
+
+  function reload(): void {
+    if (!document.hidden && !hasOrdered && !isForeign) void contents.load();
+  }
+  onMount(() => {
+    if (!isForeign) void contents.load();
+  });
+</script>
+
+<svelte:document onvisibilitychange={reload} />
+<svelte:window onhashchange={() => (adopt(), reload())} />
+
+{#if isForeign}
+  <div class="wrap page">
+    {#await import('../basket/PaymentOutcome.svelte') then { default: PaymentOutcome }}
+      <PaymentOutcome token={paymentToken} buying="tickets" />
+    {/await}
+  </div>
+{:else if contents.ordered || !(contents.isLoaded || contents.problem)}
+  <div class="skeleton wrap" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>
+{:else}
+  <Title text={tell('basket.title')} />
+  <div>
+    {#if contents.lines.some((line) => line.isActive)}<Timer {contents} />{/if}
+    <div class="wrap page">
+      <div class="items">
+        <h1>{tell('basket.title')}</h1>
+        {#if contents.problem}<ProblemBox problem={contents.problem} retry={contents.load} />{/if}
+        {#if contents.hasDeadLink}<p class="note warn">{tell('basket.dead')}</p>{/if}
+        {#each lines as line (line)}<Performance {line} {contents} />{/each}
+        {#each otherSellers as other (other)}
+          <div class="note">
+            <p>{tell('basket.separate', { titles: titles(other) })}</p>
+            <button class="button small" type="button" onclick={() => (chosenSeller = other)}>
+              {tell('basket.separate.show')}
+            </button>
+          </div>
+        {/each}
+        {#if active.length}
+          <p class="row small">
+            <a class="button small" href={home()}>{tell('basket.add')}</a><span class="dim">
+              {tell('basket.add.more')}
+            </span>
+          </p>
+        {:else if contents.isLoaded}
+          {#if !lines.length}<p class="say">{tell('basket.empty')}</p>{/if}
+          <p><a class="button" class:main={!lines.length} href={home()}>{say('back.programme')}</a></p>
+        {/if}
+      </div>
+      {#if active.length && organization}
+        {#key seller}<Checkout {contents} lines={active} {organization} onordered={() => (hasOrdered = true)} />{/key}
+      {/if}
+    </div>
+  </div>
+{/if}
+
+<style>
+  .page,
+  .items {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--s5);
+  }
+  .page {
+    gap: var(--s6) clamp(2rem, 5vw, 4.5rem);
+    padding-block: var(--s5) var(--s7);
+  }
+  .items > * {
+    margin: 0;
+  }
+  @media (min-width: 62rem) {
+    .page:has(.items) {
+      grid-template-columns: minmax(0, 1fr) min(26rem, 36%);
+      padding-block-start: var(--s6);
+    }
+  }
+</style>

@@ -1,0 +1,58 @@
+<!-- The next date that has tickets, its price and the booking button. The node writes the same box into the HTML. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
+  import { dayAndTime, money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { buyable, isSoldOut, lowest, opensIn, stateOf, zone } from '../../show/sale';
+  import { nextDate } from './next';
+
+  const { coming }: { coming: Schemas['Showtime'][] } = $props();
+  const next = $derived(nextDate(coming, now()));
+
+  function mainLink(showtime: Schemas['Showtime']): { href: string; text: string } | undefined {
+    const isOpen = buyable(showtime, now());
+    if (isOpen && isSoldOut(showtime)) {
+      return showtime.waitlist.open ? { href: `/w/${showtime.id}`, text: say('waitlist') } : undefined;
+    }
+    const opensLater = showtime.state === 'on_sale' && opensIn(showtime, now()) > 0;
+    if (showtime.queue && (isOpen || opensLater)) return { href: `/q/${showtime.id}`, text: say('queue.join') };
+    return isOpen ? { href: `/s/${showtime.id}`, text: say('next.book') } : undefined;
+  }
+
+  /** Leaves no entry in the history, so Back still leads to the programme. */
+  function showDates(event: MouseEvent): void {
+    event.preventDefault();
+    const dates = document.getElementById('showtimes');
+    dates?.scrollIntoView();
+    dates?.focus({ preventScroll: true });
+  }
+</script>
+
+{#if next}
+  {@const sells = buyable(next, now()) && !isSoldOut(next)}
+  {@const price = sells ? lowest(next) : undefined}
+  {@const link = mainLink(next)}
+  {@const label = sells && next !== coming[0] ? 'next.available' : 'next.date'}
+  <div class="next-date">
+    <p>
+      <span class="dim">{say(coming.length === 1 ? 'next.only' : label)}</span>
+      <strong><Exact text={dayAndTime(next.starts_at, zone(next))} /></strong>
+      {#if price}
+        <Filled text={say(price.amount ? 'next.price' : 'price.free')} price={money(price, true)} />
+      {:else}
+        {stateOf(next, now()).word}
+      {/if}
+    </p>
+    <div class="row">
+      {#if link}<a class="button main" href={link.href}>{link.text}</a>{/if}
+      {#if coming.length > 1 || !link}
+        <a class="button" href="#showtimes" onclick={showDates}>
+          {coming.length > 1 ? say('next.all', { n: coming.length }) : say('next.details')}
+        </a>
+      {/if}
+    </div>
+  </div>
+{/if}

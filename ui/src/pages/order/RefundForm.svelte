@@ -1,0 +1,94 @@
+<!-- Giving tickets back: which ones, what comes back for them, and in what form. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { Preview } from '../../api/refunds.svelte';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { tell } from './words';
+
+  type Ticket = Schemas['Ticket'];
+  type Props = {
+    order: Schemas['Order'];
+    tickets: Ticket[];
+    headers: Record<string, string>;
+    nameOf: (ticket: Ticket) => string;
+    keepsFees: (ticket: Ticket) => boolean;
+    /** The parts for invoices and gift vouchers, if the order has any. */
+    paying: typeof import('../../paying/order') | undefined;
+    onrefunded: (order: Schemas['Order']) => Promise<void>;
+    oncancel: () => void;
+  };
+  let { order, tickets, headers, nameOf, keepsFees, paying, onrefunded, oncancel }: Props = $props();
+  let chosenIds: string[] = $state([]);
+  let asGift = $state(false);
+  let heading: HTMLElement | undefined = $state();
+  const work = new Work();
+  const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
+  const body = $derived({ tickets: chosen.map(({ id }) => id) });
+  const preview = new Preview(() => (chosen.length ? { order: order.id, body, headers } : undefined));
+  const losesFees = $derived((chosen.length ? chosen : tickets).some(keepsFees));
+  /** Tickets that have not been paid for are given back, not refunded. */
+  const invoiced = $derived(order.unpaid ? paying : undefined);
+  const action = $derived.by(() => {
+    if (!chosen.length) return invoiced?.tell('unpaid.return') ?? tell('return.none');
+    return invoiced?.tell('unpaid.return.do', { n: chosen.length }) ?? tell('return.do', { n: chosen.length });
+  });
+  onMount(() => heading?.focus());
+
+  async function refund(): Promise<void> {
+    const wanted = { ...body, ...(asGift ? { to_gift_voucher: true } : {}) } as Schemas['RefundBody'];
+    const params = { path: { order: order.id } };
+    await onrefunded(await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body: wanted })));
+  }
+</script>
+
+<fieldset class="note stack no-print" aria-labelledby="refund-title">
+  <h2 id="refund-title" tabindex="-1" bind:this={heading}>
+    {invoiced?.tell('unpaid.return.which') ?? tell('return.which')}
+  </h2>
+  {#each tickets as ticket (ticket.id)}
+    <label class="check">
+      <input type="checkbox" value={ticket.id} bind:group={chosenIds} />
+      <span>
+        <Exact text={nameOf(ticket)} />
+        {#if ticket.holder}<br /><span class="small">{say('ticket.passed', { name: ticket.holder.name })}</span>{/if}
+      </span>
+    </label>
+  {/each}
+  <div role="status">
+    {#each chosen as { id, holder } (id)}
+      {#if holder}<p class="note warn small">{tell('return.transferred', { name: holder.name })}</p>{/if}
+    {/each}
+    <p class="small">
+      {#if invoiced && order.unpaid}
+        {losesFees ? invoiced.tell('deducting.fees') : ''}
+        {#if preview.amount}<invoiced.InvoiceEffect amount={preview.amount} unpaid={order.unpaid} />{/if}
+      {:else}
+        {tell(losesFees ? 'return.fees' : 'return.all')}
+        {#if preview.amount}<strong data-preview>
+            <Filled text={tell('return.sum')} sum={money(preview.amount)} />
+          </strong>{/if}
+      {/if}
+    </p>
+  </div>
+  {#if order.total.amount && !order.unpaid}
+    <label class="check"><input type="checkbox" bind:checked={asGift} /> {tell('return.gift')}</label>
+    {#if asGift}<p class="small">{tell('return.gift.more')}</p>
+    {:else if paying && order.payments.some(({ kind }) => kind === 'gift')}<p class="small">
+        {paying.tell('return.first')}
+      </p>{/if}
+  {/if}
+  {#if work.problem}<ProblemBox problem={work.problem} />
+  {:else if preview.problem}<ProblemBox problem={preview.problem} />{/if}
+  <p class="row">
+    <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(refund)}>
+      {action}
+    </button>
+    <button class="button quiet" type="button" onclick={oncancel}>{say('return.not')}</button>
+  </p>
+</fieldset>

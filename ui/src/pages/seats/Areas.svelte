@@ -1,0 +1,36 @@
+<!-- Standing and other unreserved areas. The whole party goes to the one that is chosen. -->
+<script lang="ts">
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { chooseArea } from './finding';
+  import type { Selection } from './selection.svelte';
+  import { tell } from './words';
+
+  let { selection, canChoose }: { selection: Selection; canChoose: boolean } = $props();
+</script>
+
+<div class="chips" role="group" aria-label={tell('pick.areas')}>
+  {#each selection.areas as area (area.id)}
+    {@const price = selection.house.tiers[area.tier]?.types[0]?.total}
+    {@const isSoldOut = !selection.live.availableIn(area) && selection.house.known}
+    <button
+      class="chip area"
+      type="button"
+      disabled={!canChoose || isSoldOut}
+      aria-pressed={selection.lines.some((line) => line.area === area.index)}
+      onclick={() => chooseArea(selection, area)}
+    >
+      {area.name}
+      <b>
+        {#if isSoldOut}{say('state.soldout')}{:else if price}<Exact text={money(price, true)} />{/if}
+      </b>
+    </button>
+  {/each}
+</div>
+
+<style>
+  div {
+    margin-block-end: var(--s4);
+  }
+</style>

@@ -1,0 +1,68 @@
+<!-- The chosen places, each with its ticket type and price. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { cost, type Line } from '../../seats/cart';
+  import { RESTRICTED, WHEELCHAIR } from '../../seats/house';
+  import { placesOf } from '../../seats/party';
+  import { inWords } from '../../show/rows';
+  import type { Selection } from './selection.svelte';
+
+  let { selection }: { selection: Selection } = $props();
+
+  // Fetched while the buyer looks at their seats, so that the basket opens without a wait.
+  onMount(() => void import('../Basket.svelte').catch(() => undefined));
+
+  function remove(line: Line): void {
+    const rest = selection.lines.map((one) => (one === line ? { ...one, quantity: one.quantity - 1 } : one));
+    selection.choose(placesOf(rest));
+  }
+</script>
+
+<ul class="plain small" aria-label={say('cart')} data-chosen>
+  {#each selection.lines as line (line.key)}
+    {@const name = line.area === undefined ? inWords([line.label]).join() : `${line.quantity} × ${line.label}`}
+    {@const notes = [
+      line.attributes & WHEELCHAIR && say('seat.wheelchair'),
+      line.attributes & RESTRICTED && say('seat.restricted'),
+    ]}
+    <li>
+      <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="m6 12.500 4 4L18 8" /></svg>
+      <div>
+        <strong><Exact text={name} /></strong><br />
+        <span class="dim">{[line.type.name, ...notes].filter(Boolean).join(', ')}</span>
+      </div>
+      <Exact text={money(cost(line), true)} />
+      <button class="round" type="button" aria-label="{say('remove')}: {name}" onclick={() => remove(line)}>
+        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
+      </button>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s3);
+    padding-block: var(--s1);
+    line-height: 1.3;
+  }
+  li > .icon {
+    padding: 0.25rem;
+    border-radius: 50%;
+    background: var(--ok);
+    color: var(--ground);
+    font-size: 1.4rem;
+    stroke-width: 3;
+  }
+  div {
+    flex: 1 1 5rem;
+  }
+  .round {
+    background: none;
+  }
+</style>

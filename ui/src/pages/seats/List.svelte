@@ -1,0 +1,49 @@
+<!-- The plan as a list: standing areas and every single seat. Screen readers hear when others take seats nearby. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { say } from '../../i18n/words.svelte';
+  import SeatList from '../../seats/SeatList.svelte';
+  import Areas from './Areas.svelte';
+  import { toggleSeat } from './finding';
+  import type { Selection } from './selection.svelte';
+
+  /** Somebody in the list hears of others' purchases at most so often. */
+  const TELL_EVERY_MS = 15_000;
+
+  type Props = { selection: Selection; canChoose: boolean; section: number };
+  let { selection, canChoose, section = $bindable() }: Props = $props();
+  const { house, mine, shows, live } = $derived(selection);
+  let list: ReturnType<typeof SeatList> | undefined = $state();
+  let spoken = $state('');
+  let [taken, toldAt] = [0, 0];
+
+  // Opens a part of the list that has some of what the filter shows.
+  $effect(() => {
+    void shows;
+    if (list) untrack(() => (section = list?.seek() ?? section));
+  });
+
+  export function changed(seat: number): void {
+    if (house.section[seat] === section && !house.isFree(seat)) taken += 1;
+    if (taken && list?.inUse() && performance.now() - toldAt > TELL_EVERY_MS) {
+      spoken = say('told.taken', { n: taken, section: house.sections[section]?.name ?? '' });
+      [taken, toldAt] = [0, performance.now()];
+    }
+    list?.changed(seat);
+  }
+</script>
+
+{#if house.areas.length}<Areas {selection} {canChoose} />{/if}
+<SeatList
+  bind:this={list}
+  {house}
+  {section}
+  {mine}
+  {shows}
+  version={live.version}
+  ontoggle={(seat) => canChoose && toggleSeat(selection, seat)}
+  onfocus={() => undefined}
+  onsection={(to) => (section = to)}
+  ontell={(text) => (spoken = text)}
+/>
+<p class="vh" role="status">{spoken}</p>

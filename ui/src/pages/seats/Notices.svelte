@@ -1,0 +1,131 @@
+<!-- What stands in the way of buying, what the buyer already has, and what somebody else was faster to take. -->
+<script lang="ts">
+  import { minutes } from '../../api/clock';
+  import { now } from '../../api/now.svelte';
+  import { sells } from '../../api/sells.svelte';
+  import { ticketCount } from '../../basket/store.svelte';
+  import { day, time } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import WaitlistLink from '../../parts/WaitlistLink.svelte';
+  import { placesOf } from '../../seats/party';
+  import { inWords } from '../../show/rows';
+  import { findBest } from './finding';
+  import type { Selection } from './selection.svelte';
+  import { tell } from './words';
+
+  type Props = { selection: Selection; selling: boolean; soldOut: boolean; onadd: () => void };
+  let { selection, selling, soldOut, onadd }: Props = $props();
+  const { showtime, hold, unpaid, lost, refusal, most } = $derived(selection);
+  const zone = $derived(showtime.zone ?? 'UTC');
+  const opens = $derived(
+    showtime.state === 'on_sale' && Date.parse(showtime.on_sale_from ?? '') > now() && showtime.on_sale_from,
+  );
+  const closed = $derived.by(() => {
+    const { state } = showtime;
+    if (state === 'cancelled' || state === 'postponed') return `state.${state}` as const;
+    return state === 'draft' ? 'notselling' : 'state.over';
+  });
+
+  /** Takes the neighbouring seats that leave no single seat empty. */
+  function takeSuggestion(): void {
+    const seats = (refusal?.suggestion ?? []).map(({ id }) => ({ seat: selection.house.ids.indexOf(id) }));
+    selection.choose([...seats, ...placesOf(selection.lines).filter(({ seat }) => seat === undefined)]);
+    onadd();
+  }
+  /** On a short screen the page scrolls, and an alert may appear outside it. */
+  const reveal = (alert: HTMLElement) => alert.scrollIntoView({ block: 'nearest' });
+</script>
+
+{#if !sells()}
+  <div class="note bad" role="status" data-sells="no">
+    <h2>{say('problem.no-majority')}</h2>
+    <p>{say('look.not.buy')}</p>
+  </div>
+{:else if !selling}
+  <div class="note warn">
+    <h2>
+      {#if opens}<Filled text={say('state.soon')} when="{day(opens, zone)}, {time(opens, zone)}" />
+      {:else}{say(closed)}{/if}
+    </h2>
+    {#if selection.house.count}<p>{say('look.only')}</p>{/if}
+  </div>
+{:else if soldOut && !unpaid.length}
+  <div class="note warn" data-sold-out>
+    <h2>{say('state.soldout')}</h2>
+    <WaitlistLink {showtime} others />
+  </div>
+{/if}
+{#each unpaid as ordered (ordered.id)}
+  <div class="note good own">
+    {tell('pick.unpaid', { n: ticketCount(ordered) })}
+    <a href="/o/{ordered.order}">{tell('pick.order')}</a>
+  </div>
+{/each}
+{#if hold}
+  <div class="note good own">
+    <span>
+      <Filled
+        text={tell('pick.held', { n: ticketCount(hold) })}
+        time={minutes(Math.max(0, Date.parse(hold.expires_at) - now()))}
+      />
+    </span>
+    {#if !selection.isInBasket || !selling}<a href="/basket">{tell('pick.basket')}</a>{/if}
+  </div>
+{/if}
+{#if lost.length}
+  <div class="note warn" role="alert" use:reveal>
+    <h2>{say('lost.title', { n: lost.length })}</h2>
+    <p><Exact text={inWords(lost.map(({ label }) => label)).join('; ')} /></p>
+    {#if !soldOut}
+      <button class="button small" type="button" onclick={() => findBest(selection, [...lost, ...selection.lines])}>
+        {say('lost.similar', { n: selection.size })}
+      </button>
+    {/if}
+  </div>
+{/if}
+{#if refusal}
+  <div use:reveal>
+    {#if refusal.code === 'orphan-seat'}
+      <div class="note warn" role="alert">
+        <h2>{say('problem.orphan-seat')}</h2>
+        {#if refusal.suggestion?.length}
+          <p>
+            {say('orphan.instead')}
+            <Exact text={inWords(refusal.suggestion.map(({ label }) => label)).join('; ')} />
+          </p>
+          <button class="button small" type="button" onclick={takeSuggestion}>{say('orphan.repair')}</button>
+        {:else}<p>{say('orphan.more')}</p>{/if}
+      </div>
+    {:else if refusal.code === 'too-many-places'}
+      {@const n = refusal.max ?? most}
+      <div class="note warn" role="alert">
+        <h2>{n < most && selection.types.length > 1 ? tell('pick.type.limit', { n }) : say('max.reached', { n })}</h2>
+      </div>
+    {:else}
+      <ProblemBox problem={refusal} />
+      {#if refusal.code === 'not-enough-places' && !soldOut}<WaitlistLink {showtime} />{/if}
+    {/if}
+  </div>
+{/if}
+{#if hold && (lost.length || (refusal && !selection.unanswered))}<p>{tell('pick.unchanged')}</p>{/if}
+
+<style>
+  .own {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--s3);
+    font-size: var(--t-xs);
+  }
+  a {
+    margin-block: -0.5rem;
+    padding-block: 0.5rem;
+    font-weight: 650;
+  }
+  p {
+    margin-block-end: var(--s1);
+  }
+</style>

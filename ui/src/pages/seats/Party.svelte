@@ -1,0 +1,91 @@
+<!-- "Who's coming?": a stepper and the prices for each ticket type. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { partyTypes } from '../../seats/party';
+  import type { Selection } from './selection.svelte';
+  import { tell } from './words';
+
+  let { selection }: { selection: Selection } = $props();
+
+  const types = $derived.by(() => {
+    void selection.offers;
+    const { house, filter } = selection;
+    return partyTypes(house.tiers, typeof filter === 'number' ? house.tiers.slice(filter, filter + 1) : house.tiers);
+  });
+  const priceRange = (from: Schemas['Money'], to: Schemas['Money']) =>
+    from.amount === to.amount
+      ? money(from, true)
+      : tell('pick.range', { from: money(from, true), to: money(to, true) });
+  // The buttons are never `disabled`: a focused button that becomes so loses the focus.
+  function step(name: string, by: number): void {
+    if (canStep(name, by)) selection.setCount(name, (selection.party[name] ?? 0) + by);
+  }
+  const canStep = (name: string, by: number) =>
+    by > 0 ? selection.size < selection.most : selection.size > 1 && !!selection.party[name];
+</script>
+
+<ul class="plain">
+  {#each types as { name, description, from, to } (name)}
+    {@const label = name || tell('pick.tickets')}
+    <li>
+      <div>
+        <b>{label}</b>
+        <span class="small"><Exact text={priceRange(from, to)} /></span>
+        {#if description}<span class="small dim">{description}</span>{/if}
+      </div>
+      <span class="stepper" role="group" aria-label={label}>
+        <button
+          type="button"
+          aria-label={say('fewer')}
+          aria-disabled={!canStep(name, -1)}
+          onclick={() => step(name, -1)}
+        >
+          −
+        </button>
+        <output translate="no">{selection.party[name] ?? 0}</output>
+        <button
+          type="button"
+          aria-label={say('more.one')}
+          aria-disabled={!canStep(name, 1)}
+          onclick={() => step(name, 1)}
+        >
+          +
+        </button>
+      </span>
+    </li>
+  {/each}
+</ul>
+{#if selection.size >= selection.most}<p class="small" role="status">
+    {say('max.reached', { n: selection.most })}
+  </p>{/if}
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--s4);
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s3);
+  }
+  div {
+    display: grid;
+    flex: 1 1 7rem;
+    line-height: 1.35;
+  }
+  b {
+    font: 700 var(--t-l) / 1.2 var(--display);
+  }
+  p {
+    margin: 0;
+  }
+  [aria-disabled='true'] {
+    opacity: 0.35;
+    cursor: not-allowed;
+  }
+</style>

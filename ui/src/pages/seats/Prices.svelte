@@ -1,0 +1,93 @@
+<!-- All prices at once, cheapest first, each with what is left. Choosing one filters the plan. -->
+<script lang="ts">
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { WHEELCHAIR } from '../../seats/house';
+  import type { Filter, Selection } from './selection.svelte';
+  import { tell } from './words';
+
+  let { selection, onfilter }: { selection: Selection; onfilter: (filter: Filter) => void } = $props();
+
+  const chips = $derived.by(() => {
+    const { house, live } = selection;
+    void live.version;
+    const left = house.tiers.map(() => 0);
+    let spaces = 0;
+    for (let i = 0; i < house.count; i++) {
+      if (!house.isFree(i)) continue;
+      left[house.tier[i] as number]! += 1;
+      spaces += (house.attributes[i] as number) & WHEELCHAIR;
+    }
+    const inWords = (n: number) => (!house.known ? '…' : n ? tell('pick.left', { n }) : say('state.soldout'));
+    const prices = house.tiers.flatMap(({ name, types: [usual] }, tier) => {
+      const areas = house.areas.filter((area) => area.tier === tier);
+      const hasSeats = house.tier.includes(tier);
+      if (!usual || (!hasSeats && !areas.length)) return [];
+      const n = areas.reduce((sum, area) => sum + live.availableIn(area), left[tier] ?? 0);
+      return { tier, name, price: money(usual.total, true), more: !hasSeats && n ? name : inWords(n) };
+    });
+    return { prices: prices.reverse(), spaces: house.attributes.some((is) => is & WHEELCHAIR) && inWords(spaces) };
+  });
+
+  const toggle = (filter: Filter) => onfilter(selection.filter === filter ? undefined : filter);
+</script>
+
+<div class="legend" role="group" aria-label={tell('pick.prices')}>
+  {#each chips.prices as { tier, name, price, more } (tier)}
+    <button type="button" class="chip" aria-pressed={selection.filter === tier} onclick={() => toggle(tier)}>
+      <b><span class="swatch" data-tier={Math.min(tier, 4)}></span><Exact text={price} /></b>
+      {#if more !== name}<span class="vh">{name},</span>{/if}
+      <span class="dim">{more}</span>
+    </button>
+  {/each}
+  {#if chips.spaces}
+    <button
+      type="button"
+      class="chip"
+      aria-pressed={selection.filter === 'wheelchair'}
+      onclick={() => toggle('wheelchair')}
+    >
+      <b>
+        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M10 4v.5M10 8v6h6l2.500 5.500 2-.8M10 10.500h5M7 11.300a5 5 0 1 0 7 6.200" />
+        </svg>
+      </b>
+      <span class="vh">{say('only.wheelchair')},</span>
+      <span class="dim">{chips.spaces}</span>
+    </button>
+  {/if}
+</div>
+
+<style>
+  .legend {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1);
+  }
+  .chip {
+    flex: 1 1 auto;
+    flex-direction: column;
+    justify-content: center;
+    gap: 1px;
+    min-inline-size: var(--chip, 2.75rem);
+    padding: var(--s1);
+    border-radius: var(--r-control);
+    font-size: 0.75rem;
+    font-weight: 400;
+    line-height: 1.2;
+  }
+  b {
+    display: flex;
+    align-items: center;
+    gap: 0.22em;
+    block-size: 1.25rem;
+    font: 750 var(--t-s) / 1 var(--display);
+  }
+  .swatch {
+    inline-size: 0.625rem;
+    block-size: 0.625rem;
+    box-shadow: 0 0 0 1px var(--soft);
+  }
+</style>

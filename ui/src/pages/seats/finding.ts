@@ -1,0 +1,75 @@
+//! Finding places for the party: filtering the plan, proposing the best of what it shows, and choosing by hand.
+import { say } from '../../i18n/words.svelte';
+import { areTogether, bestSeats } from '../../seats/best';
+import type { Line } from '../../seats/cart';
+import { type Area, WHEELCHAIR } from '../../seats/house';
+import { type Place, placesOf } from '../../seats/party';
+import type { Filter, Selection } from './selection.svelte';
+import { tell } from './words';
+
+/** The available seats that the filter shows. */
+export function availableSeats({ house, shows, live }: Selection): number[] {
+  void live.version;
+  const found = [];
+  for (let i = 0; i < house.count; i++)
+    if (house.isFree(i) && shows(house.tier[i] ?? 0, house.attributes[i] ?? 0, true)) found.push(i);
+  return found;
+}
+
+/** Shows one price or the wheelchair spaces, and moves the plan there. Standing places are chosen at once. */
+export function setFilter(selection: Selection, filter: Filter, canChoose: boolean): void {
+  [selection.filter, selection.said, selection.refusal] = [filter, '', undefined];
+  const { house, live, lines, shows, areas } = selection;
+  live.count();
+  if (filter === undefined) return selection.show([]);
+  // Otherwise the button would not offer the best seats at this price.
+  if (!selection.missing && !lines.some((line) => shows(house.tiers.indexOf(line.tier), line.attributes)))
+    selection.choose([]);
+  const available = availableSeats(selection);
+  // Wheelchair spaces are few and far apart: a view of all of them would show none.
+  const nearest = filter === 'wheelchair' ? bestSeats(house, { quantity: 1, chairs: 1, tiers: new Set() }, 0) : [];
+  selection.show(nearest.length ? nearest : available, areas);
+  if (canChoose && selection.missing && !available.length && areas.length) findBest(selection);
+}
+
+/** Chooses the best places that the filter shows, or the best like some seats. Nothing is held yet. */
+export function findBest(selection: Selection, like?: Line[], said = ''): void {
+  const { house, live, filter, size: quantity } = selection;
+  const tiers = like?.map(({ tier }) => house.tiers.indexOf(tier)) ?? (typeof filter === 'number' ? [filter] : []);
+  const chairs = like?.filter((line) => line.attributes & WHEELCHAIR).length ?? Number(filter === 'wheelchair');
+  const seats = bestSeats(house, { quantity, chairs, tiers: new Set(chairs ? [] : tiers) });
+  if (seats.length) {
+    const apart = areTogether(house, seats) ? '' : say('apart', { n: quantity });
+    selection.choose(
+      seats.map((seat) => ({ seat })),
+      `${said} ${apart}`.trim(),
+    );
+    selection.proposeAgain = (why) => findBest(selection, like, why);
+    return selection.show(seats);
+  }
+  const area = !like && selection.areas.find((one) => live.availableIn(one) >= quantity);
+  if (area) return selection.choose(Array<Place>(quantity).fill({ area: area.index }));
+  selection.lost = [];
+  selection.refusal = { code: chairs ? 'no-wheelchair' : 'not-enough-places', status: 409 };
+}
+
+/** Puts those without a place into the area, or everybody if all have one. */
+export function chooseArea(selection: Selection, area: Area): void {
+  const { missing, lines, size, live } = selection;
+  const kept = missing ? placesOf(lines) : [];
+  const all = [...kept, ...Array<Place>(size - kept.length).fill({ area: area.index })];
+  if (live.availableIn(area) >= all.filter((place) => place.area === area.index).length) selection.choose(all);
+  else selection.refusal = { code: 'not-enough-places', status: 409 };
+}
+
+export function toggleSeat(selection: Selection, seat: number): void {
+  if (selection.busy || (selection.mine.has(seat) && !selection.seats.has(seat))) return;
+  const chosen = placesOf(selection.lines);
+  if (selection.seats.has(seat)) return selection.choose(chosen.filter((place) => place.seat !== seat));
+  if (selection.missing) return selection.choose([...chosen, { seat }]);
+  // Everybody has a place: the seat replaces all standing places, or else the seat that was chosen first.
+  const seated = chosen.filter((place) => place.seat !== undefined);
+  const isSwap = seated.length === selection.size;
+  const full = selection.size < selection.most ? tell('pick.moved') : say('max.reached', { n: selection.most });
+  selection.choose([...seated.slice(isSwap ? 1 : 0), { seat }], isSwap && selection.size > 1 ? full : '');
+}

@@ -1,0 +1,127 @@
+//! What the seat page asks of the cluster: putting the selection into the basket, and applying a promo code.
+import { client, drawn, given, type Schemas } from '../../api/client';
+import { queueTicket } from '../../api/kept';
+import { type Problem, problemOf, sellsNothing } from '../../api/problem';
+import { askWhetherItSells } from '../../api/sells.svelte';
+import { changeHold, type Hold, itemFor, loadHold, saveItem } from '../../basket/store.svelte';
+import { say } from '../../i18n/words.svelte';
+import { go } from '../../router.svelte';
+import { alike, lacking } from '../../seats/alike';
+import { wanted } from '../../seats/cart';
+import { WHEELCHAIR } from '../../seats/house';
+import { tiersOf } from '../../seats/tiers';
+import { placesWith } from './live-seats.svelte';
+import type { Selection } from './selection.svelte';
+
+type Body = Schemas['HoldBody'];
+
+async function placeHold(selection: Selection, title: string, body: Body): Promise<Hold> {
+  const { id, starts_at: startsAt, zone, organization } = selection.showtime;
+  const text = JSON.stringify(body);
+  if (selection.unanswered?.body !== text) selection.unanswered = { body: text, key: drawn() };
+  const headers = { 'Idempotency-Key': selection.unanswered.key, ...queueTicket(id) };
+  const ask = (proof = {}) =>
+    given(
+      client.POST('/api/v1/showtimes/{showtime}/holds', {
+        params: { path: { showtime: id } },
+        headers: { ...headers, ...proof },
+        body,
+      }),
+    );
+  const hold = await ask().catch(async (error: unknown) => {
+    if (problemOf(error).code !== 'proof-required') throw error;
+    selection.said = say('proof.working');
+    return (await import('../queue/proof')).withProof(error, ask).finally(() => (selection.said = ''));
+  });
+  saveItem(
+    { hold: hold.id, token: hold.token ?? '', showtime: id, title, startsAt, zone: zone ?? 'UTC', organization },
+    hold,
+  );
+  return hold;
+}
+
+/** Changes the basket's hold in one step, so that its seats are never released. Places a hold only if there is none. */
+async function hold(selection: Selection, title: string, body: Body): Promise<Hold> {
+  const item = itemFor(selection.showtime.id);
+  const voucher = selection.voucher.trim();
+  if (item) {
+    selection.unanswered = { body: '', key: '' };
+    try {
+      return await changeHold(item, voucher === (selection.hold?.voucher ?? '') ? body : { ...body, voucher });
+    } catch (error) {
+      if (problemOf(error).code !== 'hold-expired' || (await loadHold(item))?.state === 'active') throw error;
+      selection.setHold(undefined);
+    }
+  }
+  return placeHold(selection, title, voucher ? { ...body, voucher } : body);
+}
+
+/** A code that is refused may be a gift voucher's, which is then kept for the basket. */
+async function keptAsGift(selection: Selection, problem: Problem): Promise<boolean> {
+  if (problem.code !== 'voucher-invalid') return false;
+  const codes = await import('../../paying/codes').catch(() => undefined);
+  if (!(await codes?.keepIfGift(selection.showtime.organization, selection.voucher))) return false;
+  selection.voucher = selection.hold?.voucher ?? '';
+  return true;
+}
+
+/** Puts the selection into the basket and goes there. With `best`, the cluster chooses seats like the selected ones. */
+export async function addToBasket(selection: Selection, title: string, best?: ReturnType<typeof alike>): Promise<void> {
+  const { house, lines, showtime } = selection;
+  [selection.busy, selection.refusal, selection.lost] = [true, undefined, []];
+  let problem: Problem;
+  try {
+    const held = await hold(selection, title, best ? { best_available: best } : wanted(house, lines));
+    selection.setHold(held);
+    selection.adopt(held);
+    selection.save();
+    return go('/basket');
+  } catch (error) {
+    problem = problemOf(error);
+  }
+  if (problem.status >= 400 && problem.status < 500) selection.unanswered = undefined;
+  if (await keptAsGift(selection, problem)) return addToBasket(selection, title, best);
+  if (problem.code === 'queue-required') return go(`/q/${showtime.id}`);
+  const taken = problem.code === 'seats-taken' ? (problem.seats ?? []).map(({ id }) => house.ids.indexOf(id)) : [];
+  // In a rush the cluster is quicker than another proposal. It can only keep the ticket types within one tier.
+  if (taken.length && selection.proposeAgain && lines.every(({ tier }) => tier === lines[0]?.tier) && !best) {
+    const like = lines.map(({ tier, type, attributes }) => {
+      return { tier: tier.id, ticket_type: type.id, attributes: attributes & WHEELCHAIR ? ['wheelchair'] : [] };
+    });
+    return addToBasket(selection, title, alike(like));
+  }
+  [selection.busy, selection.proposeAgain] = [false, undefined];
+  selection.dropTaken(taken.length ? taken : undefined);
+  if (taken.length && selection.lost.length) return;
+  const isTurnUsedUp = problem.reason === 'turn-used-up';
+  selection.refusal = isTurnUsedUp ? { code: 'too-many-places', status: 422 } : lacking(problem, best);
+  if (sellsNothing(problem) && (await askWhetherItSells()) && selection.refusal === problem)
+    selection.refusal = undefined;
+}
+
+/** Asks which seats and ticket types the code opens, and shows them. Returns what to tell the buyer. */
+export async function applyPromoCode(selection: Selection): Promise<string> {
+  const { house, showtime, live } = selection;
+  try {
+    const opens = await given(
+      client.POST('/api/v1/showtimes/{showtime}/voucher', {
+        params: { path: { showtime: showtime.id } },
+        body: { code: selection.voucher.trim() },
+      }),
+    );
+    const types = (of: Pick<typeof showtime, 'price_tiers'>) =>
+      of.price_tiers.flatMap((tier) => tier.ticket_types ?? []).length;
+    house.offer(tiersOf({ ...showtime, ...opens }));
+    selection.typesChanged();
+    live.opened = placesWith(
+      opens.places.map((id) => house.ids.indexOf(id)),
+      Object.fromEntries(opens.areas.map(({ area, quantity }) => [area, quantity])),
+    );
+    live.refresh();
+    const opensMore = opens.places.length + opens.areas.length + types(opens) > types(showtime);
+    return say(opensMore ? 'voucher.opens' : 'voucher.good');
+  } catch (error) {
+    if (await keptAsGift(selection, problemOf(error))) return say('voucher.gift');
+    throw error;
+  }
+}

@@ -1,0 +1,176 @@
+//! Who is coming and which places they have chosen, before that goes into the basket. It survives a reload and Back.
+/* eslint-disable svelte/prefer-svelte-reactivity -- the sets here are replaced, never changed */
+import type { Schemas } from '../../api/client';
+import type { Problem } from '../../api/problem';
+import { store, stored, visit } from '../../api/storage';
+import type { Hold } from '../../basket/store.svelte';
+import { say } from '../../i18n/words.svelte';
+import { isSame, type Line, linesOf, type Named, places, wanted } from '../../seats/cart';
+import { type Area, COMPANION, type House, type Shows, WHEELCHAIR } from '../../seats/house';
+import {
+  assignTypes,
+  type Party,
+  partyOf,
+  partySize,
+  partyTypes,
+  peopleOf,
+  type Place,
+  placesOf,
+} from '../../seats/party';
+import { type LiveSeats, placesWith } from './live-seats.svelte';
+
+/** The index of a price tier, wheelchair spaces, or everything. */
+export type Filter = number | 'wheelchair' | undefined;
+/** `basis` is the content of the hold that the choice started from. A choice with another basis is out of date. */
+type Saved = {
+  people?: string[];
+  chosen?: Named;
+  basis?: string;
+  voucher?: string;
+  atPlan?: boolean;
+  wheelchair?: boolean;
+};
+
+export const savedSelection = (showtime: string): Saved => stored<Saved>(`usher.seats.${showtime}`, {}, visit);
+const seatsIn = (lines: Line[]): number[] => lines.flatMap(({ seat }) => seat ?? []);
+
+export class Selection {
+  party: Party = $state.raw({});
+  lines: Line[] = $state.raw([]);
+  filter: Filter = $state();
+  voucher = $state('');
+  /** On a phone: whether "Who's coming?" has been answered. */
+  atPlan = $state(false);
+  /** The basket's hold for this performance. */
+  hold: Hold | undefined = $state.raw();
+  /** The holds of unpaid orders for this performance. */
+  unpaid: Hold[] = $state.raw([]);
+  /** Chosen seats that somebody else took first. */
+  lost: Line[] = $state.raw([]);
+  refusal: Problem | undefined = $state.raw();
+  /** What came of the last action, for the status line. */
+  said = $state('');
+  busy = $state(false);
+  /** A request that got no answer. It may have worked, so it is repeated with the same idempotency key. */
+  unanswered: { body: string; key: string } | undefined;
+  /** Finds the best seats anew. It is set while the page chose the seats and the buyer has not changed them. */
+  proposeAgain: ((said?: string) => void) | undefined;
+  /** Reading it makes the house's ticket types reactive. */
+  offers = $state(0);
+  readonly most: number;
+  /** Seats that a smaller party gave up. Turning an adult into a child takes two steps, and must not cost a seat. */
+  private spare: Place[] = [];
+
+  readonly types = $derived.by(() => (void this.offers, partyTypes(this.house.tiers)));
+  readonly people = $derived(peopleOf(this.types, this.party));
+  readonly size = $derived(partySize(this.party));
+  readonly missing = $derived(this.size - places(this.lines));
+  readonly seats = $derived(new Set(seatsIn(this.lines)));
+  /** What the plan marks as the buyer's. */
+  readonly mine = $derived.by(
+    () => new Set([...this.seats, ...this.unpaid.flatMap((hold) => seatsIn(linesOf(this.house, hold)))]),
+  );
+  readonly isInBasket = $derived.by(
+    () =>
+      !!this.hold &&
+      isSame(this.lines, linesOf(this.house, this.hold)) &&
+      this.voucher.trim() === (this.hold.voucher ?? ''),
+  );
+  readonly shows: Shows = $derived.by(() => {
+    const { filter } = this;
+    // Companion seats are shown with wheelchair spaces, but do not count as such.
+    if (filter === 'wheelchair') return (_, is, counts) => (is & (counts ? WHEELCHAIR : WHEELCHAIR | COMPANION)) !== 0;
+    return (tier) => filter === undefined || tier === filter;
+  });
+
+  constructor(
+    readonly showtime: Schemas['Showtime'],
+    readonly house: House,
+    readonly live: LiveSeats,
+    /** Moves the plan to seats and areas. */
+    readonly show: (seats: number[], areas?: Area[]) => void,
+  ) {
+    this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
+  }
+
+  private get basis(): string {
+    return this.hold ? JSON.stringify(wanted(this.house, linesOf(this.house, this.hold))) : '';
+  }
+
+  /** Starts from what this tab last showed, or from the basket if that has changed since. */
+  restore({ people = ['', ''], chosen, basis, atPlan, wheelchair }: Saved): void {
+    this.party = partyOf(this.types, people.slice(0, this.most));
+    this.atPlan = !!atPlan || !!this.hold || this.unpaid.length > 0;
+    if (wheelchair) this.filter = 'wheelchair';
+    if (chosen && basis === this.basis) this.lines = linesOf(this.house, chosen);
+    else if (this.hold) this.adopt(this.hold);
+  }
+
+  save(): void {
+    const { places, areas } = wanted(this.house, this.lines);
+    const chosen = { places: places.map((place) => (typeof place === 'string' ? { id: place } : place)), areas };
+    const { people, basis, voucher, atPlan } = this;
+    const saved: Saved = { people, chosen, basis, voucher, atPlan, wheelchair: this.filter === 'wheelchair' };
+    store(`usher.seats.${this.showtime.id}`, saved, visit);
+  }
+
+  /** A promo code has changed the house's ticket types. */
+  typesChanged(): void {
+    const { people } = this;
+    this.offers += 1;
+    this.party = partyOf(this.types, people.length ? people : ['']);
+  }
+
+  /** Chooses what a hold has. */
+  adopt(hold: Hold): void {
+    this.lines = linesOf(this.house, hold);
+    this.party = partyOf(
+      this.types,
+      this.lines.flatMap(({ type, quantity }) => Array<string>(quantity).fill(type.name)),
+    );
+  }
+
+  /** Without a hold, its seats stay the buyer's until the feed reports them released: they must not look lost. */
+  setHold(hold: Hold | undefined): void {
+    this.hold = hold;
+    this.live.own.areas = {};
+    if (!hold) return;
+    const own = (this.live.own = placesWith(seatsIn(linesOf(this.house, hold))));
+    for (const { area, quantity } of hold.areas ?? []) own.areas[area] = (own.areas[area] ?? 0) + quantity;
+  }
+
+  choose(chosen: Place[], said = ''): void {
+    [this.lines, this.spare] = [assignTypes(this.house, this.people, chosen), []];
+    [this.refusal, this.lost, this.said, this.proposeAgain] = [undefined, [], said, undefined];
+  }
+
+  setCount(type: string, count: number): void {
+    const { proposeAgain } = this;
+    const chosen = placesOf(this.lines);
+    const last = this.missing ? undefined : chosen.at(-1);
+    this.party = { ...this.party, [type]: count };
+    // One more person stands where the others stand, or gets the seat that was given up last.
+    if (last?.area !== undefined) chosen.push(last);
+    else chosen.push(...this.spare.filter(({ seat = -1 }) => this.house.isFree(seat)));
+    this.choose(chosen.slice(0, this.size));
+    this.spare = chosen.slice(this.size);
+    proposeAgain?.();
+  }
+
+  /** The areas that the filter shows, the cheapest first. */
+  get areas(): Area[] {
+    const { areas, tiers } = this.house;
+    return areas.filter(({ tier }) => tiers[tier]?.types.length && this.shows(tier, 0)).sort((a, b) => b.tier - a.tier);
+  }
+
+  /** Drops chosen seats that somebody else has taken. Seats that the page had proposed are replaced by the next best. */
+  dropTaken(taken = [...this.seats].filter((seat) => !this.house.isFree(seat))): void {
+    // After a lost answer the seats may be the buyer's own: the next try tells.
+    if (!taken.length || this.busy || this.unanswered) return;
+    const { proposeAgain, lost, lines } = this;
+    const isTaken = ({ seat }: { seat?: number | undefined }) => taken.includes(seat ?? -1);
+    this.choose(proposeAgain ? [] : placesOf(lines).filter((place) => !isTaken(place)));
+    if (proposeAgain) proposeAgain(say('best.again'));
+    else this.lost = [...lost, ...lines.filter(isTaken)];
+  }
+}

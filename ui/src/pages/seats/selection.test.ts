@@ -1,0 +1,116 @@
+import { beforeAll, beforeEach, expect, test } from 'vitest';
+import type { Schemas } from '../../api/client';
+import { visit } from '../../api/storage';
+import type { Hold } from '../../basket/store.svelte';
+import { loadWords } from '../../i18n/words.svelte';
+import { FREE, House, SOLD } from '../../seats/house';
+import { tiersOf } from '../../seats/tiers';
+import { findBest, setFilter, toggleSeat } from './finding';
+import type { LiveSeats } from './live-seats.svelte';
+import { savedSelection, Selection } from './selection.svelte';
+import { statusLine } from './status';
+import { totalLine } from './summary';
+import { loadSeatWords } from './words';
+
+const euro = (amount: number) => ({ amount: amount * 100, currency: 'EUR' });
+const price = (id: string, amount: number) => ({ ticket_type: id, total: euro(amount), further: euro(amount) });
+const types = ['Adult', 'Child'].map((name) => ({ id: name.toLowerCase(), name }));
+const showtime = {
+  id: 'sht_1',
+  max_places_per_order: 4,
+  price_tiers: ['Stalls', 'Gallery', 'Floor'].map((id) => ({ id, name: id, categories: [id], ticket_types: types })),
+  prices: [
+    { tier: 'Stalls', ticket_types: [price('adult', 60), price('child', 30)] },
+    { tier: 'Gallery', ticket_types: [price('adult', 15), price('child', 8)] },
+    { tier: 'Floor', ticket_types: [price('adult', 10)] },
+  ],
+} as unknown as Schemas['Showtime'];
+/** Seats 0 to 5 are the stalls, and 6 to 11 the gallery. */
+const geometry = {
+  focal_point: { x: 25, y: -20 },
+  categories: ['Stalls', 'Gallery', 'Floor'].map((name) => ({ name })),
+  sections: ['Stalls', 'Gallery', 'Floor'].map((name) => ({ id: name, name })),
+  rows: [0, 1].map((section) => ({ section, label: 'A', first: section * 6, len: 6 })),
+  places: Array.from({ length: 12 }, (_, i) => {
+    const row = Math.floor(i / 6);
+    return { id: `s${i}`, label: `A-${i}`, number: `${i}`, row, category: row, x: (i % 6) * 10, y: row * 50 };
+  }),
+  areas: [{ id: 'floor', name: 'Floor', section: 2, category: 2, capacity: 50 }],
+  runs: [0, 6].map((first) => [first, 6]),
+} as unknown as Schemas['Geometry'];
+const [GALLERY, STANDING] = [1, 2];
+
+let shown: number[];
+/** The page as it is after loading. */
+function open(held?: string[]): Selection {
+  const house = new House(geometry, tiersOf(showtime), showtime);
+  house.states.fill(FREE);
+  house.known = true;
+  const live = { own: {}, count: () => undefined, availableIn: () => 50 } as unknown as LiveSeats;
+  const selection = new Selection(showtime, house, live, (seats) => (shown = seats));
+  if (held) selection.setHold({ places: held.map((id) => ({ id, ticket_type: 'adult' })) } as Hold);
+  selection.restore(savedSelection(showtime.id));
+  return selection;
+}
+
+beforeAll(async () => {
+  await loadWords('en');
+  await loadSeatWords();
+});
+beforeEach(() => void visit.set('usher.seats.sht_1'));
+
+test('a price shows its available seats, counts them, and prices the party', () => {
+  const selection = open();
+  selection.house.states[6] = SOLD;
+  selection.setCount('Child', 1);
+  setFilter(selection, GALLERY, true);
+  expect(shown).toEqual([7, 8, 9, 10, 11]);
+  expect([statusLine(selection), totalLine(selection)]).toEqual(['5 seats available: Gallery', '€38 for 3']);
+});
+
+test('a standing price chooses places, follows the party, and names a ticket type that it lacks', () => {
+  const selection = open();
+  setFilter(selection, STANDING, true);
+  selection.setCount('Child', 1);
+  expect(selection.lines).toMatchObject([{ area: 0, quantity: 3 }]);
+  expect(statusLine(selection)).toContain('“Child” isn’t offered here');
+});
+
+test('turning adults into children keeps the chosen seats', () => {
+  const selection = open();
+  selection.setCount('Adult', 3);
+  for (const seat of [9, 10, 11]) toggleSeat(selection, seat);
+  for (const count of [2, 1]) selection.setCount('Adult', count);
+  for (const count of [1, 2]) selection.setCount('Child', count);
+  expect([[...selection.seats], totalLine(selection)]).toEqual([[9, 10, 11], '€31.00']);
+});
+
+test('the best places are standing ones when no seat is left', () => {
+  const selection = open();
+  selection.house.states.fill(SOLD);
+  findBest(selection);
+  expect([selection.refusal, totalLine(selection)]).toEqual([undefined, '€20.00']);
+});
+
+test('proposed seats that are taken are replaced, and seats that the buyer chose are reported', () => {
+  const selection = open();
+  findBest(selection);
+  expect([...selection.seats]).toEqual([2, 3]);
+  selection.house.states[2] = SOLD;
+  selection.dropTaken();
+  expect([selection.missing, selection.seats.has(2), selection.lost]).toEqual([0, false, []]);
+
+  toggleSeat(selection, 11);
+  selection.house.states[11] = SOLD;
+  selection.dropTaken();
+  expect([selection.missing, selection.lost]).toMatchObject([1, [{ seat: 11 }]]);
+});
+
+test('a choice survives a reload, unless the basket has changed since', () => {
+  const selection = open(['s0', 's1']);
+  toggleSeat(selection, 4);
+  selection.save();
+  expect([...open(['s0', 's1']).seats]).toEqual([1, 4]);
+  expect([...open(['s0']).seats]).toEqual([0]);
+  expect(open().lines).toEqual([]);
+});

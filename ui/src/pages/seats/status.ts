@@ -1,0 +1,54 @@
+//! The status line above the plan: how many places the filter shows, and what each person pays.
+import { list, money } from '../../i18n/format';
+import { say } from '../../i18n/words.svelte';
+import { once } from '../../seats/cart';
+import { RESTRICTED, WHEELCHAIR } from '../../seats/house';
+import { availableSeats } from './finding';
+import type { Selection } from './selection.svelte';
+import { tell } from './words';
+
+/** More sections than this are not named in the status line. */
+const NAMED_MAX = 2;
+
+/** How many places the filter shows, and where. */
+function availability(selection: Selection): string {
+  const { areas, house, filter, live } = selection;
+  const available = availableSeats(selection);
+  const n = areas.reduce((sum, area) => sum + live.availableIn(area), available.length);
+  const sections = available.map((seat) => house.sections[house.section[seat] ?? 0]?.name ?? '');
+  const names = [...new Set([...sections, ...areas.filter((area) => live.availableIn(area)).map(({ name }) => name)])];
+  const count = tell(filter === 'wheelchair' ? 'pick.spaces' : areas.length ? 'pick.places' : 'pick.seats', { n });
+  return names.length && names.length <= NAMED_MAX ? `${count}: ${list(names)}` : count;
+}
+
+/** What each person pays, and what the buyer should know before adding the places to the basket. */
+function prices({ lines, people, types }: Selection): string {
+  const counts = new Map<string, { n: number; type: string; price: string }>();
+  for (const { type, quantity } of lines) {
+    const key = `${type.name} ${type.further.amount}`;
+    counts.set(key, { n: quantity + (counts.get(key)?.n ?? 0), type: type.name, price: money(type.further, true) });
+  }
+  const got = (name: string) => lines.reduce((n, line) => n + (line.type.name === name ? line.quantity : 0), 0);
+  const lacking = types.slice(1).filter(({ name }) => got(name) < people.filter((one) => one === name).length);
+  const has = (attribute: number) => lines.some(({ attributes }) => attributes & attribute);
+  const fees = once(lines);
+  return [
+    ...[...counts.values()].map((count) => tell('pick.each', count)),
+    fees.amount && tell('pick.fee', { price: money(fees, true) }),
+    has(RESTRICTED) && say('seat.restricted'),
+    has(WHEELCHAIR) && say('seat.wheelchair'),
+    ...lacking.map(({ name }) => tell('pick.no.type', { type: name })),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** Empty if there is nothing to say but a hint. */
+export function statusLine(selection: Selection): string {
+  const { said, filter, lines, missing, seats, house } = selection;
+  const isComplete = lines.length > 0 && !missing;
+  if (said) return said;
+  if (filter === undefined || !house.known) return isComplete ? prices(selection) : '';
+  if (!isComplete) return availability(selection);
+  return seats.size ? prices(selection) : `${availability(selection)}. ${prices(selection)}`;
+}

@@ -1,0 +1,34 @@
+//! The selection in words: the two lines of the bar.
+import { money } from '../../i18n/format';
+import { say } from '../../i18n/words.svelte';
+import { total } from '../../seats/cart';
+import { typeIn } from '../../seats/party';
+import { inWords } from '../../show/rows';
+import type { Selection } from './selection.svelte';
+import { tell } from './words';
+
+/** The chosen places, or else who is coming. */
+export function placesLine({ lines, types, party, size }: Selection): string {
+  const times = (n: number, name: string) => `${n} × ${name}`;
+  if (!lines.length) {
+    const coming = types.filter(({ name }) => name && party[name]).map(({ name }) => times(party[name] ?? 0, name));
+    return coming.join(', ') || say('places.n', { n: size });
+  }
+  const areas = new Map<string, number>();
+  for (const { area, label, quantity } of lines)
+    if (area !== undefined) areas.set(label, quantity + (areas.get(label) ?? 0));
+  const seats = lines.filter(({ area }) => area === undefined).sort((a, b) => (a.seat ?? 0) - (b.seat ?? 0));
+  return [...inWords(seats.map(({ label }) => label)), ...[...areas].map(([name, n]) => times(n, name))].join('; ');
+}
+
+/** The total, or what is still to do. */
+export function totalLine({ lines, missing, size, filter, house, people, hold, isInBasket }: Selection): string {
+  const sum = hold && isInBasket ? hold.total : total(lines);
+  if (sum) return missing ? tell('pick.more', { n: missing }) : money(sum);
+  const tier = typeof filter === 'number' && house.tiers[filter];
+  const types = tier ? people.flatMap((name) => typeIn(tier, name) ?? []) : [];
+  const [first] = types;
+  if (!first) return tell('pick.choose', { n: size });
+  const amount = types.reduce((all, { further }) => all + further.amount, first.total.amount - first.further.amount);
+  return tell('pick.for', { price: money({ ...first.total, amount }, true), n: size });
+}

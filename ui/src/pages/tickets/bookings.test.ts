@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import type { Schemas } from '../../api/client';
+import type { Kept } from '../../api/kept';
+import { groupBookings } from './bookings';
+import de from './tickets-de.json';
+import en from './tickets-en.json';
+import tr from './tickets-tr.json';
+
+const NOW = Date.parse('2027-03-10T20:00:00Z');
+const startOf = (day: number) => `2027-03-${day}T19:00:00Z`;
+
+/** An order with one valid ticket for a performance on each of these days. */
+const order = (id: string, days: number[], more: object = {}) =>
+  ({
+    id,
+    booking_reference: id.toUpperCase(),
+    state: 'paid',
+    placed_at: startOf(10),
+    items: days.map((day) => ({ showtime: `s${day}`, title: `${id} ${day}`, starts_at: startOf(day), zone: 'UTC' })),
+    tickets: days.map((day) => ({ showtime: `s${day}`, state: 'valid' })),
+    ...more,
+  }) as unknown as Schemas['Order'];
+
+const kept = (id: string | undefined, day: number): Kept => ({
+  hold: `h${day}`,
+  token: 'uht_1',
+  showtime: `s${day}`,
+  title: 'stored',
+  startsAt: startOf(day),
+  zone: 'UTC',
+  ...(id ? { order: id } : {}),
+});
+
+const outline = (orders: Schemas['Order'][], now = NOW) =>
+  groupBookings(orders, [], now).map(([group, rows]) => [group, ...rows.map((row) => row.status ?? row.title)]);
+
+test('the next performance comes first, even if it has begun, and past ones follow', () => {
+  expect(outline([order('a', [20, 11]), order('b', [12]), order('c', [15, 10])], NOW + 2 * 86_400_000)).toEqual([
+    ['upcoming', 'b 12', 'c 15', 'a 20'],
+    ['past', 'a 11', 'c 10'],
+  ]);
+});
+
+test('an order without valid tickets is upcoming only while it can be paid', () => {
+  const tickets = [
+    { showtime: 's13', state: 'void' },
+    { showtime: 's14', state: 'valid' },
+  ];
+  const orders = [
+    order('a', [11], { state: 'pending', tickets: [] }),
+    order('b', [12], { state: 'failed', tickets: [] }),
+    order('c', [13, 14], { state: 'partly_refunded', tickets }),
+    order('d', [], { gift: { value: { amount: 2_000, currency: 'EUR' } } }),
+  ];
+  expect(outline(orders)).toEqual([
+    ['upcoming', 'unpaid', 'c 14'],
+    ['gifts', ''],
+    ['past', 'refunded', 'cancelled'],
+  ]);
+});
+
+test('an order is listed once, with its token if this browser has it', () => {
+  const orders = [order('a', [11]), order('a', [11]), order('b', [12])];
+  const rows = groupBookings(orders, [kept('a', 11), kept('c', 13), kept(undefined, 14)], NOW)[0]?.[1];
+  expect(rows?.map(({ href, title, reference }) => [href, title, reference])).toEqual([
+    ['/o/a#uht_1', 'a 11', 'A'],
+    ['/o/b', 'b 12', 'B'],
+    ['/o/c#uht_1', 'stored', undefined],
+  ]);
+});
+
+test('every language has all texts', () => {
+  for (const words of [de, tr]) expect(Object.keys(words)).toEqual(Object.keys(en));
+});

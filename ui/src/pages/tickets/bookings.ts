@@ -1,0 +1,81 @@
+// The rows of "My tickets": one for each performance of an order, and one for each gift voucher.
+import type { Schemas } from '../../api/client';
+import type { Kept } from '../../api/kept';
+
+type Order = Schemas['Order'];
+
+export type Booking = {
+  key: string;
+  href: string;
+  title: string;
+  /** For a gift voucher, when it was ordered. */
+  startsAt: string;
+  zone: string;
+  giftValue?: Schemas['Money'] | undefined;
+  /** This and the following are missing until the order has been loaded. */
+  reference?: string;
+  /** Valid tickets. */
+  tickets?: number;
+  status?: 'unpaid' | 'cancelled' | 'refunded' | undefined;
+};
+export type Group = 'upcoming' | 'gifts' | 'past';
+
+/** A performance that has begun stays at the top for latecomers and for the interval. */
+const UPCOMING_AFTER_START_MS = 6 * 3_600_000;
+const GROUPS: Group[] = ['upcoming', 'gifts', 'past'];
+
+const linkTo = (order: string, token?: string) => `/o/${order}${token ? `#${token}` : ''}`;
+
+function statusOf(order: Order, hasValidTickets: boolean): Booking['status'] {
+  if (order.state === 'pending') return 'unpaid';
+  if (order.state === 'cancelled' || order.state === 'failed') return 'cancelled';
+  return order.state === 'refunded' || !(hasValidTickets || order.gift) ? 'refunded' : undefined;
+}
+
+function fromOrder(order: Order, token?: string): Booking[] {
+  const common = { href: linkTo(order.id, token), reference: order.booking_reference };
+  if (order.gift) {
+    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+    const status = statusOf(order, false);
+    return [
+      { ...common, key: order.id, title: '', startsAt: order.placed_at, zone, giftValue: order.gift.value, status },
+    ];
+  }
+  return order.items.map(({ showtime, title, starts_at: startsAt, zone }) => {
+    const tickets = order.tickets.filter((ticket) => ticket.showtime === showtime && ticket.state === 'valid').length;
+    return {
+      ...common,
+      key: order.id + showtime,
+      title,
+      startsAt,
+      zone,
+      tickets,
+      status: statusOf(order, tickets > 0),
+    };
+  });
+}
+
+function groupOf({ giftValue, startsAt, status }: Booking, now: number): Group {
+  if (status === 'cancelled' || status === 'refunded') return 'past';
+  if (giftValue) return 'gifts';
+  return Date.parse(startsAt) + UPCOMING_AFTER_START_MS > now ? 'upcoming' : 'past';
+}
+
+/**
+ * The groups that have rows: the next performance first, and otherwise the newest first. What this browser has `kept` is
+ * shown from its storage unless the order is among the loaded `orders`.
+ */
+export function groupBookings(orders: Order[], kept: Kept[], now: number): [Group, Booking[]][] {
+  const stored = kept.flatMap(({ order, token, showtime, title, startsAt, zone, gift }): Booking[] =>
+    !order || orders.some(({ id }) => id === order)
+      ? []
+      : [{ key: order + showtime, href: linkTo(order, token), title, startsAt, zone, giftValue: gift?.value }],
+  );
+  const loaded = orders.flatMap((order) => fromOrder(order, kept.find((item) => item.order === order.id)?.token));
+  const bookings = [...new Map([...stored, ...loaded].map((booking) => [booking.key, booking])).values()];
+  bookings.sort((a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt));
+  return GROUPS.flatMap((group): [Group, Booking[]][] => {
+    const rows = bookings.filter((booking) => groupOf(booking, now) === group);
+    return rows.length ? [[group, group === 'upcoming' ? rows : rows.reverse()]] : [];
+  });
+}

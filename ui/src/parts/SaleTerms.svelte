@@ -1,0 +1,51 @@
+<!-- What a buyer must know before ordering: the refund rule, the right of withdrawal, the terms and the seller. The order
+     button goes between them, as the child. Without events, the order is for a gift voucher. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Schemas } from '../api/client';
+  import { list } from '../i18n/format';
+  import { language } from '../i18n/words.svelte';
+  import { groupByRefundRule, noticePeriod, type SoldEvent } from '../legal/refund-rules';
+  import { tell } from '../legal/words';
+  import { brand } from './brand.svelte';
+
+  type Props = { organization: string; events?: SoldEvent[]; children?: Snippet };
+  let { organization, events, children }: Props = $props();
+
+  const groups = $derived(groupByRefundRule(events ?? []));
+  const profile = $derived(brand()?.id === organization ? brand() : undefined);
+  const seller = $derived(profile?.seller?.name ?? profile?.name);
+
+  function refundText(rule: Schemas['RefundRule'] | undefined): string {
+    if (!rule) return tell('sale.refund.none');
+    const minutes = rule.until_minutes_before_start;
+    const until = minutes
+      ? tell('sale.refund.before', { period: noticePeriod(minutes, language()) })
+      : tell('sale.refund.start');
+    return rule.keep_fees ? `${until} ${tell('sale.refund.fees')}` : until;
+  }
+</script>
+
+<!-- A sentence whose part in square brackets is a link. It opens in a new tab, so the form stays as it is. -->
+{#snippet linked(text: string, path: string, label?: string)}
+  {@const [before, inside, after] = text.split(/[[\]]/)}
+  {before}<a href="{path}?of={organization}" target="_blank">{label ?? inside}</a>{after}
+{/snippet}
+
+<p class="small" data-refund-rule>
+  {#if events}
+    <strong>{tell('sale.refund')}</strong>
+    {#each groups as { rule, titles }, n (n)}
+      {groups.length > 1 ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
+    {/each}
+    {tell('sale.no_withdrawal')}
+  {:else}
+    {@render linked(tell('sale.withdrawal'), '/withdraw')}
+  {/if}
+</p>
+{@render children?.()}
+<p class="small dim" data-sale-terms>
+  {@render linked(tell('sale.terms'), '/terms')}
+  {#if seller}{@render linked(tell('sale.seller'), '/legal', seller)}{/if}
+  {@render linked(tell('sale.privacy'), '/privacy')}
+</p>
