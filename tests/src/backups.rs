@@ -25,7 +25,7 @@ pub struct BackupTarget {
     server: Option<Child>,
 }
 
-/// `.ci/run` installs it beside the other tools.
+/// `.ci/install` installs it beside the other tools.
 fn rclone() -> Option<PathBuf> {
     let tools = binary().parent()?.parent()?.join("tools/bin/rclone");
     std::env::var_os("USHER_RCLONE").map(PathBuf::from).or(tools.exists().then_some(tools))
@@ -47,8 +47,8 @@ impl BackupTarget {
     pub async fn bucket() -> Self {
         let mut target = Self::folder();
         let Some(rclone) = rclone() else {
-            assert!(std::env::var_os("CI").is_none(), "rclone is not installed; .ci/run installs it");
-            eprintln!("!!! rclone is not installed: the backup goes to a folder, and S3 is NOT checked");
+            assert!(std::env::var_os("CI").is_none(), "rclone is not installed; .ci/install installs it");
+            crate::report_skipped("the backup to an S3 bucket, because rclone is not installed; a folder was used");
             return target;
         };
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, free_port()));

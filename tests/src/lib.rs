@@ -47,3 +47,15 @@ pub mod readback;
 pub mod released;
 pub mod torture;
 pub mod waiting;
+
+/// Adds a line to the list with which `cargo xtask test` ends, because the output of a passing test is not shown.
+pub fn report_skipped(what: &str) {
+    use std::io::Write as _;
+
+    let line = format!("SKIPPED: {what}\n");
+    match std::env::var_os("USHER_SKIPPED") {
+        Some(file) => std::fs::File::options().create(true).append(true).open(file).unwrap().write_all(line.as_bytes()),
+        None => std::io::stderr().write_all(line.as_bytes()),
+    }
+    .unwrap();
+}

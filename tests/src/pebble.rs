@@ -42,7 +42,7 @@ pub struct TlsResponse {
     pub response: HttpResponse,
 }
 
-/// Starts a program that `.ci/run` has unpacked, or else one on the `PATH`.
+/// Starts a program that `.ci/install` has unpacked, or else one on the `PATH`.
 fn spawn(name: &str, folder: &Path, arguments: &[&str]) -> Child {
     let unpacked = binary().ancestors().nth(2).map(|target| target.join("tools/bin").join(name));
     let mut command = Command::new(unpacked.filter(|file| file.exists()).unwrap_or_else(|| name.into()));
@@ -50,7 +50,9 @@ fn spawn(name: &str, folder: &Path, arguments: &[&str]) -> Child {
     // No random delays and refusals, and a validation for every order.
     command.envs([("PEBBLE_VA_NOSLEEP", "1"), ("PEBBLE_WFE_NONCEREJECT", "0"), ("PEBBLE_AUTHZREUSE", "0")]);
     command.args(arguments).stdin(Stdio::null()).stdout(log.try_clone().unwrap()).stderr(log);
-    command.spawn().unwrap_or_else(|error| panic!("{name}: {error}; `.ci/run` or `apt-get install pebble` installs it"))
+    command
+        .spawn()
+        .unwrap_or_else(|error| panic!("{name}: {error}; `.ci/install` or `apt-get install pebble` installs it"))
 }
 
 impl Pebble {

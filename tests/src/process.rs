@@ -44,7 +44,7 @@ pub fn binary() -> PathBuf {
         Some(if beside.exists() { beside } else { here.parent()?.parent()?.join("usher") })
     });
     let file = file.expect("a path for the program under test");
-    assert!(file.exists(), "{}: build it first (cargo build -p node) or set USHER_BIN", file.display());
+    assert!(file.exists(), "{}: use `cargo xtask test cluster` or set USHER_BIN", file.display());
     file
 }
 

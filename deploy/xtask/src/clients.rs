@@ -1,15 +1,15 @@
-//! Runs the Python scripts in `tests/clients`, which test Usher against third-party libraries. `.ci/run` installs those
+//! Runs the Python scripts in `tests/clients`, which test Usher against third-party libraries. `.ci/install` installs those
 //! libraries into `target/tools`.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
-use crate::binaries::usher;
+use crate::binaries::build_program;
 use crate::lane::Lane;
-use crate::{step, suite, ui};
+use crate::{outcome, step, ui};
 
 const SCRIPT_TIMEOUT: Duration = Duration::from_mins(5);
 
@@ -52,32 +52,33 @@ pub(crate) fn files() -> impl Iterator<Item = &'static str> {
     SCRIPTS.into_iter().chain([GENERATED, MONITORING]).map(|script| script.file)
 }
 
-/// Runs all scripts of the `clients` step.
-pub(crate) fn check(lane: &Lane<'_>) -> Result<()> {
-    run_only(lane, &files().collect::<Vec<_>>())
-}
-
-/// Runs the given scripts. Each gets its own copy of a demo template, which the first script seeds.
-pub(crate) fn run_only(lane: &Lane<'_>, files: &[&str]) -> Result<()> {
+/// Runs the scripts whose paths contain one of the filters, or all of them. Each gets its own copy of a demo template,
+/// which the first script seeds.
+pub(crate) fn check(lane: &Lane<'_>, filters: &[&str]) -> Result<()> {
+    let is_chosen = |file: &&str| filters.is_empty() || filters.iter().any(|filter| file.contains(filter));
+    let files: Vec<&str> = files().filter(is_chosen).collect();
+    ensure!(!files.is_empty(), "no script has {} in its name", filters.join(" or "));
+    build_program(lane, "usher")?;
+    let record = |script: &Script, result| lane.record(result, || vec![script.file.to_owned()]);
     let template = step::target().join("demo-template");
     if template.exists() {
         std::fs::remove_dir_all(&template)?;
     }
     for script in SCRIPTS.iter().filter(|script| files.contains(&script.file)) {
-        run(lane, script, Some(&template))?;
+        record(script, run(lane, script, Some(&template)));
     }
     if files.contains(&GENERATED.file) {
-        generated(lane, &template)?;
+        record(&GENERATED, generated(lane, &template));
     }
     if files.contains(&MONITORING.file) {
-        monitoring(lane, &template)?;
+        record(&MONITORING, monitoring(lane, &template));
     }
     Ok(())
 }
 
 fn generated(lane: &Lane<'_>, template: &Path) -> Result<()> {
     if step::tool("npm").is_none() {
-        return suite::report_missing_tool("Node", GENERATED.file);
+        return outcome::report_missing_tool("Node", GENERATED.file);
     }
     ui::install(lane)?;
     run(lane, &GENERATED, Some(template))
@@ -85,7 +86,7 @@ fn generated(lane: &Lane<'_>, template: &Path) -> Result<()> {
 
 fn monitoring(lane: &Lane<'_>, template: &Path) -> Result<()> {
     let Some(tools) = step::tool("promtool").zip(step::tool("prometheus")) else {
-        return suite::report_missing_tool("Prometheus", MONITORING.file);
+        return outcome::report_missing_tool("Prometheus", MONITORING.file);
     };
     run_with(lane, &MONITORING, &<[PathBuf; 2]>::from(tools), Some(template))
 }
@@ -111,11 +112,10 @@ fn run_with(lane: &Lane<'_>, script: &Script, tools: &[PathBuf], template: Optio
     let import = format!("import {}", script.imports);
     let import_status = Command::new(&python).args(["-c", &import]).stderr(Stdio::null()).status()?;
     if !import_status.success() {
-        return suite::report_missing_tool(script.imports, script.file);
+        return outcome::report_missing_tool(script.imports, script.file);
     }
-    lane.test_binaries()?;
     let mut command = Command::new(python);
-    command.current_dir(step::root()).arg(script.file).arg(usher()).args(tools);
+    command.current_dir(step::root()).arg(script.file).arg(build_program(lane, "usher")?).args(tools);
     command.envs(template.map(|folder| ("USHER_DEMO_TEMPLATE", folder)));
     lane.run(script.file, &mut command, SCRIPT_TIMEOUT)
 }

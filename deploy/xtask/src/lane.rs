@@ -11,7 +11,8 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, anyhow, bail};
 
-use crate::binaries::TestBinary;
+use crate::binaries::Built;
+use crate::outcome::{self, Failure};
 use crate::progress::{self, Progress};
 use crate::step;
 
@@ -35,19 +36,17 @@ struct StepTiming {
 pub(crate) struct Run {
     began: Instant,
     timings: Mutex<Vec<StepTiming>>,
-    /// The first failure. Steps that have not started by then are skipped.
-    failure: Mutex<Option<anyhow::Error>>,
-    /// The test binaries, once they have been built.
-    binaries: Mutex<Option<Vec<TestBinary>>>,
+    failures: Mutex<Vec<Failure>>,
+    built: Mutex<Built>,
 }
 
 impl Run {
     pub(crate) fn new() -> Self {
-        Self { began: step::now(), timings: Mutex::default(), failure: Mutex::default(), binaries: Mutex::default() }
+        Self { began: step::now(), timings: Mutex::default(), failures: Mutex::default(), built: Mutex::default() }
     }
 
     pub(crate) fn lane(&self, kind: LaneKind) -> Lane<'_> {
-        Lane { shared: self, kind }
+        Lane { shared: self, kind, step: "" }
     }
 
     /// The lane whose steps print their output as they run.
@@ -55,15 +54,8 @@ impl Run {
         self.lane(LaneKind::Foreground)
     }
 
-    /// Records that a lane has failed, so that the others stop after their current step. Only the first failure is kept
-    /// for the final report, not the errors from steps that were skipped because of it.
-    pub(crate) fn abort(&self, error: anyhow::Error) -> anyhow::Error {
-        self.failure().get_or_insert(error);
-        anyhow!("a step failed")
-    }
-
-    pub(crate) fn failure(&self) -> MutexGuard<'_, Option<anyhow::Error>> {
-        self.failure.lock().unwrap_or_else(PoisonError::into_inner)
+    pub(crate) fn failures(&self) -> MutexGuard<'_, Vec<Failure>> {
+        self.failures.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// A table of all steps with their timings, in order of start.
@@ -88,6 +80,8 @@ impl Run {
 pub(crate) struct Lane<'a> {
     shared: &'a Run,
     kind: LaneKind,
+    /// The step that failures are recorded for.
+    step: &'a str,
 }
 
 /// Determines a lane's CPU priority and how its output is shown.
@@ -104,12 +98,28 @@ pub(crate) enum LaneKind {
     Progress,
 }
 
-impl Lane<'_> {
-    /// Runs a command as a step. Fails if the command fails or times out, or if another lane has already failed.
-    pub(crate) fn run(&self, name: &str, command: &mut Command, timeout: Duration) -> Result<()> {
-        if self.shared.failure().is_some() {
-            bail!("{name} was left out, since another step failed");
+impl<'a> Lane<'a> {
+    /// The same lane, with failures recorded for another step.
+    pub(crate) fn for_step(self, step: &'a str) -> Self {
+        Self { step, ..self }
+    }
+
+    /// Records the result if it is a failure. `filters` names what failed within the step; none means all of it.
+    pub(crate) fn record(&self, result: Result<()>, filters: impl FnOnce() -> Vec<String>) {
+        if let Err(error) = result {
+            let failure = Failure { step: self.step.to_owned(), filters: filters(), error };
+            self.shared.failures().push(failure);
         }
+    }
+
+    /// Runs a command whose failure is recorded and does not keep the rest of the step from running.
+    pub(crate) fn check(&self, name: &str, command: &mut Command, timeout: Duration) {
+        self.record(self.run(name, command, timeout), Vec::new);
+    }
+
+    /// Runs a command. Fails if the command fails or times out.
+    pub(crate) fn run(&self, name: &str, command: &mut Command, timeout: Duration) -> Result<()> {
+        command.env("USHER_SKIPPED", outcome::skipped_file());
         let (began, mut cpu_time) = (step::now(), Duration::ZERO);
         let result = match self.kind {
             LaneKind::Foreground => run_in_foreground(name, command, timeout, &mut cpu_time),
@@ -128,13 +138,8 @@ impl Lane<'_> {
         result
     }
 
-    /// The test binaries, which are built on the first call.
-    pub(crate) fn test_binaries(&self) -> Result<Vec<TestBinary>> {
-        let mut binaries = self.shared.binaries.lock().unwrap_or_else(PoisonError::into_inner);
-        if binaries.is_none() {
-            *binaries = Some(crate::binaries::build(self)?);
-        }
-        binaries.clone().context("no programs were built")
+    pub(crate) fn built(&self) -> MutexGuard<'_, Built> {
+        self.shared.built.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -156,9 +161,9 @@ fn watch(
 fn run_in_foreground(name: &str, command: &mut Command, timeout: Duration, cpu_time: &mut Duration) -> Result<()> {
     println!("\n=== {name}");
     let began = step::now();
-    // On a terminal, let the command write directly, so that it can show colours and progress. The user can scroll back
-    // for errors.
-    if std::io::stdout().is_terminal() {
+    // On a terminal, let cargo write directly, so that it can show colours and progress. The output of tests is always
+    // kept, because it names those that failed.
+    if std::io::stdout().is_terminal() && command.get_program() == step::cargo().get_program() {
         check_exit(name, watch(start(command)?, timeout, cpu_time, || Ok(()))?, began)?;
     } else {
         let (file, output) = create_output_file(name)?;
@@ -190,6 +195,9 @@ fn run_captured(name: &str, command: &mut Command, timeout: Duration, cpu_time: 
 fn run_with_progress(name: &str, command: &mut Command, timeout: Duration, cpu_time: &mut Duration) -> Result<()> {
     let (file, output) = create_output_file(name)?;
     let (began, mut progress) = (step::now(), Progress::new(name));
+    // Cargo writes its progress bar to a file only if forced to.
+    command.env("CARGO_TERM_PROGRESS_WHEN", "always").env("CARGO_TERM_PROGRESS_WIDTH", "100");
+    command.env("CARGO_TERM_COLOR", "never");
     let child = start(command.stdout(output.try_clone()?).stderr(output))?;
     let status =
         watch(child, timeout, cpu_time, || progress.update(began.elapsed(), || read_tail(&file, OUTPUT_BYTES_MAX)))?;
@@ -211,11 +219,14 @@ fn start(command: &mut Command) -> Result<Child> {
     command.spawn().with_context(|| format!("cannot start {}", command.get_program().display()))
 }
 
-/// Creates the file under `target/checks` that captures a step's output.
+/// The file under `target/checks` that captures a command's output.
+pub(crate) fn output_file(name: &str) -> PathBuf {
+    step::target().join(format!("checks/{}.txt", name.replace([' ', '/'], "-")))
+}
+
 fn create_output_file(name: &str) -> Result<(PathBuf, File)> {
-    let folder = step::target().join("checks");
-    std::fs::create_dir_all(&folder)?;
-    let file = folder.join(format!("{}.txt", name.replace([' ', '/'], "-")));
+    std::fs::create_dir_all(step::target().join("checks"))?;
+    let file = output_file(name);
     let output = File::create(&file).with_context(|| file.display().to_string())?;
     Ok((file, output))
 }

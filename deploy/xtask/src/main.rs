@@ -1,8 +1,9 @@
 //! The project's build and test commands: `cargo xtask demo`, `test`, `nightly`, `faults`, `fuzz`, `simulate`,
-//! `torture` and `package`. They do not install missing tools; `.ci/run` does that.
+//! `torture` and `package`. They do not install missing tools; `.ci/install` does that.
 //!
 //! - `demo`, `fuzz`, `nightly`, `package`, `simulate`, `torture`: the commands with these names.
-//! - `suite`: the checks of `test` and `faults`.
+//! - `suite`, `plan`, `outcome`: the steps of `test`; which of them to run; what was skipped and what failed.
+//! - `lints`: checks Rust and Python sources.
 //! - `changed`: selects only the checks for changed files.
 //! - `schema`: tests the API against its OpenAPI document.
 //! - `clients`: tests with third-party libraries.
@@ -20,8 +21,11 @@ mod clients;
 mod demo;
 mod fuzz;
 mod lane;
+mod lints;
 mod nightly;
+mod outcome;
 mod package;
+mod plan;
 mod progress;
 mod schema;
 mod simulate;
@@ -34,8 +38,11 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
-cargo xtask test [STEP…]   every check and test, or only: fmt deny python lint ui unit cluster schema clients
-                           browser pods raft rules types clippy
+cargo xtask test [STEP…]   every check and test, or only: fmt deny python lint ui tidy http unit raft cluster pods
+                           browser schema clients clippy types rules corpus simulation defects
+cargo xtask test STEP WORD… build and run only that step's tests with one of the words in their names, such as
+                           `rules voucher`, `http holds` or `browser basket`; STEP may be a crate's folder
+cargo xtask test --failed  only what has failed and not passed since
 cargo xtask test --changed only the checks for files that differ from main; --changed=REV: from that commit;
                            --dry-run: print the selection without running it
 cargo xtask nightly [STEP…] what is random or takes long, or only: seeds commands schema torture upgrade
@@ -58,7 +65,7 @@ fn main() -> ExitCode {
         Some("test") => suite::test(rest),
         Some("nightly") => nightly::run(rest),
         Some("package") => package::run(rest),
-        Some("faults") => suite::faults(rest),
+        Some("faults") => nightly::faults(rest),
         Some("fuzz") => fuzz::run(rest),
         Some("simulate") => simulate::run(rest),
         Some("torture") => torture::run(rest),

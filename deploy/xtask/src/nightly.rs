@@ -9,9 +9,9 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use crate::binaries::{find_by_name, usher};
+use crate::binaries::{build_program, named_test_command};
 use crate::lane::{Lane, Run};
-use crate::{clients, package, schema, step, suite, ui};
+use crate::{clients, outcome, package, schema, step, suite};
 
 const MINUTE: Duration = Duration::from_mins(1);
 /// How many consecutive seeds are simulated, starting from a random one.
@@ -24,7 +24,7 @@ type Step = (&'static str, fn(&Lane<'_>) -> Result<()>);
 
 const STEPS: [Step; 10] = [
     ("seeds", seeds),
-    ("commands", |lane| suite::random_commands(lane, 200)),
+    ("commands", |lane| random_commands(lane, 200)),
     ("schema", schema::check_nightly),
     ("stripe", clients::stripe),
     ("torture", torture),
@@ -37,45 +37,63 @@ const STEPS: [Step; 10] = [
 
 /// Runs all steps, or the named ones, and prints their timings.
 pub(crate) fn run(names: &[String]) -> Result<()> {
-    suite::check_step_names(names, STEPS.iter().map(|(name, _)| *name))?;
+    suite::check_step_names(names.iter().map(String::as_str), STEPS.iter().map(|(name, _)| *name))?;
     let run = Run::new();
     let selected = STEPS.iter().filter(|(step, _)| names.is_empty() || names.iter().any(|name| name == step));
-    let result = selected.into_iter().try_for_each(|(_, step)| step(&run.foreground()));
-    println!("\n{}", run.timing_table());
-    result
+    for (name, step) in selected {
+        let lane = run.foreground().for_step(name);
+        lane.record(step(&lane), Vec::new);
+    }
+    outcome::report(&run)
 }
 
-/// Simulates random seeds. The simulation binary is built together with the test binaries, so no further build is
-/// needed.
+/// `cargo xtask faults`: many seeds of random commands, then the cluster tests with ten times longer periods of load
+/// and faults.
+pub(crate) fn faults(args: &[String]) -> Result<()> {
+    anyhow::ensure!(args.is_empty(), "faults takes no arguments");
+    let run = Run::new();
+    let lane = run.foreground().for_step("faults");
+    lane.record(random_commands(&lane, 500), Vec::new);
+    let mut long = named_test_command(&lane, suite::CLUSTER)?;
+    lane.check("faults", long.arg("--nocapture").env("USHER_FAULTS", "long"), 90 * MINUTE);
+    outcome::report(&run)
+}
+
+fn random_commands(lane: &Lane<'_>, seeds: u32) -> Result<()> {
+    let mut random = named_test_command(lane, "rules")?;
+    random.arg("random").env("BOOKING_SEEDS", seeds.to_string());
+    lane.run(&format!("{seeds} seeds of random commands"), &mut random, 30 * MINUTE)
+}
+
+/// Simulates random seeds.
 fn seeds(lane: &Lane<'_>) -> Result<()> {
-    lane.test_binaries()?;
     // The standard library's hasher is randomly keyed, so it can serve as a source of random numbers.
     let first = std::hash::RandomState::new().build_hasher().finish() % 1_000_000_000;
     let cores = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    let mut simulation = Command::new(step::target().join("debug/simulation"));
+    let mut simulation = Command::new(build_program(lane, "simulation")?);
     simulation.args([format!("seed={first}"), format!("seeds={FRESH_SEEDS}")]);
     simulation.args([format!("seconds={FRESH_SECONDS}"), format!("threads={cores}")]);
     lane.run(&format!("{FRESH_SEEDS} seeds from {first} on"), &mut simulation, 60 * MINUTE)
 }
 
 fn torture(lane: &Lane<'_>) -> Result<()> {
-    lane.test_binaries()?;
     for nodes in ["3", "5"] {
-        let mut torture = Command::new(step::target().join("debug/torture"));
+        let mut torture = Command::new(build_program(lane, "torture")?);
         torture.args(["--nodes", nodes, "--seconds", TORTURE_SECONDS, "--faults", "all"]);
-        lane.run(&format!("torture of {nodes} nodes"), torture.env("USHER_BIN", usher()), 15 * MINUTE)?;
+        lane.run(
+            &format!("torture of {nodes} nodes"),
+            torture.env("USHER_BIN", build_program(lane, "usher")?),
+            15 * MINUTE,
+        )?;
     }
     Ok(())
 }
 
 /// Destroys a cluster under load with its disks, restores it from a bucket, and prints what was lost.
 fn drill(lane: &Lane<'_>) -> Result<()> {
-    for tests in find_by_name(&lane.test_binaries()?, &[suite::CLUSTER])? {
-        let mut drill = tests.command();
-        drill.args(["all_disks_are_lost", "--nocapture"]).env("USHER_FAULTS", "long").env("USHER_BIN", usher());
-        lane.run("restore from a bucket", &mut drill, 15 * MINUTE)?;
-    }
-    Ok(())
+    let mut drill = named_test_command(lane, suite::CLUSTER)?;
+    drill.args(["all_disks_are_lost", "--nocapture"]).env("USHER_FAULTS", "long");
+    lane.run("restore from a bucket", &mut drill, 15 * MINUTE)
 }
 
 /// Installs each package on a bare root file system. If `USHER_STATIC` names a static binary, that binary is packaged
@@ -96,35 +114,23 @@ fn packages(lane: &Lane<'_>) -> Result<()> {
 
 /// Upgrades a cluster from the released version, node by node, while it sells tickets. Needs `nginx` and `haproxy`.
 fn upgrade(lane: &Lane<'_>) -> Result<()> {
-    // The test needs the UI: buyers load the new pages' scripts while some nodes do not have them yet.
-    ui::build(lane)?;
     let commit = newest_release()?;
     let old = match std::env::var_os("USHER_OLD") {
         Some(old) => PathBuf::from(old),
         None => build_release(lane, commit)?,
     };
-    for tests in find_by_name(&lane.test_binaries()?, &[suite::UPGRADE])? {
-        let name = format!("upgrade from {commit}");
-        lane.run(&name, tests.command().arg("--nocapture").env("USHER_OLD", &old), 15 * MINUTE)?;
-    }
-    Ok(())
+    let name = format!("upgrade from {commit}");
+    lane.run(&name, named_test_command(lane, "upgrade")?.arg("--nocapture").env("USHER_OLD", &old), 15 * MINUTE)
 }
 
 /// Drops a machine's packets behind each of the manual's proxy recipes. Needs root, `nginx`, `haproxy` and `caddy`.
 fn proxies(lane: &Lane<'_>) -> Result<()> {
-    for tests in find_by_name(&lane.test_binaries()?, &[suite::PROXIES])? {
-        lane.run("power cuts behind a proxy", tests.command().arg("--nocapture"), 15 * MINUTE)?;
-    }
-    Ok(())
+    lane.run("power cuts behind a proxy", named_test_command(lane, "proxies")?.arg("--nocapture"), 15 * MINUTE)
 }
 
 /// Loses a machine while a browser buys tickets at one name with three addresses. Needs root, Chromium and Pebble.
 fn failover(lane: &Lane<'_>) -> Result<()> {
-    ui::build(lane)?;
-    for tests in find_by_name(&lane.test_binaries()?, &[suite::FAILOVER])? {
-        lane.run("power cuts without a proxy", tests.command().arg("--nocapture"), 15 * MINUTE)?;
-    }
-    Ok(())
+    lane.run("power cuts without a proxy", named_test_command(lane, "failover")?.arg("--nocapture"), 15 * MINUTE)
 }
 
 /// The commit of the latest release: the first row in the table of releases in `docs/operating/upgrade.md`.

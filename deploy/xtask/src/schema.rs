@@ -11,9 +11,9 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use crate::binaries::usher;
+use crate::binaries::{build_program, usher};
 use crate::lane::Lane;
-use crate::{step, suite};
+use crate::{outcome, step};
 
 /// The time that the demo may take to print its API key, allowing for an unoptimised build on a busy machine.
 const READY_TIMEOUT: Duration = Duration::from_mins(5);
@@ -62,9 +62,9 @@ pub(crate) fn check_nightly(lane: &Lane<'_>) -> Result<()> {
 
 fn run_phases(lane: &Lane<'_>, phases: &str) -> Result<()> {
     let Some(tool) = step::tool("schemathesis") else {
-        return suite::report_missing_tool("schemathesis", "the OpenAPI document");
+        return outcome::report_missing_tool("schemathesis", "the OpenAPI document");
     };
-    lane.test_binaries()?;
+    build_program(lane, "usher")?;
     let folder = step::target().join("schema");
     if folder.exists() {
         std::fs::remove_dir_all(&folder)?;
@@ -75,7 +75,7 @@ fn run_phases(lane: &Lane<'_>, phases: &str) -> Result<()> {
     let key = format!("Authorization: Bearer {}", demo.key);
     let mut by_key = schemathesis_command(&tool, &demo, &folder, &key, phases);
     by_key.args(["--exclude-path-regex", &format!("{EXCLUDED_PATHS}|{SESSION_PATHS}")]);
-    lane.run("schema", &mut by_key, RUN_TIMEOUT)?;
+    lane.check("schema", &mut by_key, RUN_TIMEOUT);
     let session = format!("Cookie: {}", demo.sign_in()?);
     let mut signed_in = schemathesis_command(&tool, &demo, &folder, &session, phases);
     signed_in.args(["--include-path-regex", SESSION_PATHS, "--exclude-path-regex", SIGN_OUT_PATHS]);

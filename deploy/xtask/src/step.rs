@@ -26,7 +26,7 @@ pub(crate) fn cargo() -> Command {
     command
 }
 
-/// Finds an external tool in `target/tools`, where `.ci/run` installs it, or else on the `PATH`.
+/// Finds an external tool in `target/tools`, where `.ci/install` installs it, or else on the `PATH`.
 pub(crate) fn tool(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let local_tools = target().join("tools/bin");

@@ -1,221 +1,252 @@
-//! `cargo xtask test` and `cargo xtask faults`: the checks, their order and their timeouts. A check whose tool is not
-//! installed is skipped with a warning, or fails if `CI` is set. Random and long checks are in `nightly`.
+//! `cargo xtask test`: the steps, their order, and running those that a plan names. A run goes on after a failure.
+//! Random and long checks are in `nightly`.
 
 use std::time::Duration;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail, ensure};
 
-use crate::binaries::{NAMED_TESTS, TestBinary, find_by_name};
-use crate::lane::{Lane, LaneKind, Run};
-use crate::{clients, schema, step, ui};
+use crate::binaries::{self, TestTarget};
+use crate::lane::{self, Lane, LaneKind, Run};
+use crate::plan::Plan;
+use crate::{clients, lints, outcome, schema, step, ui};
 
-const MINUTE: Duration = Duration::from_mins(1);
+/// At idle priority, tests may have to wait for the CPU until the other checks have ended.
+const TESTS_TIMEOUT: Duration = Duration::from_mins(30);
+/// The test program that starts clusters of real processes.
+pub(crate) const CLUSTER: &str = "processes";
+/// The test program that rebuilds the simulation with injected bugs.
+const DEFECTS: &str = "defects";
 
-/// A check that can be selected by name, as in `cargo xtask test fmt`.
-pub(crate) struct Step {
-    pub(crate) name: &'static str,
-    pub(crate) run: fn(&Lane<'_>) -> Result<()>,
+#[derive(Clone, Copy)]
+enum Action {
+    /// Checks sources, and needs none of our programs.
+    Sources(fn(&Lane<'_>) -> Result<()>),
+    /// Checks the built `usher`.
+    Usher(fn(&Lane<'_>) -> Result<()>),
+    /// Like `Usher`, with filters for the names of what it runs.
+    FilteredUsher(fn(&Lane<'_>, &[&str]) -> Result<()>),
+    /// Runs the Rust test programs with these names.
+    Tests(&'static [&'static str]),
+    /// Runs the Rust test programs that no other step names.
+    OtherTests,
+    /// Runs the tests of the crate whose folder is the step's name, except those that take minutes.
+    CrateTests,
 }
+use Action::{CrateTests, FilteredUsher, OtherTests, Sources, Tests, Usher};
 
-const fn step(name: &'static str, run: fn(&Lane<'_>) -> Result<()>) -> Step {
-    Step { name, run }
-}
+/// A check and the name that selects it, as in `cargo xtask test fmt`.
+type Step<'a> = (&'a str, Action);
 
 /// Steps that finish within a minute and fail most often. They run before anything is built.
-pub(crate) const QUICK: &[Step] =
-    &[step("fmt", fmt), step("deny", deny), step("python", python), step("lint", ui::lint), step("ui", ui::check)];
+const QUICK: &[Step] = &[
+    ("fmt", Sources(lints::fmt)),
+    ("deny", Sources(lints::deny)),
+    ("python", Sources(lints::python)),
+    ("lint", Sources(ui::lint)),
+    ("ui", Sources(ui::check)),
+];
 /// The rounds run one after the other, each with two lanes in parallel, because these steps spend half of their time
 /// waiting for timers and the network. The steps with real clusters have a round to themselves, because they measure
 /// how long sales are interrupted.
 const ROUNDS: [[&[Step]; 2]; 3] = [
-    [&[step("unit", unit)], &[step("raft", raft)]],
-    [&[step("cluster", cluster), step("pods", clients::pods)], &[]],
-    [&[step("browser", ui::run_all_scenarios)], &[step("schema", schema::check), step("clients", clients::check)]],
+    [
+        &[("tidy", Tests(&["tidy"])), ("http", Tests(&["http"])), ("unit", OtherTests)],
+        &[("raft", Tests(&["cluster", "unit"]))],
+    ],
+    [&[("cluster", Tests(&[CLUSTER])), ("pods", Usher(clients::pods))], &[]],
+    [
+        &[("browser", FilteredUsher(ui::run_scenarios))],
+        &[("schema", Usher(schema::check)), ("clients", FilteredUsher(clients::check))],
+    ],
 ];
-/// CPU-bound steps, which use the CPU time that the rounds leave idle. The step that keeps all cores busy until it ends
-/// comes last.
-pub(crate) const CPU_BOUND: &[Step] = &[step("clippy", clippy), step("types", ui::check_types), step("rules", rules)];
+/// CPU-bound steps that do not depend on real time, and use the CPU time that the rounds leave idle. The step that
+/// keeps all cores busy until it ends comes last.
+const CPU_BOUND: &[Step] = &[
+    ("clippy", Sources(lints::clippy)),
+    ("types", Sources(ui::check_types)),
+    ("rules", Tests(&["rules"])),
+    ("corpus", Tests(&["replay"])),
+    ("simulation", Tests(&["seeds"])),
+    ("defects", Tests(&[DEFECTS])),
+];
 
-fn steps() -> impl Iterator<Item = &'static Step> {
-    QUICK.iter().chain(ROUNDS.into_iter().flatten().flatten()).chain(CPU_BOUND)
+fn steps() -> impl Iterator<Item = Step<'static>> {
+    QUICK.iter().chain(ROUNDS.into_iter().flatten().flatten()).chain(CPU_BOUND).copied()
 }
 
-/// The test binaries of the `rules` step, which do not depend on real time.
-const RULES: [&str; 4] = ["rules", "replay", "seeds", DEFECTS];
-/// The test binary that rebuilds the simulation with injected bugs.
-pub(crate) const DEFECTS: &str = "defects";
-/// The test binaries of the `raft` step, which mostly wait for elections.
-const RAFT: [&str; 1] = ["cluster"];
-/// The test binary of the `cluster` step.
-pub(crate) const CLUSTER: &str = "processes";
-/// The test binary for upgrades. It also needs a released `usher`, and runs nightly.
-pub(crate) const UPGRADE: &str = "upgrade";
-/// The test binary for the manual's proxy recipes, which runs nightly.
-pub(crate) const PROXIES: &str = "proxies";
-/// The test binary for one name with three addresses in a browser, which runs nightly.
-pub(crate) const FAILOVER: &str = "failover";
+fn is_step(name: &str) -> bool {
+    steps().any(|(step, _)| step == name)
+}
 
-/// Runs all steps, or the named ones. Stops at the first failure, and finally prints a table of timings.
-pub(crate) fn test(names: &[String]) -> Result<()> {
-    check_step_names(names, steps().map(|step| step.name))?;
-    let run = Run::new();
-    let result = if names.is_empty() {
-        run_all(&run).map_err(|error| run.failure().take().unwrap_or(error))
-    } else {
-        let mut selected = steps().filter(|step| names.iter().any(|name| name == step.name));
-        selected.try_for_each(|step| (step.run)(&run.foreground()))
+fn own_step(target: &TestTarget) -> Option<&'static str> {
+    steps().find_map(|(step, action)| matches!(action, Tests(names) if names.contains(&&*target.name)).then_some(step))
+}
+
+/// Runs all steps, the named ones, some tests of one step, or what failed before.
+pub(crate) fn test(args: &[String]) -> Result<()> {
+    let plan = match args {
+        [] => steps().map(|(step, _)| (step, "")).collect(),
+        [flag] if flag == "--failed" => outcome::load_failed(),
+        _ => Plan::from_args(args, is_step),
     };
-    println!("\n{}", run.timing_table());
-    result?;
-    println!("\nAll good.");
-    Ok(())
+    if plan == Plan::default() {
+        println!("No check is on record as failed.");
+        return Ok(());
+    }
+    Suite::new(&plan, Filters::MustMatch)?.run()
 }
 
 /// Fails if any requested name is not a step.
-pub(crate) fn check_step_names(requested: &[String], steps: impl Iterator<Item = &'static str>) -> Result<()> {
-    let steps: Vec<&str> = steps.collect();
-    match requested.iter().find(|name| !steps.contains(&name.as_str())) {
+pub(crate) fn check_step_names<'a>(
+    mut requested: impl Iterator<Item = &'a str>,
+    steps: impl Iterator<Item = &'a str>,
+) -> Result<()> {
+    let mut steps: Vec<&str> = steps.collect();
+    steps.dedup();
+    match requested.find(|name| !steps.contains(name)) {
         Some(unknown) => bail!("there is no step {unknown}; there are: {}", steps.join(" ")),
         None => Ok(()),
     }
 }
 
-/// Runs every step, in parallel lanes where possible.
-fn run_all(run: &Run) -> Result<()> {
-    let run_steps = |steps: &[Step], kind: LaneKind| {
-        steps.iter().try_for_each(|step| (step.run)(&run.lane(kind))).map_err(|error| run.abort(error))
-    };
-    run_steps(QUICK, LaneKind::Foreground)?;
-    // All lanes need the test binaries.
-    run.foreground().test_binaries()?;
-    in_parallel(
-        || {
-            ROUNDS.iter().try_for_each(|[foreground, parallel]| {
-                in_parallel(|| run_steps(foreground, LaneKind::Foreground), || run_steps(parallel, LaneKind::Parallel))
-            })
-        },
-        || run_steps(CPU_BOUND, LaneKind::Idle),
-    )
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Filters {
+    /// Filters that match no test are a mistake.
+    MustMatch,
+    /// The filters were guessed from the names of changed files.
+    Guessed,
 }
 
-/// Runs both closures in parallel. If both fail, returns the error of `one`.
-pub(crate) fn in_parallel(one: impl FnOnce() -> Result<()>, other: impl FnOnce() -> Result<()> + Send) -> Result<()> {
-    std::thread::scope(|scope| {
-        let other = scope.spawn(other);
-        let one = one();
-        one.and(other.join().unwrap_or_else(|_| Err(anyhow!("a lane broke off"))))
-    })
+pub(crate) struct Suite<'a> {
+    plan: &'a Plan,
+    filters: Filters,
+    targets: Vec<TestTarget>,
+    run: Run,
 }
 
-/// Reports a missing tool: as an error in CI, and otherwise as a warning.
-pub(crate) fn report_missing_tool(tool: &str, what: &str) -> Result<()> {
-    if std::env::var_os("CI").is_some() {
-        bail!("{tool} is not installed, so {what} was not checked; .ci/run installs it");
+impl<'a> Suite<'a> {
+    pub(crate) fn new(plan: &'a Plan, filters: Filters) -> Result<Self> {
+        let targets = TestTarget::all()?;
+        let names: Vec<&str> = steps().map(|(step, _)| step).collect();
+        check_step_names(plan.steps(), names.into_iter().chain(targets.iter().map(|target| &*target.folder)))?;
+        for (step, _) in steps().filter(|(_, action)| matches!(action, Sources(_) | Usher(_))) {
+            let words = plan.filters(step).unwrap_or_default().join(" ");
+            ensure!(words.is_empty(), "{step} takes no filters, and these are not all steps: {words}");
+        }
+        Ok(Self { plan, filters, targets, run: Run::new() })
     }
-    println!("\n!!! {tool} is not installed: {what} was NOT checked. .ci/run installs it into target/tools.");
-    Ok(())
-}
 
-fn fmt(lane: &Lane<'_>) -> Result<()> {
-    lane.run("format", step::cargo().args(["fmt", "--all", "--", "--check"]), MINUTE)
-}
-
-fn python(lane: &Lane<'_>) -> Result<()> {
-    let Some(ruff) = step::tool("ruff") else { return report_missing_tool("ruff", "the Python scripts") };
-    let mut command = std::process::Command::new(ruff);
-    command.current_dir(step::root()).args(["check", "--quiet", "--no-cache", "--config", "tests/ruff.toml"]);
-    lane.run("lints of Python", &mut command, MINUTE)
-}
-
-fn clippy(lane: &Lane<'_>) -> Result<()> {
-    let lint = |name: &str, targets: &[&str]| {
-        let mut command = step::cargo();
-        command.args(["clippy", "--quiet", "--workspace"]).args(targets).args(["--", "--deny", "warnings"]);
-        // At idle priority this may have to wait for the CPU until all other checks have ended.
-        lane.run(name, &mut command, 75 * MINUTE)
-    };
-    // Not `--all-targets`, which checks every library a second time as a benchmark, even with `test = false`.
-    lint("lints", &["--lib", "--bins", "--tests", "--examples", "--bench", "*"])?;
-    lint("lints of tests that are asked for by name", NAMED_TESTS)
-}
-
-/// Checks licences, sources, and which crate may use which package. Advisories only cause a warning, because they need
-/// the network and change independently of the code.
-fn deny(lane: &Lane<'_>) -> Result<()> {
-    let Some(deny) = step::tool("cargo-deny") else { return report_missing_tool("cargo-deny", "deny.toml") };
-    let run = |checks: &[&str]| {
-        let mut command = std::process::Command::new(&deny);
-        command
-            .current_dir(step::root())
-            .args(["--log-level", "error", "check", "--hide-inclusion-graph"])
-            .args(checks);
-        lane.run(&format!("cargo-deny {}", checks.join(" ")), &mut command, 5 * MINUTE)
-    };
-    run(&["bans", "licenses", "sources"])?;
-    if let Err(error) = run(&["advisories"]) {
-        println!("!!! advisories: {error:#} (a warning: the list is fetched, and grows, without us)");
+    pub(crate) fn run(&self) -> Result<()> {
+        self.run_steps(QUICK, LaneKind::Foreground);
+        // Building comes first, because clippy locks the build folder. After a failure, each step reports for itself
+        // whether it can run.
+        if let Err(error) = self.build() {
+            println!("\n{error:#}");
+        }
+        std::thread::scope(|scope| {
+            scope.spawn(|| self.run_steps(CPU_BOUND, LaneKind::Idle));
+            self.run_steps(&self.crate_steps(), LaneKind::Foreground);
+            for [foreground, parallel] in ROUNDS {
+                std::thread::scope(|scope| {
+                    scope.spawn(|| self.run_steps(parallel, LaneKind::Parallel));
+                    self.run_steps(foreground, LaneKind::Foreground);
+                });
+            }
+        });
+        let is_full_run = steps().all(|(step, _)| self.plan.covers(step, ""));
+        let earlier = if is_full_run { Plan::default() } else { outcome::load_failed() };
+        outcome::save_failed(&outcome::still_failing(&earlier, self.plan, &self.run.failures()))?;
+        outcome::report(&self.run).map_err(|list| anyhow!("{list}\n\n`cargo xtask test --failed` repeats only these."))
     }
-    Ok(())
-}
 
-/// Runs every test binary that does not belong to another step.
-fn unit(lane: &Lane<'_>) -> Result<()> {
-    ui::check_embedded(lane)?;
-    let binaries = lane.test_binaries()?;
-    let has_own_step = |name: &str| {
-        RULES.contains(&name) || RAFT.contains(&name) || [CLUSTER, UPGRADE, PROXIES, FAILOVER].contains(&name)
-    };
-    let others = binaries.iter().filter(|binary| !has_own_step(&binary.name));
-    others.into_iter().try_for_each(|binary| run_test_binary(lane, binary, 10 * MINUTE))
-}
-
-/// Runs the deterministic tests: seeded random commands, simulated clusters, each injected bug, and the fuzzing
-/// corpora.
-fn rules(lane: &Lane<'_>) -> Result<()> {
-    find_by_name(&lane.test_binaries()?, &RULES)?
-        .iter()
-        .try_for_each(|binary| run_test_binary(lane, binary, 30 * MINUTE))
-}
-
-/// Tests consensus between nodes within one process.
-fn raft(lane: &Lane<'_>) -> Result<()> {
-    find_by_name(&lane.test_binaries()?, &RAFT)?
-        .iter()
-        .try_for_each(|binary| run_test_binary(lane, binary, 15 * MINUTE))
-}
-
-fn run_test_binary(lane: &Lane<'_>, binary: &TestBinary, timeout: Duration) -> Result<()> {
-    lane.run(&binary.title(), &mut binary.command(), timeout)
-}
-
-/// Tests clusters of real processes.
-fn cluster(lane: &Lane<'_>) -> Result<()> {
-    find_by_name(&lane.test_binaries()?, &[CLUSTER])?
-        .iter()
-        .try_for_each(|tests| lane.run("cluster", &mut tests.command(), 20 * MINUTE))
-}
-
-/// Runs many seeds of random commands, then the cluster tests with ten times longer periods of load and faults.
-pub(crate) fn faults(args: &[String]) -> Result<()> {
-    if !args.is_empty() {
-        bail!("faults takes no arguments");
+    fn crate_steps(&self) -> Vec<Step<'a>> {
+        self.plan.steps().filter(|step| !is_step(step)).map(|folder| (folder, CrateTests)).collect()
     }
-    let run = Run::new();
-    let lane = run.foreground();
-    random_commands(&lane, 500)?;
-    for tests in find_by_name(&lane.test_binaries()?, &[CLUSTER])? {
-        let mut long = tests.command();
-        lane.run("faults", long.arg("--nocapture").env("USHER_FAULTS", "long"), 90 * MINUTE)?;
+
+    /// The test programs that a step runs under this plan.
+    fn targets_of(&self, (step, action): Step<'_>) -> Vec<&TestTarget> {
+        let Some(filters) = self.plan.filters(step) else { return Vec::new() };
+        let may_match = |target: &TestTarget| filters.is_empty() || filters.iter().any(|it| target.may_match(it));
+        let is_run = |target: &&TestTarget| match action {
+            Tests(_) => own_step(target) == Some(step) && (self.filters == Filters::MustMatch || may_match(target)),
+            OtherTests => target.is_default && own_step(target).is_none() && may_match(target),
+            CrateTests => target.folder == step && target.is_default && target.name != DEFECTS && may_match(target),
+            Sources(_) | Usher(_) | FilteredUsher(_) => false,
+        };
+        self.targets.iter().filter(is_run).collect()
     }
-    Ok(())
+
+    fn planned_targets(&self) -> Vec<&TestTarget> {
+        let mut planned = self.crate_steps();
+        planned.append(&mut steps().collect());
+        planned.into_iter().flat_map(|step| self.targets_of(step)).collect()
+    }
+
+    fn build(&self) -> Result<()> {
+        let (lane, targets) = (self.run.foreground(), self.planned_targets());
+        binaries::build_tests(&lane, &targets)?;
+        let mut planned = steps().filter(|(step, _)| self.plan.filters(step).is_some());
+        if planned.any(|(_, action)| matches!(action, Usher(_) | FilteredUsher(_) | Tests([CLUSTER]))) {
+            binaries::build_program(&lane, "usher")?;
+        }
+        Ok(())
+    }
+
+    fn run_steps(&self, steps: &[Step<'_>], kind: LaneKind) {
+        let kind = if self.plan.steps().count() == 1 { LaneKind::Foreground } else { kind };
+        for &(step, action) in steps {
+            let Some(filters) = self.plan.filters(step) else { continue };
+            let lane = &self.run.lane(kind).for_step(step);
+            let result = match action {
+                Sources(check) | Usher(check) => check(lane),
+                FilteredUsher(check) => check(lane, &filters),
+                Tests(_) | OtherTests | CrateTests => self.run_tests(lane, &self.targets_of((step, action)), &filters),
+            };
+            lane.record(result, || filters.iter().map(|filter| (*filter).to_owned()).collect());
+        }
+    }
+
+    fn run_tests(&self, lane: &Lane<'_>, targets: &[&TestTarget], filters: &[&str]) -> Result<()> {
+        let mut has_match = false;
+        for target in targets {
+            let mut list = binaries::test_command(lane, target)?;
+            if step::stdout_of(list.args(["--list", "--format", "terse"]).args(filters))?.is_empty() {
+                continue;
+            }
+            has_match = true;
+            let title = target.title();
+            let result = lane.run(&title, binaries::test_command(lane, target)?.args(filters), TESTS_TIMEOUT);
+            lane.for_step(own_step(target).unwrap_or(&target.folder)).record(result, || {
+                outcome::failed_tests(&std::fs::read_to_string(lane::output_file(&title)).unwrap_or_default())
+            });
+        }
+        ensure!(has_match || self.filters == Filters::Guessed, "no test has {} in its name", filters.join(" or "));
+        Ok(())
+    }
 }
 
-/// Runs the random command tests with this many seeds.
-pub(crate) fn random_commands(lane: &Lane<'_>, seeds: u32) -> Result<()> {
-    for tests in find_by_name(&lane.test_binaries()?, &["rules"])? {
-        let mut random = tests.command();
-        random.arg("random").env("BOOKING_SEEDS", seeds.to_string());
-        lane.run(&format!("{seeds} seeds of random commands"), &mut random, 30 * MINUTE)?;
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn built_for(entries: &[(&str, &str)]) -> Vec<String> {
+        let plan = entries.iter().copied().collect();
+        Suite::new(&plan, Filters::Guessed).unwrap().planned_targets().into_iter().map(TestTarget::title).collect()
     }
-    Ok(())
+
+    #[test]
+    fn only_the_programs_that_run_are_built() {
+        assert_eq!(built_for(&[("rules", "voucher"), ("fmt", "")]), ["tests rules of booking"]);
+        assert_eq!(built_for(&[("api", "voucher"), ("storage", "voucher")]), ["tests http of api"]);
+        assert!(built_for(&[("browser", "basket")]).is_empty());
+    }
+
+    #[test]
+    fn the_full_run_has_every_test_program_once_except_the_nightly_ones() {
+        let built = built_for(&steps().map(|(step, _)| (step, "")).collect::<Vec<_>>());
+        let all = TestTarget::all().unwrap();
+        let mut others: Vec<_> = all.iter().filter(|it| !built.contains(&it.title())).map(|it| &*it.name).collect();
+        others.sort_unstable();
+        assert_eq!((others, built.len()), (vec!["failover", "proxies", "upgrade"], all.len() - 3));
+    }
 }

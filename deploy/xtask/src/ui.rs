@@ -7,9 +7,9 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::Result;
 
-use crate::binaries::{find_by_name, usher};
-use crate::lane::Lane;
-use crate::{step, suite};
+use crate::binaries::build_program;
+use crate::lane::{self, Lane};
+use crate::{outcome, step};
 
 /// Entries of `ui/` that are not inputs of the UI build.
 const NOT_SOURCES: [&str; 6] = ["README.md", "browser", "design", "dist", "node_modules", "screenshots"];
@@ -81,7 +81,7 @@ fn last_change(folder: &Path) -> Result<SystemTime> {
 /// Runs the UI's linter and format check.
 pub(crate) fn lint(lane: &Lane<'_>) -> Result<()> {
     if step::tool("npm").is_none() {
-        return suite::report_missing_tool("Node", "the style of ui/");
+        return outcome::report_missing_tool("Node", "the style of ui/");
     }
     install(lane)?;
     lane.run("lints and format of the UI", &mut npm(&["run", "--silent", "lint"]), CHECK_LIMIT)
@@ -90,46 +90,28 @@ pub(crate) fn lint(lane: &Lane<'_>) -> Result<()> {
 /// Builds the UI, runs its unit tests and checks its size budget.
 pub(crate) fn check(lane: &Lane<'_>) -> Result<()> {
     if step::tool("npm").is_none() {
-        return suite::report_missing_tool("Node", "ui/");
+        return outcome::report_missing_tool("Node", "ui/");
     }
+    install(lane)?;
+    lane.check("tests of the UI", &mut npm(&["run", "--silent", "test"]), CHECK_LIMIT);
     build(lane)?;
-    lane.run("tests of the UI", &mut npm(&["run", "--silent", "test"]), CHECK_LIMIT)?;
-    lane.run("sizes of the UI", &mut npm(&["run", "--silent", "budget"]), CHECK_LIMIT)?;
-    Ok(())
+    lane.run("sizes of the UI", &mut npm(&["run", "--silent", "budget"]), CHECK_LIMIT)
 }
 
 /// Type-checks the UI, including its templates.
 pub(crate) fn check_types(lane: &Lane<'_>) -> Result<()> {
     if step::tool("npm").is_none() {
-        return suite::report_missing_tool("Node", "types in ui/");
+        return outcome::report_missing_tool("Node", "types in ui/");
     }
     install(lane)?;
     // The limit is longer because this step competes for the CPU with parallel steps.
     lane.run("types of the UI", &mut npm(&["run", "--silent", "check"]), 4 * CHECK_LIMIT)
 }
 
-/// Checks that the binary embeds the built UI.
-pub(crate) fn check_embedded(lane: &Lane<'_>) -> Result<()> {
-    if step::tool("npm").is_none() {
-        return suite::report_missing_tool("Node", "the UI within the program");
-    }
-    for program in find_by_name(&lane.test_binaries()?, &["http"])? {
-        let mut tests = program.command();
-        tests.arg("unit::site::ui::").env("USHER_UI", "required");
-        lane.run("the UI within the program", &mut tests, CHECK_LIMIT)?;
-    }
-    Ok(())
-}
-
-/// Runs all browser scenarios against a three-node demo cluster.
-pub(crate) fn run_all_scenarios(lane: &Lane<'_>) -> Result<()> {
-    run_scenarios(lane, &[])
-}
-
 /// Returns one line per scenario: its file, `smoke` or `-`, and its name, separated by tabs.
 pub(crate) fn list_scenarios(lane: &Lane<'_>) -> Result<String> {
     if step::tool("npm").is_none() {
-        return suite::report_missing_tool("Node", "ui/browser/").map(|()| String::new());
+        return outcome::report_missing_tool("Node", "ui/browser/").map(|()| String::new());
     }
     install(lane)?;
     step::stdout_of(&mut npm(&["run", "--silent", "scenarios", "--", "--list"]))
@@ -138,14 +120,18 @@ pub(crate) fn list_scenarios(lane: &Lane<'_>) -> Result<String> {
 /// Runs the named scenarios, or all of them if `names` is empty.
 pub(crate) fn run_scenarios(lane: &Lane<'_>, names: &[&str]) -> Result<()> {
     let Some(chromium) = BROWSERS.iter().find_map(|name| step::tool(name)) else {
-        return suite::report_missing_tool("Chromium", "ui/browser/");
+        return outcome::report_missing_tool("Chromium", "ui/browser/");
     };
     if step::tool("npm").is_none() {
-        return suite::report_missing_tool("Node", "ui/browser/");
+        return outcome::report_missing_tool("Node", "ui/browser/");
     }
-    build(lane)?;
-    lane.test_binaries()?;
+    let usher = build_program(lane, "usher")?;
+    let failed = lane::output_file("failed scenarios");
+    std::fs::write(&failed, "")?;
     let mut scenarios = npm(&["run", "--silent", "scenarios", "--", &names.join("|")]);
-    scenarios.env("CHROMIUM", chromium).env("USHER_BIN", usher());
-    lane.run("scenarios in a browser", &mut scenarios, BROWSER_LIMIT)
+    scenarios.env("CHROMIUM", chromium).env("USHER_BIN", usher).env("USHER_FAILED_SCENARIOS", &failed);
+    lane.record(lane.run("scenarios in a browser", &mut scenarios, BROWSER_LIMIT), || {
+        std::fs::read_to_string(&failed).unwrap_or_default().lines().map(str::to_owned).collect()
+    });
+    Ok(())
 }

@@ -76,7 +76,7 @@ impl TortureOptions {
             false
         });
         for (name, reason) in &unsupported {
-            println!("!!! the fault {name} is NOT run: {reason}");
+            crate::report_skipped(&format!("the fault {name}: {reason}"));
         }
         if by_name && !unsupported.is_empty() {
             return Err("a fault that was asked for by name cannot be run".to_owned());

@@ -4,22 +4,18 @@
 mod selection;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 use std::process::Command;
-use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use crate::binaries::{TestBinary, find_by_name};
-use crate::lane::{Lane, LaneKind, Run};
-use crate::{clients, step, suite, ui};
+use crate::lane::{Lane, Run};
+use crate::plan::Plan;
+use crate::suite::{Filters, Suite};
+use crate::{clients, step, ui};
 use selection::{Check, Repository, Scenario, Selection};
 
 /// Without a revision, changes count from the merge base with the first of these that exists.
 const DEFAULT_BASES: [&str; 3] = ["origin/main", "main", "HEAD"];
-/// Test binaries that take minutes. They do not count among their crate's tests, and run only if they have changed.
-const SLOW_BINARIES: [&str; 3] = [suite::CLUSTER, suite::DEFECTS, suite::UPGRADE];
-const TESTS_TIMEOUT: Duration = Duration::from_mins(30);
 
 /// Runs the checks for the changed files. Takes `--changed[=REV]`, and `--dry-run` to only print what would run.
 pub(crate) fn test(args: &[String]) -> Result<()> {
@@ -42,10 +38,7 @@ pub(crate) fn test(args: &[String]) -> Result<()> {
     let selection = selection::select(&changed, &repository);
     println!("Files changed since {base}: {}\n\n{}\n", changed.len(), describe(&selection));
     if !dry_run {
-        let result = run_selection(&run, &selection).map_err(|error| run.failure().take().unwrap_or(error));
-        println!("\n{}\n", run.timing_table());
-        result?;
-        println!("The selected checks passed.");
+        Suite::new(&plan(&selection), Filters::Guessed)?.run()?;
     }
     println!("{}", describe_omissions(&selection, &repository));
     Ok(())
@@ -123,7 +116,7 @@ fn describe(selection: &Selection) -> String {
     for (check, files) in &selection.checks {
         let what = match check {
             Check::Step(name) => format!("step {name}"),
-            Check::TestBinary { name, filter } => format!("tests {name} {filter}"),
+            Check::Tests { step, filter } => format!("tests {step} {filter}"),
             Check::Crate(folder) => format!("tests of {folder}"),
             Check::Matching { folder, word } => format!("tests of {folder} with \"{word}\" in their names"),
             Check::Script(file) => format!("script {file}"),
@@ -156,65 +149,16 @@ fn describe_omissions(selection: &Selection, repository: &Repository) -> String 
     )
 }
 
-/// Runs the quick steps, then the build, then the tests with the slow lints in the background.
-fn run_selection(run: &Run, selection: &Selection) -> Result<()> {
-    let steps = |steps: &[suite::Step], kind: LaneKind| {
-        let mut chosen = steps.iter().filter(|step| selection.checks.contains_key(&Check::Step(step.name)));
-        chosen.try_for_each(|step| (step.run)(&run.lane(kind))).map_err(|error| run.abort(error))
-    };
-    steps(suite::QUICK, LaneKind::Foreground)?;
-    // The binary embeds the UI, and a test fails if the embedded UI is out of date.
-    ui::build(&run.foreground())?;
-    run.foreground().test_binaries()?;
-    suite::in_parallel(
-        || run_tests(&run.foreground(), selection).map_err(|error| run.abort(error)),
-        || steps(suite::CPU_BOUND, LaneKind::Idle),
-    )
-}
-
-fn run_tests(lane: &Lane<'_>, selection: &Selection) -> Result<()> {
-    let binaries = lane.test_binaries()?;
-    let (mut scripts, mut scenarios) = (Vec::new(), Vec::new());
-    // The test name filters for each binary. An empty filter matches every test.
-    let mut filters = BTreeMap::<&Path, BTreeSet<&str>>::new();
-    let of_crate = |folder: &str| -> Vec<&TestBinary> {
-        let is_quick = |binary: &&TestBinary| !SLOW_BINARIES.contains(&binary.name.as_str());
-        binaries.iter().filter(|binary| binary.folder == step::root().join(folder)).filter(is_quick).collect()
-    };
-    for check in selection.checks.keys() {
-        let (chosen, filter) = match check {
-            Check::TestBinary { name, filter } => {
-                find_by_name(&binaries, &[name])?;
-                (binaries.iter().filter(|binary| binary.name == *name).collect(), filter.as_str())
-            }
-            Check::Crate(folder) => (of_crate(folder), ""),
-            Check::Matching { folder, word } => (of_crate(folder), word.as_str()),
-            Check::Script(file) => {
-                scripts.push(*file);
-                continue;
-            }
-            Check::Scenario(name) => {
-                scenarios.push(name.as_str());
-                continue;
-            }
-            Check::Step(_) => continue,
-        };
-        for binary in chosen {
-            filters.entry(&binary.file).or_default().insert(filter);
-        }
-    }
-    for binary in &binaries {
-        let Some(filters) = filters.get(binary.file.as_path()) else { continue };
-        let matches = step::stdout_of(binary.command().args(["--list", "--format", "terse"]).args(filters))?;
-        if !matches.is_empty() {
-            lane.run(&binary.title(), binary.command().arg("--quiet").args(filters), TESTS_TIMEOUT)?;
-        }
-    }
-    if selection.checks.contains_key(&Check::Step("pods")) {
-        clients::pods(lane)?;
-    }
-    clients::run_only(lane, &scripts)?;
-    if scenarios.is_empty() { Ok(()) } else { ui::run_scenarios(lane, &scenarios) }
+fn plan(selection: &Selection) -> Plan {
+    let entries = selection.checks.keys().map(|check| match check {
+        Check::Step(name) => (*name, ""),
+        Check::Tests { step, filter } => (*step, filter.as_str()),
+        Check::Crate(folder) => (folder.as_str(), ""),
+        Check::Matching { folder, word } => (folder.as_str(), word.as_str()),
+        Check::Script(file) => ("clients", *file),
+        Check::Scenario(name) => ("browser", name.as_str()),
+    });
+    entries.collect()
 }
 
 #[cfg(test)]

@@ -4,8 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use crate::suite::{CLUSTER, DEFECTS};
-
 /// Words in a path that do not name a feature, in the singular.
 const GENERIC_WORDS: [&str; 19] = [
     "admin",
@@ -53,9 +51,9 @@ pub(super) struct Scenario {
 pub(super) enum Check {
     /// A whole step of `cargo xtask test`.
     Step(&'static str),
-    /// The tests in the binary `name` whose names contain `filter`.
-    TestBinary {
-        name: &'static str,
+    /// The tests of a step whose names contain `filter`.
+    Tests {
+        step: &'static str,
         filter: String,
     },
     /// The tests of the crate in this folder.
@@ -86,7 +84,7 @@ pub(super) fn select(changed: &[String], repository: &Repository) -> Selection {
         if tests.is_empty() && extension(file) != "md" {
             selection.unmapped.push(file.clone());
         }
-        let layout = Check::TestBinary { name: "tidy", filter: String::new() };
+        let layout = Check::Step("tidy");
         for check in lints_for(file).iter().copied().map(Check::Step).chain([layout]).chain(tests) {
             selection.checks.entry(check).or_default().insert(file.clone());
         }
@@ -115,12 +113,12 @@ impl Repository {
         if let Some(module) = file.strip_prefix("tests/cluster/").and_then(|name| name.strip_suffix(".rs")) {
             let filter = format!("{}::", module.split('/').next().unwrap_or(module));
             // `main.rs` changes whenever a test module is added, which must not select all the cluster tests.
-            return if module == "main" { Vec::new() } else { vec![Check::TestBinary { name: CLUSTER, filter }] };
+            return if module == "main" { Vec::new() } else { vec![Check::Tests { step: "cluster", filter }] };
         }
         match file {
             "tests/deploy/pods.py" => vec![Check::Step("pods")],
             _ if file.starts_with("tests/simulation/tests/defects/") => {
-                vec![Check::TestBinary { name: DEFECTS, filter: String::new() }]
+                vec![Check::Step("defects")]
             }
             _ if extension(file) == "md" && !file.contains("/src/") => Vec::new(),
             _ if file.starts_with("ui/browser/") => self.scenarios_where(|scenario| scenario.file == file),
@@ -239,7 +237,7 @@ mod tests {
     fn checks(file: &str) -> Vec<Check> {
         let mut selection = select(&[file.to_owned()], &repository());
         assert!(selection.unmapped.is_empty(), "{file} is unmapped");
-        assert!(selection.checks.remove(&Check::TestBinary { name: "tidy", filter: String::new() }).is_some());
+        assert!(selection.checks.remove(&Check::Step("tidy")).is_some());
         selection.checks.into_keys().collect()
     }
 
@@ -292,7 +290,7 @@ mod tests {
     fn a_changed_test_selects_nothing_outside_its_crate_or_file() {
         let rust = |check| vec![Check::Step("clippy"), Check::Step("fmt"), check];
         assert_eq!(checks("api/tests/http/vouchers.rs"), rust(Check::Crate("api".to_owned())));
-        let one_module = Check::TestBinary { name: CLUSTER, filter: "membership::".to_owned() };
+        let one_module = Check::Tests { step: "cluster", filter: "membership::".to_owned() };
         assert_eq!(checks("tests/cluster/membership.rs"), rust(one_module));
         assert_eq!(checks("ui/browser/webhooks.mjs"), [Check::Step("lint"), scenario(WEBHOOK)]);
         assert_eq!(checks("tests/clients/books.py"), [Check::Step("python"), Check::Script("tests/clients/books.py")]);
