@@ -48,25 +48,41 @@ pub fn tidy(input: &str) -> String {
     ComposingNormalizerBorrowed::new_nfc().normalize(&words.join(" ")).into_owned()
 }
 
-/// A substring to search for in names, addresses and notes. It ignores case and accents, like the event search.
-/// Characters with a two-letter transliteration match both spellings (`muller` and `mueller` find Müller).
+/// Words or parts of words to search for in names, addresses and notes, in any order. It ignores case and accents, like
+/// the event search. Characters with a two-letter transliteration match both spellings (`muller` and `mueller` find
+/// Müller).
 #[derive(Debug, Clone)]
-pub struct NameQuery(Vec<String>);
+pub struct NameQuery {
+    /// The spellings of each word.
+    words: Vec<Vec<String>>,
+}
 
 impl NameQuery {
     pub fn new(input: &str) -> Self {
-        Self(folded_spellings(input))
+        let words = input.split(|c: char| c.is_whitespace() || c == ',').flat_map(|word| {
+            // A hyphen separates the parts of a double name, but belongs to an e-mail address or an order number.
+            let is_name = !word.contains(|c: char| c == '@' || c.is_ascii_digit());
+            word.split(move |c| is_name && c == '-')
+        });
+        let mut words: Vec<_> = words.filter(|word| !word.is_empty()).map(folded_spellings).collect();
+        words.sort_unstable();
+        words.dedup();
+        if words.is_empty() {
+            words.push(folded_spellings(input));
+        }
+        Self { words }
     }
 
     pub fn matches(&self, text: &str) -> bool {
         let text = folded_spellings(text);
-        self.0.iter().any(|part| text.iter().any(|text| text.contains(part)))
+        self.words.iter().all(|spellings| spellings.iter().any(|word| text.iter().any(|text| text.contains(word))))
     }
 }
 
-/// The folded forms of a text: with accents dropped, and with two-letter transliterations if they differ.
+/// The folded forms of a text: without apostrophes and accents, and with two-letter transliterations if they differ.
 fn folded_spellings(text: &str) -> Vec<String> {
-    let key = key(text);
+    let mut key = key(text);
+    key.retain(|c| !matches!(c, '\'' | '’'));
     if key.is_ascii() {
         return vec![key];
     }
@@ -96,7 +112,7 @@ const SLUG_BYTES_MAX: usize = 60;
 
 /// A name as part of a URL: its first words in lower-case ASCII, joined by hyphens. Other scripts are left out.
 pub fn slug(name: &str, umlauts: Umlauts) -> String {
-    let spellings = folded_spellings(&name.replace(['\'', '’'], ""));
+    let spellings = folded_spellings(name);
     let spelling = if umlauts == Umlauts::AddE { spellings.last() } else { spellings.first() };
     let words = spelling.into_iter().flat_map(|text| text.split(|c: char| !c.is_ascii_alphanumeric()));
     let mut slug = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
@@ -184,6 +200,24 @@ mod tests {
         }
         assert!(!NameQuery::new("moller").matches("Müller"));
         assert!(!NameQuery::new("mueller").matches("Muller"));
+    }
+
+    #[test]
+    fn name_query_finds_its_words_in_any_order() {
+        for (input, name, is_found) in [
+            ("Holt Mary", "Mary Ann Holt", true),
+            ("Mary Holt", "Mary Ann Holt", true),
+            ("Holt, Mary", "Mary Ann Holt", true),
+            ("Meyer Roth", "Lena Meyer-Roth", true),
+            ("Meyer-Roth", "Lena Meyer Roth", true),
+            ("mueller jorg", "Jörg Müller", true),
+            ("obrien", "Niamh O’Brien", true),
+            ("Mary Roth", "Mary Ann Holt", false),
+            ("12-34", "34-12", false),
+            ("-", "Mary Ann Holt", false),
+        ] {
+            assert_eq!(NameQuery::new(input).matches(name), is_found, "{input} in {name}");
+        }
     }
 
     #[test]
