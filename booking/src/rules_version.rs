@@ -60,3 +60,7 @@ pub const SCHEDULE_NOTICES: u32 = 10;
 pub const OUTBOX_ERASURE: u32 = 10;
 /// The places of a hold can be changed in one command.
 pub const HOLD_CHANGES: u32 = 10;
+/// Text messages follow a correction of the buyer's phone number.
+pub const PHONE_CORRECTIONS: u32 = 10;
+/// An amount off the order is given once, however many of its holds have the voucher.
+pub const ORDER_DISCOUNTS: u32 = 10;

@@ -84,7 +84,7 @@ pub struct OrderExtras {
     /// Whether another part of the same order pays the fixed fees.
     pub waived: bool,
     pub voucher: Option<VoucherId>,
-    /// Whether the voucher was given with the order, for all its parts together, rather than with the hold.
+    /// Whether the voucher is used once for all the order's parts together, rather than for this hold.
     pub by_order: bool,
 }
 

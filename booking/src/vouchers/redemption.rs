@@ -6,6 +6,7 @@
 //! now or does not apply gets the same rejection (`VoucherInvalid`). Only a valid code that is used up is reported as
 //! such, because its owner needs to know whether to try again.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::blocks::Block;
@@ -14,12 +15,13 @@ use crate::holds::{FromBlock, Hold};
 use crate::ids::{OrganizationId, VoucherId};
 use crate::money::Currency;
 use crate::orders::{Buyer, OrderPart};
-use crate::prices::Prices;
+use crate::prices::calculation::Discount;
 use crate::prices::places::{Unit, VoucherEffect, discount};
+use crate::prices::{Per, Prices};
 use crate::rejection::{Rejection, Violation};
 use crate::state::{Context, State};
-use crate::text;
 use crate::vouchers::{Code, Voucher, VoucherDetails, VoucherScope};
+use crate::{rules_version, text};
 
 /// A voucher that a hold or an order is about to use.
 #[derive(Debug, Clone)]
@@ -155,8 +157,8 @@ impl Redemption {
     }
 }
 
-/// Applies an order's voucher to the parts whose holds had no voucher. Does nothing if one of the holds already used
-/// the same voucher.
+/// Applies the vouchers that concern the order as a whole. The order's own voucher goes to the parts whose holds had no
+/// voucher, unless one of the holds already used the same voucher.
 pub(crate) fn for_order(
     state: &State,
     code: Option<&str>,
@@ -164,58 +166,93 @@ pub(crate) fn for_order(
     holds: &[Arc<Hold>],
     now_ms: u64,
     parts: &mut [OrderPart],
-) -> Result<Option<VoucherId>, Rejection> {
-    let Some(code) = code else { return Ok(None) };
+) -> Result<(), Rejection> {
+    if state.follows(rules_version::ORDER_DISCOUNTS) {
+        give_order_discounts_once(state, parts);
+    }
+    let Some(code) = code else { return Ok(()) };
     let voucher = by_code(state, organization, code, now_ms)?;
     if holds.iter().any(|hold| hold.places.voucher() == Some(voucher.id)) {
-        return Ok(None);
+        return Ok(());
     }
     let details = &voucher.details;
     let is_eligible = |part: &OrderPart| {
         let showtime = state.showtime(part.showtime);
         showtime.is_some_and(|s| details.scope.covers_showtime(s.event, s.id)) && part.places.voucher().is_none()
     };
-    // Collect the units of all eligible parts together, because a per-order discount is applied only once.
-    let mut units: Vec<Vec<Unit>> =
-        parts.iter().map(|p| if is_eligible(p) { p.places.units().collect() } else { Vec::new() }).collect();
     let effect = VoucherEffect { voucher: voucher.id, discount: details.discount, by_order: true };
-    let mut covered = Vec::new();
-    for (part, units) in parts.iter().zip(&mut units) {
-        let Some(prices) = state.prices_of(part.showtime, part.places.prices) else { continue };
-        covered.extend(units.iter_mut().filter(|unit| covers_unit(&details.scope, &prices, unit)));
-    }
-    covered.truncate(details.max_tickets.unwrap_or(u32::MAX) as usize);
     let in_currency = holds.iter().all(|hold| accepts_currency(details, hold.places.currency));
-    if covered.is_empty() || effect.discount.is_none() || !in_currency {
+    if effect.discount.is_none() || !in_currency || !discount_together(state, details, &effect, parts, is_eligible) {
         return Err(Rejection::VoucherInvalid);
     }
-    check_uses_left(&voucher)?;
+    check_uses_left(&voucher)
+}
+
+/// Each hold was priced alone, so several of them may each have a discount that is meant for the whole order.
+fn give_order_discounts_once(state: &State, parts: &mut [OrderPart]) {
+    let vouchers: BTreeSet<VoucherId> = parts.iter().filter_map(|part| part.places.voucher()).collect();
+    for voucher in vouchers.into_iter().filter_map(|id| state.voucher(id)) {
+        let details = &voucher.details;
+        let has_it = |part: &OrderPart| {
+            part.places.voucher() == Some(voucher.id) && accepts_currency(details, part.places.currency)
+        };
+        let is_amount_off_order = matches!(details.discount, Some((Discount::Amount(_), Per::Order)));
+        if is_amount_off_order && parts.iter().filter(|part| has_it(part)).count() > 1 {
+            // One discount is one use, but each hold that may have got restricted places stays a use of its own.
+            let by_order = !details.unlocks && details.block.is_none();
+            let effect = VoucherEffect { voucher: voucher.id, discount: details.discount, by_order };
+            discount_together(state, details, &effect, parts, has_it);
+        }
+    }
+}
+
+/// Applies one discount to the eligible parts together, in place of any that they had. Returns `false`, and changes
+/// nothing, if it covers none of their places.
+fn discount_together(
+    state: &State,
+    details: &VoucherDetails,
+    effect: &VoucherEffect,
+    parts: &mut [OrderPart],
+    is_eligible: impl Fn(&OrderPart) -> bool,
+) -> bool {
+    let mut eligible = Vec::new();
+    for part in parts.iter_mut().filter(|part| is_eligible(part)) {
+        let Some(prices) = state.prices_of(part.showtime, part.places.prices) else { continue };
+        let units: Vec<Unit> = part.places.units().collect();
+        eligible.push((part, prices, units));
+    }
+    let mut covered = Vec::new();
+    for (_, prices, units) in &mut eligible {
+        covered.extend(units.iter_mut().filter(|unit| covers_unit(&details.scope, prices, unit)));
+    }
+    covered.truncate(details.max_tickets.unwrap_or(u32::MAX) as usize);
+    if covered.is_empty() {
+        return false;
+    }
     for unit in &mut covered {
         unit.covered = true;
     }
-    discount(&mut covered, &effect);
-    for (part, units) in parts.iter_mut().zip(&units) {
-        if units.iter().any(|unit| unit.covered)
-            && let Some(prices) = state.prices_of(part.showtime, part.places.prices)
-        {
-            part.places = part.places.repriced(units, &prices, &effect).into();
+    discount(&mut covered, effect);
+    for (part, prices, units) in eligible {
+        if part.places.voucher().is_some() || units.iter().any(|unit| unit.covered) {
+            part.places = part.places.repriced(&units, &prices, effect).into();
         }
     }
-    Ok(Some(voucher.id))
+    true
 }
 
 /// The vouchers that an order uses, one for each use.
 pub(crate) fn uses(parts: &[OrderPart]) -> Vec<VoucherId> {
     let extras = parts.iter().filter_map(|part| part.places.extras.as_deref());
-    let (mut uses, mut order_voucher) = (Vec::new(), None);
+    let (mut uses, mut order_vouchers) = (Vec::new(), BTreeSet::new());
     for (voucher, by_order) in extras.filter_map(|b| Some((b.voucher?, b.by_order))) {
         if by_order {
-            order_voucher = Some(voucher);
+            order_vouchers.insert(voucher);
         } else {
             uses.push(voucher);
         }
     }
-    uses.extend(order_voucher);
+    uses.extend(order_vouchers);
     uses
 }
 

@@ -532,4 +532,4 @@ macro_rules! scenarios {
     )*};
 }
 
-scenarios! { prices fees vouchers unlocked holds hold_changes expiry best_available rows spread companions areas orphans orphans_elsewhere orders shares reseating blocks idempotency catalogue precedence }
+scenarios! { prices fees vouchers unlocked holds hold_changes order_discounts expiry best_available rows spread companions areas orphans orphans_elsewhere orders shares reseating blocks idempotency catalogue precedence }
