@@ -52,3 +52,19 @@ async fn the_backup() {
         released.assert_ledger_matches_orders(&cluster, 1).await;
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_continuous_backup() {
+    let mut releases: Vec<_> = ReleaseFixture::commits().iter().map(|commit| ReleaseFixture::open(commit)).collect();
+    releases.retain(ReleaseFixture::has_continuous_backup);
+    assert!(!releases.is_empty());
+    for released in releases {
+        let setup = released.configure(Setup::nodes(1), 1);
+        let cluster =
+            Cluster::start_from_data(setup, &released.key, |node| released.restore_continuous_backup_to(node)).await;
+        cluster.cli_ok(1, &["backup", "open-sales"]).await;
+        released.assert_responses_match(&cluster, 1).await;
+        released.assert_can_sell(&cluster, 1).await;
+        released.assert_ledger_matches_orders(&cluster, 1).await;
+    }
+}

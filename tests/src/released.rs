@@ -67,6 +67,11 @@ impl ReleaseFixture {
         run_command("tar", &["-xJf", &path("data.tar.xz"), "-C", folder.path().to_str().unwrap()]);
         let backup = run_command("xz", &["-dc", &path("cluster.backup.xz")]);
         std::fs::write(folder.path().join("cluster.backup"), backup).unwrap();
+        if packed.join("archive.tar.xz").exists() {
+            run_command("tar", &["-xJf", &path("archive.tar.xz"), "-C", folder.path().to_str().unwrap()]);
+            let key = std::fs::read_to_string(path("recovery.key")).unwrap();
+            write_private_file(&folder.path().join("recovery.key"), &key);
+        }
         let expected: Value = serde_json::from_slice(&run_command("xz", &["-dc", &path("expected.json.xz")])).unwrap();
         // The modification time of the fixture's files tells when it was recorded.
         let last = std::fs::metadata(folder.path().join("data/node-1/config.toml")).unwrap().modified().unwrap();
@@ -122,6 +127,10 @@ impl ReleaseFixture {
                 setup = setup.env(node, name, value.clone());
             }
         }
+        // The data names the backup's folder on the machine that recorded it.
+        if self.has_continuous_backup() {
+            setup = setup.with("backup", "send", false);
+        }
         setup.with("payments", "provider_url", format!("http://{}", self.provider.0))
     }
 
@@ -143,6 +152,19 @@ impl ReleaseFixture {
         let (backup, config) = (self.file("cluster.backup"), node.config.to_str().unwrap());
         let line = ["cluster", "restore", "--from", backup.to_str().unwrap(), "--config", config];
         run_command(node.binary().to_str().unwrap(), &line);
+    }
+
+    pub fn has_continuous_backup(&self) -> bool {
+        self.file("archive").exists()
+    }
+
+    /// Like `restore_to`, from the continuous backup.
+    pub fn restore_continuous_backup_to(&self, node: &Node) {
+        let mut restore = Command::new(node.binary());
+        restore.args(["backup", "restore"]).arg(self.file("archive")).arg("--config").arg(&node.config);
+        restore.arg("--recovery-key-file").arg(self.file("recovery.key")).envs(self.clock.environment());
+        let output = restore.output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
 
     /// Repeats every recorded request on a node and compares the responses.

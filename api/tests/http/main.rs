@@ -25,6 +25,7 @@ mod desk_money;
 mod door;
 mod emails;
 mod example;
+mod export_layouts;
 mod extra_dates;
 mod hold_changes;
 mod holds;

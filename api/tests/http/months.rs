@@ -24,7 +24,7 @@ async fn text(node: &Node, path: &str) -> String {
 }
 
 /// A node on 31 January 2027 at 23:30 in Berlin, with a showtime whose tickets cost 107.00 including 7% tax.
-async fn start() -> (Arc<ManualClock>, Node, String, String) {
+pub(crate) async fn start() -> (Arc<ManualClock>, Node, String, String) {
     let clock = Arc::new(ManualClock::new(api::parse_rfc3339_ms("2027-01-31T22:30:00Z").unwrap()));
     let node = Node::start_at(clock.clone()).await;
     let fixture = Fixture::build(&node).await;
@@ -37,15 +37,15 @@ async fn start() -> (Arc<ManualClock>, Node, String, String) {
     (clock, node, fixture.event, show)
 }
 
-async fn sell(node: &Node, show: &str, place: &str, tenders: Value) -> Value {
+pub(crate) async fn sell(node: &Node, show: &str, place: &str, tenders: Value) -> Value {
     let hold = call(node, "POST", &format!("/showtimes/{show}/holds"), json!({ "places": [place] })).await.expect(201);
     let order = json!({ "holds": [id(&hold)], "payment": { "method": "box_office", "tenders": tenders } });
     call(node, "POST", "/orders", order).await.expect(201)
 }
 
-/// The files of a month's download by name, read as Latin-1. Excel files and PDFs are left empty.
-async fn download(node: &Node, month: &str) -> BTreeMap<String, String> {
-    let response = get(node, &format!("/months/{month}/download")).await;
+/// The files of a month's download by name, read as UTF-8 or else as Latin-1. Excel files and PDFs are left empty.
+pub(crate) async fn download(node: &Node, month: &str, language: &str) -> BTreeMap<String, String> {
+    let response = get(node, &format!("/months/{month}/download?language={language}")).await;
     assert!(response.header("content-disposition").contains(&format!("month-end-{month}")));
     let mut zip = zip::ZipArchive::new(Cursor::new(response.body)).unwrap();
     let mut files = BTreeMap::new();
@@ -54,7 +54,9 @@ async fn download(node: &Node, month: &str) -> BTreeMap<String, String> {
         file.read_to_end(&mut bytes).unwrap();
         let is_binary = bytes.starts_with(b"PK") || bytes.starts_with(b"%PDF");
         let name = String::from_utf8_lossy(file.name_raw()).into_owned();
-        files.insert(name, bytes.into_iter().filter(|_| !is_binary).map(char::from).collect());
+        bytes.retain(|_| !is_binary);
+        let latin_1 = |bytes: Vec<u8>| bytes.into_iter().map(char::from).collect();
+        files.insert(name, String::from_utf8(bytes).unwrap_or_else(|error| latin_1(error.into_bytes())));
     }
     files
 }
@@ -76,7 +78,7 @@ async fn a_closed_month_and_its_download_never_change() {
     call(&node, "POST", "/gift-vouchers", gift).await.expect(201);
     let close = async |month: &str| call(&node, "POST", &format!("/months/{month}/close"), json!({})).await;
     assert_eq!(close("2027-01").await.problem(409, "conflict")["reason"], "month-not-ready");
-    assert!(download(&node, "2027-01").await.contains_key("summary-2027-01-draft.csv"));
+    assert!(download(&node, "2027-01", "en").await.contains_key("summary-2027-01-draft.csv"));
 
     // It is February in Berlin, though not yet in UTC.
     clock.advance(3 * HOUR_MS / 4);
@@ -85,7 +87,7 @@ async fn a_closed_month_and_its_download_never_change() {
     let section = &closed["sections"][0];
     assert_eq!(json!([section["takings"], section["tax"], section["earned"]]), json!([12_840, 840, 0]));
     assert_eq!(section["deferred_revenue"], json!({ "opening": 0, "added": 10_000, "released": 0, "closing": 10_000 }));
-    let files = download(&node, "2027-01").await;
+    let files = download(&node, "2027-01", "en").await;
     assert_eq!(files.len(), 9, "{:?}", files.keys());
     let batch: Vec<Vec<&str>> =
         files["EXTF_Buchungsstapel_2027-01_EUR.csv"].lines().map(|line| line.split(';').collect()).collect();
@@ -102,7 +104,7 @@ async fn a_closed_month_and_its_download_never_change() {
     ];
     assert_eq!(rows, expected);
     let reference = order["booking_reference"].as_str().unwrap();
-    assert!(batch[2][13].ends_with(&format!(" {reference}\"")), "{:?}", batch[2]);
+    assert!(batch[2][13].ends_with(&format!(" {}\"", id(&order))), "{:?}", batch[2]);
     assert!(files["journal-2027-01.csv"].contains(&format!(",{reference}\r\n")), "{files:?}");
     assert!(files["journal-2027-01.csv"].contains(",7%,7.00,,first key,Play,2027-03-01 20:00,100.00,"), "{files:?}");
 
@@ -113,7 +115,7 @@ async fn a_closed_month_and_its_download_never_change() {
     call(&node, "POST", &format!("/orders/{}/refunds", id(&order)), json!({})).await.expect(201);
     assert_eq!(get(&node, "/months/2027-01").await.expect(200), closed);
     assert_eq!(close("2027-01").await.expect(200), closed);
-    assert_eq!(download(&node, "2027-01").await, files);
+    assert_eq!(download(&node, "2027-01", "en").await, files);
     let february = get(&node, "/months/2027-02").await.expect(200);
     let deferred = json!({ "opening": 10_000, "added": 0, "released": 10_000, "closing": 0 });
     assert_eq!(february["sections"][0]["deferred_revenue"], deferred);

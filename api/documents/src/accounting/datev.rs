@@ -197,7 +197,7 @@ impl Batch<'_> {
         let label = labels::posting_label(posting.kind, Locale::for_language(Some("de")));
         let online = posting.tenders.iter().find(|tender| tender.method == Method::Online);
         let about = (posting.correction.as_ref().map(|correction| correction.reason.to_string()))
-            .or_else(|| Some(self.journal.state.booking_reference(posting.kind.order()?)?.to_string()))
+            .or_else(|| posting.kind.order().map(|order| order.to_string()))
             .or_else(|| online.map(|tender| tender.reference.to_string()));
         Voucher { date, number, text: about.map_or_else(|| label.to_owned(), |about| format!("{label} {about}")) }
     }
