@@ -168,12 +168,16 @@ impl App {
         self.find(lookup).await?.ok_or_else(|| Kind::NotFound.problem())
     }
 
-    /// Looks up something written by the command at log index `index`. A follower may have to apply that entry first.
-    pub(crate) async fn find_after<T>(&self, index: u64, lookup: impl Fn(&State) -> Option<T>) -> Result<T, Problem> {
-        if let Some(found) = lookup(&self.cluster.state()) {
-            return Ok(found);
-        }
+    /// Waits until this node has applied the log entry at `index`. A response to a command may read the state only
+    /// after this, because a follower gets the leader's reply before it applies the command itself.
+    pub(crate) async fn catch_up(&self, index: u64) -> Result<(), Problem> {
         self.cluster.wait_applied(index, CATCH_UP_TIMEOUT).await?;
+        Ok(())
+    }
+
+    /// Looks something up once this node has applied the log entry at `index`.
+    pub(crate) async fn find_after<T>(&self, index: u64, lookup: impl Fn(&State) -> Option<T>) -> Result<T, Problem> {
+        self.catch_up(index).await?;
         lookup(&self.cluster.state()).ok_or_else(|| Kind::Internal.problem())
     }
 

@@ -7,6 +7,7 @@
 mod a_cold_start_with_wrong_clocks;
 mod a_cut_off_leader_neither_reads_nor_holds;
 mod a_damaged_log_tail;
+mod a_follower_answers_with_the_change;
 mod a_full_disk_stops_cleanly;
 mod a_hold_ends_at_its_deadline;
 mod a_lagging_node_returns_no_false_404;

@@ -212,7 +212,7 @@ pub(crate) async fn update(
     if let Err(rejection) = &result.outcome {
         return Err(Problem::rejected(rejection, None).with_result(&result).conflict_unless_conditional(if_match));
     }
-    app.cluster.wait_applied(result.index, crate::app::CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let response = brand_response(&app, &app.cluster.state(), id).ok_or_else(|| Kind::Internal.problem())??;
     Ok(response.with_result(&result))
 }

@@ -8,7 +8,7 @@ use booking::keys::{ApiKey, Scope};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::caller::has_key_expired;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{ListQuery, Page, SortParam, page};
@@ -123,7 +123,7 @@ fn derive_secret(app: &App, key: &ApiKey) -> Option<RederivedSecret> {
 /// The secret of a key created at log index `index`, possibly through another node or by an earlier attempt of the
 /// request. Fails if the key has been revoked since that attempt.
 pub(crate) async fn created_secret(app: &App, id: KeyId, index: u64) -> Result<String, Problem> {
-    app.cluster.wait_applied(index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(index).await?;
     let key = app.cluster.state().api_key(id).cloned();
     let secret = key.and_then(|key| derive_secret(app, &key)).map(|derived| derived.text);
     secret.ok_or_else(|| Kind::Conflict.detail("this request has created a key before, which no longer works"))

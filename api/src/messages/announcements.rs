@@ -364,7 +364,6 @@ pub(crate) async fn stop(
     }
     let result = app.propose(&request, organization, StopAnnouncement { organization, id }).await?;
     result.accepted()?;
-    let is_stopped = |message: &MessageJson| matches!(message.state, StateJson::Stopping | StateJson::Stopped);
-    let message = app.find_after(result.index, |state| find_message(state).filter(is_stopped)).await?;
+    let message = app.find_after(result.index, find_message).await?;
     Ok(ApiResponse::ok(&message)?.with_result(&result))
 }

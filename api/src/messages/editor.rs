@@ -18,7 +18,7 @@ use raft::{Cluster, CommandResult};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::app::{App, CATCH_UP_TIMEOUT, idempotent_node_request};
+use crate::app::{App, idempotent_node_request};
 use crate::catalogue::images;
 use crate::http::caller::{Caller, lacks_factor};
 use crate::http::conditional;
@@ -210,7 +210,7 @@ async fn respond_to_change(
             .with_result(result)
             .conflict_unless_conditional(expected_version));
     }
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let template = app.cluster.state().template(id).cloned();
     Ok(view(id, template.as_deref())?.with_result(result))
 }

@@ -8,7 +8,7 @@ use booking::messages::quiet::QuietHours;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -84,6 +84,6 @@ pub(crate) async fn update(
     if let Err(rejection) = &result.outcome {
         return Err(Problem::rejected(rejection, None).with_result(&result));
     }
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     Ok(ApiResponse::ok(&HoursJson::from_state(&app.cluster.state(), id))?.with_result(&result))
 }

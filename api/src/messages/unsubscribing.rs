@@ -13,7 +13,7 @@ use booking::messages::consent::SubscriptionId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -62,7 +62,7 @@ async fn change(
     if let Err(rejection) = &result.outcome {
         return Err(Problem::rejected(rejection, None).with_result(&result));
     }
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let view = view(&app.cluster.state(), id).ok_or_else(|| Kind::Internal.problem())?;
     Ok(ApiResponse::ok(&view)?.with_result(&result))
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::outcome::CommandResultExt as _;
 use crate::http::problem::{Kind, Problem};
 use crate::http::response::ApiResponse;
@@ -176,6 +176,6 @@ pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -
     let result = app.propose(&request, None, command).await?;
     result.accepted()?;
     tracing::warn!(change_ms, "an operator has set cluster time");
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     Ok(ApiResponse::ok(&measure(&app).await)?.with_result(&result))
 }

@@ -297,7 +297,7 @@ pub(crate) async fn bulk(AxumState(app): AxumState<App>, request: WriteRequest) 
         NewVouchers::Many { first, count } => (*first, *count),
         NewVouchers::One(voucher) => (voucher.id, 1),
     };
-    app.cluster.wait_applied(result.index, crate::app::CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let items = {
         let state = app.cluster.state();
         // Skip any voucher that has been deleted in the meantime.

@@ -30,6 +30,8 @@ pub struct LinkRule {
     pub duplicate_percent: usize,
     /// The minimum and maximum of each packet's random delay, which also reorders packets.
     pub delay_ms: (u64, u64),
+    /// Spares the connections that the receiver has opened. Only the proxies can tell them apart.
+    pub spares_replies: bool,
 }
 
 impl LinkRule {
@@ -92,7 +94,7 @@ impl Switch {
         match namespaces::unavailable_reason() {
             None => Self::with_backend(nodes, |table| Backend::Namespaces(Namespaces::new(nodes, table))),
             Some(reason) => {
-                println!("!!! no network namespaces ({reason}): proxies carry what nodes say to each other");
+                crate::report_skipped(&format!("faults of single packets, which need network namespaces ({reason})"));
                 Self::with_proxies(nodes)
             }
         }

@@ -14,7 +14,7 @@ use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::{Addresses, RuleTable};
+use super::{Addresses, LinkRule, RuleTable};
 use crate::harness::free_port;
 use crate::random::Rng;
 
@@ -58,19 +58,26 @@ impl Proxies {
 struct Link {
     from: usize,
     to: usize,
+    /// Whether `to` has opened the connection.
+    is_reply: bool,
     table: Arc<RuleTable>,
 }
 
 impl Link {
+    fn rule(&self) -> LinkRule {
+        let rule = self.table.rule(self.from, self.to);
+        if self.is_reply && rule.spares_replies { LinkRule::default() } else { rule }
+    }
+
     async fn wait_until_open(&self) {
-        while self.table.rule(self.from, self.to).cut {
+        while self.rule().cut {
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 
     /// When a chunk that is sent now should arrive.
     fn arrival_time(&self, rng: &mut Rng) -> Instant {
-        let rule = self.table.rule(self.from, self.to);
+        let rule = self.rule();
         let mut delay = rule.random_delay(rng);
         let mut retransmit_after = RETRANSMIT_AFTER;
         while rng.percent(rule.loss_percent.min(90)) {
@@ -131,8 +138,8 @@ async fn serve(listener: TcpListener, node: SocketAddr, to: usize, table: Arc<Ru
 async fn connect(client: TcpStream, port: u16, node: SocketAddr, to: usize, table: Arc<RuleTable>) {
     // If the connecting node has already gone, drop the connection.
     let Some(from) = connecting_node(port, client.local_addr().map_or(0, |at| at.port())) else { return };
-    let link = |from, to| Link { from, to, table: Arc::clone(&table) };
-    let (outbound, inbound) = (link(from, to), link(to, from));
+    let link = |from, to, is_reply| Link { from, to, is_reply, table: Arc::clone(&table) };
+    let (outbound, inbound) = (link(from, to, false), link(to, from, true));
     outbound.wait_until_open().await;
     inbound.wait_until_open().await;
     let Ok(server) = TcpStream::connect(node).await else { return };

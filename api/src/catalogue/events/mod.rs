@@ -218,6 +218,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     };
     let result = app.propose(&request, organization, command).await?;
     let event = result.reply()?;
+    app.catch_up(result.index).await?;
     Ok(ApiResponse::created(&event_json(event, intervals, &app.cluster.state()))?
         .with_result(&result)
         .version(event.version))
@@ -288,6 +289,7 @@ pub(crate) async fn update(
     let result = app.propose(&request, organization, command).await?;
     result.accepted_or(|rejection| Problem::rejected(rejection, None).conflict_unless_conditional(if_match))?;
     let event = result.reply()?;
+    app.catch_up(result.index).await?;
     Ok(ApiResponse::ok(&event_json(event, intervals, &app.cluster.state()))?
         .with_result(&result)
         .version(event.version))

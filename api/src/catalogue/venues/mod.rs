@@ -189,9 +189,7 @@ pub(crate) async fn update(
     let result = app.propose(&request, organization, command).await?;
     result.accepted_or(|rejection| Problem::rejected(rejection, None).conflict_unless_conditional(if_match))?;
     let venue = result.reply()?;
-    // Wait until this node has the updated venue, so that the notes in the response are at least as recent.
-    let is_applied = |state: &State| state.venue(id).filter(|current| current.version >= venue.version).map(|_| ());
-    app.find_after(result.index, is_applied).await?;
+    app.catch_up(result.index).await?;
     Ok(ApiResponse::ok(&view(&app.cluster.state(), venue))?.with_result(&result).version(venue.version))
 }
 

@@ -76,5 +76,6 @@ pub(crate) async fn write(
     let command = SetVenueViews { organization, venue, views: views.clone() };
     let result = app.propose(&request, organization, command).await?;
     result.accepted()?;
+    app.catch_up(result.index).await?;
     Ok(ApiResponse::ok(&ViewsJson::new(&app.cluster.state(), &views))?.with_result(&result))
 }

@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 
 use super::corrections::{self, CorrectionJson, QuestionJson};
 use super::suggestions::{self, SuggestionJson};
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::finance::books::authorize_list;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{Page, page};
@@ -186,7 +186,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
 /// credit's orders are current.
 pub(super) async fn credit_from_result(app: &App, result: &CommandResult<Arc<Credit>>) -> Result<CreditJson, Problem> {
     let credit = result.reply()?;
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     Ok(view(&app.cluster.state(), credit))
 }
 

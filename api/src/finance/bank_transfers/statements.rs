@@ -17,7 +17,7 @@ use super::credits::{self, OrderNameJson};
 use super::planning::{Batch, Line, plan};
 use super::reading::{ImportJson, Reading, read};
 use super::suggestions::{self, SuggestionJson};
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
@@ -155,7 +155,7 @@ pub(crate) async fn import(
     let (lines, mut summary) = reading.result.map_err(|sentence| Kind::RuleViolated.detail(sentence))?;
     let lines = Arc::new(lines);
     let (imported, index) = Box::pin(import_lines(&app, &request, organization, &lines)).await?;
-    app.cluster.wait_applied(index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(index).await?;
     let state = State::clone(&app.cluster.state());
     count(&mut summary, &state, &lines, &imported);
     Ok(ApiResponse::ok(&summary)?.at_index(index))

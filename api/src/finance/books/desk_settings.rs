@@ -63,6 +63,7 @@ pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -
     let command = SetDeskSettings { organization, uses_other_register: other_register };
     let result = app.propose(&request, organization, command).await?;
     result.accepted()?;
+    app.catch_up(result.index).await?;
     let json = settings_json(&app.cluster.state(), organization, other_register);
     Ok(ApiResponse::ok(&json)?.with_result(&result))
 }

@@ -148,6 +148,7 @@ async fn apply(
     let command = ChangeGift { organization, gift, change, reason: tidy(reason).into() };
     let result = app.propose(request, organization, command).await?;
     let changed = result.reply()?;
+    app.catch_up(result.index).await?;
     let reserved = app.cluster.state().reserved_gift_amount(changed.id);
     Ok(ApiResponse::ok(&gift_json(changed, reserved))?.with_result(&result))
 }

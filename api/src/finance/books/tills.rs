@@ -247,6 +247,7 @@ pub(crate) async fn open(AxumState(app): AxumState<App>, request: WriteRequest) 
     let cash_step = step.unwrap_or_else(|| cash_step(currency));
     let open = OpenTill { id: app.mint(TillId::mint), organization, desk, float, cash_step };
     let result = app.propose(&request, organization, open).await?;
+    app.catch_up(result.index).await?;
     let till = till_json(&app.cluster.state(), result.reply()?);
     Ok(ApiResponse::created(&till)?.with_result(&result))
 }
@@ -262,6 +263,7 @@ pub(crate) async fn move_cash(
     let MovementBody { amount, reason } = request.json()?;
     let command = MoveCash { organization, till, amount, reason: tidy(&reason).into() };
     let result = app.propose(&request, organization, command).await?;
+    app.catch_up(result.index).await?;
     let till = till_json(&app.cluster.state(), result.reply()?);
     Ok(ApiResponse::created(&till)?.with_result(&result))
 }
@@ -280,6 +282,7 @@ pub(crate) async fn close(
     let counted = counted.into_iter().map(|CountedJson { value, count }| DenominationCount { value, count }).collect();
     let close = CloseTill { organization, till, counted, expected, terminal, reason, card_reason, next_float: stays };
     let result = app.propose(&request, organization, close).await?;
+    app.catch_up(result.index).await?;
     let till = till_json(&app.cluster.state(), result.reply()?);
     Ok(ApiResponse::ok(&till)?.with_result(&result))
 }

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use super::gateway::{self, AccountStatus, Gateway, KeyError};
 use super::secrets;
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest};
@@ -137,7 +137,7 @@ async fn respond_to_change(
     result: &CommandResult<()>,
 ) -> Result<ApiResponse, Problem> {
     result.accepted()?;
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     Ok(view(app, organization)?.with_result(result))
 }
 

@@ -17,7 +17,7 @@ use axum::response::{IntoResponse, Response};
 use futures_util::FutureExt;
 use tokio::time::Instant;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::client_address::ClientAddress;
 use crate::http::headers::{LOG_INDEX, REQUEST_ID, min_index};
 use crate::http::metrics::Class;
@@ -109,7 +109,7 @@ async fn wait_for_min_log_index(app: &App, headers: &HeaderMap) -> Result<(), Pr
     if let Some(index) = min_index(headers)?
         && index > app.cluster.applied()
     {
-        app.cluster.wait_applied(index, CATCH_UP_TIMEOUT).await?;
+        app.catch_up(index).await?;
     }
     Ok(())
 }

@@ -146,7 +146,7 @@ async fn issue_tokens(
         Ok(GrantStatus::Ended) | Err(booking::Rejection::NotFound(_)) => return Err(invalid_grant()),
         Err(rejection) => return Err(rejection.into()),
     };
-    app.cluster.wait_applied(result.index, crate::app::CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let found = {
         let state = app.cluster.state();
         state.grant(id).and_then(|grant| {

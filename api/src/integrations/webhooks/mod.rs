@@ -21,7 +21,7 @@ use raft::CommandResult;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::caller::Caller;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{ListQuery, Page, page};
@@ -160,7 +160,7 @@ async fn webhook_from_result(
 ) -> Result<WebhookJson, Problem> {
     // The reply is `None` only after a deletion, and the handler for deletions does not call this function.
     let webhook = result.reply()?.as_ref().ok_or_else(|| Kind::Internal.problem())?;
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let secret = with_secret.then(|| secrets::open(app, webhook).into_iter().next()).flatten();
     Ok(WebhookJson { secret, ..view(&app.cluster.state(), webhook) })
 }

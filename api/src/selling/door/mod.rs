@@ -248,6 +248,8 @@ pub(crate) async fn scan(
     };
     let result = app.propose(&request, organization, command).await?;
     let scanned = result.reply()?;
+    // The verdict is in the reply, and the door must get it even from a node that cannot catch up.
+    app.catch_up(result.index).await.ok();
     scan_response(&app, scanned, &result)
 }
 
@@ -317,6 +319,7 @@ pub(crate) async fn transfer(
     if let Transferrer::Holder(_) = by {
         return Ok(ApiResponse::ok(&TransferredJson::Ticket(TransferTokenJson { token }))?.with_result(&result));
     }
+    app.catch_up(result.index).await?;
     let showtimes = order_showtimes(&app.cluster.state(), order).ok_or_else(|| Kind::Internal.problem())?;
     let order = order_view(&app, order, &showtimes, OrderViewer::from_organization(staff));
     Ok(ApiResponse::ok(&TransferredJson::Order(Box::new(TransferredOrderJson { order, token })))?.with_result(&result))

@@ -7,7 +7,7 @@ use booking::ids::HoldId;
 use documents::showtime_view::ShowtimeView;
 
 use super::{HoldBody, HoldJson, PLAN_CHANGES_MAX, authorize_hold, hold_command, hold_json, showtime_view_for};
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::conditional;
 use crate::http::metrics::Class;
 use crate::http::outcome::CommandResultExt;
@@ -52,7 +52,7 @@ pub(crate) async fn change(
         let wanted = PlaceHold { id, ..hold_command(&app, &request, &view, &body, inventory, permission)? };
         let result = app.propose(&request, view.showtime.organization, ChangeHold { organization, wanted }).await?;
         if let Err(Rejection::PlanChanged) = &result.outcome {
-            app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+            app.catch_up(result.index).await?;
             continue;
         }
         result.accepted_or(|rejection| {
@@ -61,7 +61,7 @@ pub(crate) async fn change(
         })?;
         let hold = result.reply()?;
         // The basket asks this node for its new total straight away.
-        app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+        app.catch_up(result.index).await?;
         let view = showtime_view_for(&app, hold, &result).await?;
         // Omit `now`, because a retry must get the same response.
         return Ok(ApiResponse::ok(&hold_json(&view, hold, None, None))?.with_result(&result));

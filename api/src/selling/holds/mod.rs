@@ -424,7 +424,7 @@ pub(crate) async fn place(
         let command = hold_command(&app, &request, &showtime_view, &body, inventory, permission)?;
         let result = app.propose(&request, organization, command).await?;
         if let Err(Rejection::PlanChanged) = &result.outcome {
-            app.cluster.wait_applied(result.index, crate::app::CATCH_UP_TIMEOUT).await?;
+            app.catch_up(result.index).await?;
             continue;
         }
         result.accepted_or(|rejection| {

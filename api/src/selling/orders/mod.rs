@@ -44,7 +44,7 @@ use raft::CommandResult;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::finance::books::shop;
 use crate::http::caller::Caller;
 use crate::http::outcome::CommandResultExt;
@@ -192,7 +192,7 @@ pub(crate) async fn respond_with_order(
 ) -> Result<ApiResponse, Problem> {
     result.accepted_or(|rejection| answers::rejection_problem(request, rejection))?;
     let order = result.reply()?;
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let showtimes = order_showtimes(&app.cluster.state(), order).ok_or_else(|| Kind::Internal.problem())?;
     Ok(write(&view(app, order, &showtimes, viewer))?.with_result(result))
 }

@@ -88,7 +88,7 @@ pub(crate) async fn create(
     };
     let result = app.propose(&request, organization, command).await?;
     result.accepted_or(|rejection| Problem::rejected(rejection, Some(&view.plan)))?;
-    app.cluster.wait_applied(result.index, crate::app::CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let find_order = |state: &State, ticket| {
         let order = state.order_of_ticket(ticket)?.clone();
         Some((order_showtimes(state, &order)?, order))

@@ -14,7 +14,7 @@ use raft::Tasks;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
 
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
@@ -95,6 +95,6 @@ async fn propose_batch(
     let request = Request { actor: Actor::Buyer, idempotency: Some(idempotency::minted()), command, origin: None };
     let result = app.cluster.propose(organization, request).await?;
     let outcomes = result.reply()?.to_vec();
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     Ok(outcomes)
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{QueueJson, QueueSnapshot, queue_view};
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
@@ -164,6 +164,6 @@ pub(crate) async fn write(
     let command = SetQueue { organization, showtime: id, settings, seed: rand::random() };
     let result = app.propose(&request, organization, command).await?;
     result.accepted()?;
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     Ok(ApiResponse::ok(&control_view(&app, &app.cluster.state(), id))?.with_result(&result))
 }

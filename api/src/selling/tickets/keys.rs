@@ -81,7 +81,7 @@ pub(crate) async fn create(
     if let Err(rejection) = &result.outcome {
         return Err(Problem::rejected(rejection, None).with_result(&result));
     }
-    app.cluster.wait_applied(result.index, crate::app::CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let (json, _) = keys(&app, id).ok_or_else(|| Kind::Internal.problem())?;
     Ok(ApiResponse::created(&json)?.with_result(&result))
 }

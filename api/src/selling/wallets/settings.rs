@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 use super::apple::Signer;
 use super::credentials;
 use super::google::GoogleAccount;
-use crate::app::{App, CATCH_UP_TIMEOUT};
+use crate::app::App;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest};
@@ -101,7 +101,7 @@ async fn change(app: &App, request: &WriteRequest, id: WalletId, change: WalletC
     let command = ChangeWallet { id, change };
     let result = secret_request(app, request, command)?.propose(app, Some(id.organization)).await?;
     result.accepted()?;
-    app.cluster.wait_applied(result.index, CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     Ok(view(app, id.organization)?.with_result(&result))
 }
 
