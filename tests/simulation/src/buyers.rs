@@ -6,8 +6,8 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use booking::command::{
-    BestAvailable, CancelOrder, CreateShowtime, CreateShowtimes, ExtendHold, Pay, PlaceHold, PlaceOrder, RefundOrder,
-    ReleaseHold, SeatType, ShowtimeTimes,
+    BestAvailable, CancelOrder, ChangeHold, CreateShowtime, CreateShowtimes, ExtendHold, Pay, PlaceHold, PlaceOrder,
+    RefundOrder, ReleaseHold, SeatType, ShowtimeTimes,
 };
 use booking::ids::{HoldId, OrderId, PaymentId, RefundId, ShowtimeId};
 use booking::orders::Buyer;
@@ -190,6 +190,7 @@ pub(crate) struct Client {
     orders: Vec<OrderId>,
     /// A completed request that will be sent again later.
     delayed_duplicate: Option<Request>,
+    changes_holds: bool,
 }
 
 impl Client {
@@ -202,10 +203,28 @@ impl Client {
             holds: Vec::new(),
             orders: Vec::new(),
             delayed_duplicate: None,
+            changes_holds: false,
         }
     }
 
-    fn place_hold(&mut self) -> Command {
+    pub(crate) fn changing_holds(self) -> Self {
+        Self { changes_holds: true, ..self }
+    }
+
+    /// Keeps some of a hold's seats, and sometimes asks for others too.
+    fn change_hold(&mut self, id: HoldId) -> Option<Command> {
+        let hold = self.workload.machines.find_in_state(|state| state.hold(id).cloned())?;
+        let mut wanted = PlaceHold { id, showtime: hold.showtime, ..self.random_hold() };
+        if self.rng.one_in(2) {
+            (wanted.seats, wanted.types, wanted.best) = (Vec::new(), Vec::new(), None);
+        }
+        wanted.seats.extend(hold.places.seats.iter().map(|held| held.seat).filter(|_| !self.rng.one_in(3)));
+        wanted.seats.sort_unstable();
+        wanted.seats.dedup();
+        Some(Command::ChangeHold(ChangeHold { organization: None, wanted }.into()))
+    }
+
+    fn random_hold(&mut self) -> PlaceHold {
         let showtime = self.workload.random_showtime(&mut self.rng);
         let quantity = 1 + self.rng.below(4) as u32;
         let first = self.rng.below(u64::from(SEATS - quantity)) as u32;
@@ -224,17 +243,7 @@ impl Client {
         let child = seats.first().copied().filter(|_| self.rng.one_in(4));
         let types = child.map(|seat| SeatType { seat, ticket_type: "child".into() }).into_iter().collect();
         let (id, areas) = (HoldId(self.unique_id()), Vec::new());
-        Command::PlaceHold(PlaceHold {
-            id,
-            showtime,
-            plan: PLAN,
-            seats,
-            best,
-            areas,
-            types,
-            voucher,
-            access: Added(None),
-        })
+        PlaceHold { id, showtime, plan: PLAN, seats, best, areas, types, voucher, access: Added(None) }
     }
 
     /// A value unique to the current request, used as its idempotency key and for the ids that it creates.
@@ -288,9 +297,15 @@ impl Client {
             return self.cancel_or_refund(order);
         }
         if self.holds.is_empty() || self.rng.one_in(2) {
-            return self.place_hold();
+            return Command::PlaceHold(self.random_hold());
         }
         let at = self.rng.index(self.holds.len());
+        if self.changes_holds
+            && self.rng.one_in(2)
+            && let Some(change) = self.change_hold(self.holds[at])
+        {
+            return change;
+        }
         match self.rng.below(6) {
             0 => Command::ExtendHold(ExtendHold { id: self.holds[at], organization: None }),
             1 | 2 => Command::ReleaseHold(ReleaseHold { id: self.holds.swap_remove(at), organization: None }),
@@ -318,6 +333,10 @@ impl Client {
         let Some(result) = result else { return false };
         if let (Command::PlaceHold(_), Ok(Reply::Hold(hold))) = (&request.command, &result.outcome) {
             self.holds.push(hold.id);
+        }
+        if let Command::ChangeHold(_) = request.command {
+            let outcome = if result.outcome.is_ok() { "holds changed" } else { "changes of holds refused" };
+            self.workload.machines.trace.count(outcome);
         }
         if let (Command::PlaceOrder(_), Ok(Reply::Order(order))) = (&request.command, &result.outcome) {
             self.orders.push(order.id);

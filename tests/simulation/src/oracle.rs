@@ -23,6 +23,7 @@ const OVERDUE_MS: u64 = 500;
 struct ObservedHold {
     /// The index of the log entry that placed the hold.
     index: u64,
+    /// The seats that the hold was placed with, and that no change has asked to give back.
     places: Vec<(ShowtimeId, u32)>,
     /// The latest deadline in any result for this hold, as a stamp, which stays the same when the time is set.
     expires_at_ms: u64,
@@ -142,6 +143,10 @@ impl Oracle {
             Command::ExtendHold(extend) => {
                 observed.holds.entry(extend.id).and_modify(|known_hold| known_hold.extended = true);
             }
+            Command::ChangeHold(change) => {
+                let is_kept = |(_, seat): &(ShowtimeId, u32)| change.wanted.seats.contains(seat);
+                observed.holds.entry(change.wanted.id).and_modify(|known_hold| known_hold.places.retain(is_kept));
+            }
             Command::ReleaseHold(release) => {
                 observed.holds.entry(release.id).and_modify(|known_hold| known_hold.end_requested = true);
             }
@@ -198,6 +203,10 @@ impl Oracle {
                 let end_requested = hold.state != HoldState::Active;
                 let first = ObservedHold { index, places, expires_at_ms, extended, index_is_exact, end_requested };
                 let known_hold = observed.holds.entry(hold.id).or_insert(first);
+                let is_change = matches!(request.command, Command::ChangeHold(_));
+                if is_change && !known_hold.extended && !extended && expires_at_ms != known_hold.expires_at_ms {
+                    self.trace.violation(format!("a change moved the deadline of hold {}", hold.id));
+                }
                 known_hold.expires_at_ms = known_hold.expires_at_ms.max(expires_at_ms);
             }
             Ok(Reply::Order(order)) => {

@@ -57,8 +57,8 @@ pub fn run(options: RunOptions) -> TraceReport {
     run_with(options, false)
 }
 
-/// Like `run`, but adds the queue and cashier workloads. Those are left out of `run` so that seeds known to find bugs
-/// keep doing so.
+/// Like `run`, but adds a queue, a cashier and changes of holds. Those are left out of `run` so that seeds known to
+/// find bugs keep doing so.
 pub fn run_extended(options: RunOptions) -> TraceReport {
     run_with(options, true)
 }
@@ -109,6 +109,8 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
     if is_extended {
         machines.tasks.spawn(QueueClient::new(&workload, Rng::new(options.seed, 5_000)).run());
         machines.tasks.spawn(Cashier::new(&workload, Rng::new(options.seed, 6_000)).run());
+        let id = CLIENTS + 1;
+        machines.tasks.spawn(Client::new(&workload, id, Rng::new(options.seed, 1_000 + id)).changing_holds().run());
     }
     machines.tasks.spawn(check_states_periodically(Arc::clone(machines)));
     machines.tasks.spawn(sample_leadership(Arc::clone(machines)));

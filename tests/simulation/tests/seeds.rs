@@ -56,7 +56,7 @@ fn regression_seeds_pass() {
 }
 
 #[test]
-fn queues_and_the_books_hold_under_faults() {
+fn queues_hold_changes_and_the_books_hold_under_faults() {
     let mut counts = std::collections::BTreeMap::new();
     for seed in 41..45 {
         let report = run_extended(run_options(seed, FAULTS_S));
@@ -67,6 +67,8 @@ fn queues_and_the_books_hold_under_faults() {
     }
     let queue = ["people drawn", "people late for the draw", "holds in a turn", "holds out of turn refused"];
     for name in queue.into_iter().chain([
+        "holds changed",
+        "changes of holds refused",
         "tills closed",
         "postings corrected",
         "gift vouchers changed",
