@@ -74,6 +74,50 @@ async fn opting_in_at_checkout_sends_the_ticket_link_by_sms() {
 }
 
 #[tokio::test]
+async fn text_messages_follow_a_corrected_phone_number() {
+    let (node, fixture) = start(|_| ()).await;
+    let (mistyped, right) = ("+491712345680", "+491712345681");
+    let mut orders = Vec::new();
+    for (change, expected) in [
+        (json!({"phone": "0171 2345681"}), Some(right)),
+        (json!({"phone": null}), None),
+        (json!({"phone": "ask at reception"}), None),
+        (json!({"phone": "+49 171 2345680"}), Some(mistyped)),
+        (json!({"name": "Ada Lovelace"}), Some(mistyped)),
+    ] {
+        let order = id(&sell(&node, &fixture, "0171 2345680").await.0.expect(201));
+        let changed = node.staff("PATCH", &format!("/api/v1/orders/{order}"), &json!({"buyer": change})).await;
+        assert_eq!(changed.expect(200)["text_messages_to"], json!(expected), "{change}");
+        orders.push((order, expected));
+    }
+    // A new number is no consent to text messages.
+    let (path, body) = (format!("/api/v1/orders/{}", orders[1].0), json!({"buyer": {"phone": right}}));
+    assert_eq!(node.staff("PATCH", &path, &body).await.expect(200).get("text_messages_to"), None);
+
+    let path = format!("/api/v1/showtimes/{}", fixture.showtime);
+    let postponed = node.staff("PATCH", &path, &json!({"state": "postponed"})).await;
+    postponed.expect(200);
+    node.wait_past_index(postponed.header("usher-index").parse().unwrap()).await;
+    for (order, expected) in orders {
+        let state = node.cluster.state();
+        let messages = state.messages_of_order(order.parse().unwrap());
+        let numbers: Vec<_> = messages.filter_map(|message| message.to.strip_prefix("tel:")).collect();
+        assert_eq!(numbers, expected.as_slice().repeat(2), "the unsent tickets, and the postponement");
+    }
+}
+
+#[tokio::test]
+async fn during_an_upgrade_only_a_phone_number_without_text_messages_can_be_corrected() {
+    let node = Node::start_with_rules(9, Arc::new(SystemClock), |_| ()).await;
+    let fixture = Fixture::build(&node).await;
+    let path = format!("/api/v1/orders/{}", id(&sell(&node, &fixture, "+49 171 2345680").await.0.expect(201)));
+    let change = json!({"buyer": {"phone": "+49 171 2345681"}});
+    assert_eq!(node.staff("PATCH", &path, &change).await.json()["code"], "upgrade-in-progress");
+    node.staff("PATCH", &format!("{path}/contact"), &json!({"phone": ""})).await.expect(200);
+    node.staff("PATCH", &path, &change).await.expect(200);
+}
+
+#[tokio::test]
 async fn text_messages_to_listed_countries_have_no_link() {
     let (node, fixture) = start(|config| config.sms_without_links_to = vec!["+90".to_owned()]).await;
     for phone in ["+90 (0532) 123 45 67", "+49 0171 3920012"] {

@@ -115,6 +115,8 @@ pub struct UpdateOrder {
     pub email: Option<Box<str>>,
     /// The buyer's phone number. An empty string removes it.
     pub phone: Option<Box<str>>,
+    /// `phone` in international form, for an order that gets text messages. An empty string stops them.
+    pub sms_phone: Added<Box<str>, 10>,
     /// The buyer's language. An empty string removes it.
     pub language: Option<Box<str>>,
     /// An internal note for staff.

@@ -198,6 +198,11 @@ impl State {
         self.contacts.all.get(&id)
     }
 
+    /// The number that gets text messages about an order or a waitlist entry.
+    pub fn sms_phone(&self, id: ContactId) -> Option<&str> {
+        self.contact(id)?.phone.as_deref()
+    }
+
     /// The subscription that a push message is addressed to, and its contact; `None` if the subscription has been
     /// removed.
     pub fn push_subscription(&self, message: MessageId) -> Option<(ContactId, &PushSubscription)> {

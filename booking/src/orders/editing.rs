@@ -11,7 +11,7 @@ use crate::orders::{Buyer, Order, OrderStep, add_step, answers, change, placing}
 use crate::refunds::find;
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
-use crate::{limits, messages, rules_version, text};
+use crate::{contacts, limits, messages, rules_version, text};
 
 /// Applies the changes in the command, and records each in the order's history.
 pub(crate) fn update(
@@ -53,6 +53,9 @@ pub(crate) fn update(
     // Leave half of the history for payment and refund steps.
     if before.history.len() + steps.len() > limits::ORDER_STEPS_MAX / 2 {
         return Err(Conflict::TooManyChanges.into());
+    }
+    if let Some(phone) = c.sms_phone.as_deref().filter(|_| before.buyer.phone != after.buyer.phone) {
+        contacts::updates::redirect(state, cx, c.order, phone)?;
     }
     rewrite(state, cx, after, |order, now_ms| {
         for step in steps {

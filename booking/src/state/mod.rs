@@ -263,7 +263,7 @@ impl State {
     }
 
     /// Whether the rules of a version are in force.
-    pub(crate) fn follows(&self, version: u32) -> bool {
+    pub fn follows(&self, version: u32) -> bool {
         self.meta.rules_version >= version
     }
 

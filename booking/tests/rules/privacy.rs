@@ -91,6 +91,7 @@ fn erasing_a_buyer_removes_the_messages_to_their_earlier_address() {
         name: None,
         email: Some("ada@x.org".into()),
         phone: None,
+        sms_phone: booking::Added(None),
         language: None,
         note: None,
         answers: Vec::new(),

@@ -1604,7 +1604,7 @@ export interface paths {
         head?: never;
         /**
          * Change a hold
-         * @description Send all places that the hold is to have. All or nothing; places that stay are never released and keep their price, and the deadline stays. Without `voucher` the hold keeps its code; `""` removes it.
+         * @description With the hold's token as `Authorization: Bearer`. Send all places that the hold is to have, also to change only the code. All or nothing; places that stay are never released and keep their price, and the deadline stays. Without `voucher` the hold keeps its code; `""` removes it.
          */
         patch: operations["patch_holds_hold"];
         trace?: never;
@@ -5861,7 +5861,7 @@ export interface components {
             /** @description BCP 47 language tag; null removes it. */
             language?: string | null;
             name?: string | null;
-            /** @description Null removes the phone number. */
+            /** @description Null removes the phone number. Text messages follow the number, and stop if it is removed or incomplete. */
             phone?: string | null;
         };
         CancelBody: {
@@ -8003,6 +8003,8 @@ export interface components {
             stripe_account?: string | null;
             /** @description True if the order is paid in Stripe's test mode, where no money moves. */
             test?: boolean | null;
+            /** @description The number that gets text messages about the order; only visible to staff. */
+            text_messages_to?: string | null;
             tickets: components["schemas"]["Ticket"][];
             to_return?: components["schemas"]["Money"] | null;
             total: components["schemas"]["Money"];
@@ -13782,8 +13784,6 @@ export interface operations {
             header?: {
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
-                "If-Match"?: components["parameters"]["If-Match"];
             };
             path: {
                 /** @description ID of the hold */

@@ -9,11 +9,11 @@ use std::borrow::Cow;
 use axum::extract::State as AxumState;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use booking::State;
 use booking::command::{ChangeContact, ContactChange};
 use booking::contacts::{Channel, ContactId, PushSubscription};
 use booking::ids::{EntryId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use booking::keys::Scope;
+use booking::{State, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -161,7 +161,7 @@ async fn change_contact(
     let command = ChangeContact { id, organization, change };
     let result = app.propose(request, tenant, command).await?;
     result.accepted()?;
-    app.cluster.wait_applied(result.index, crate::app::CATCH_UP_TIMEOUT).await?;
+    app.catch_up(result.index).await?;
     let contact = app.cluster.state().contact(id).cloned();
     let (phone, browsers) = contact.map(|current| (current.phone.clone(), current.browsers.len())).unwrap_or_default();
     Ok(ApiResponse::ok(&ContactJson { phone, browsers })?.with_result(&result))
@@ -212,6 +212,29 @@ pub(crate) async fn requested_phone(
     // The hold may have just been created through another node.
     let showtime = app.find(|state| hold.and_then(|id| state.hold(id)).map(|hold| hold.showtime)).await?;
     parse_phone(&app.cluster.state(), showtime, input.unwrap_or_default(), "/buyer/phone").map(Some)
+}
+
+/// Where an order's text messages go if the buyer's number becomes `input`: that number in international form, or an
+/// empty string if it cannot get any. `None` during an upgrade for an order without text messages, whose correction
+/// need not wait for the new rules.
+pub(crate) fn corrected_phone(
+    app: &App,
+    request: &WriteRequest,
+    id: OrderId,
+    staff: Option<OrganizationId>,
+    input: &str,
+) -> Result<Option<Box<str>>, Problem> {
+    let (phone, is_redirected, is_supported) = {
+        let state = app.cluster.state();
+        let showtime = state.order(id).and_then(|order| order.parts.first()).map(|part| part.showtime);
+        let phone = parse_phone(&state, showtime, input, "/buyer/phone").unwrap_or_default();
+        let is_redirected = state.sms_phone(ContactId::Order(id)).is_some_and(|current| *current != *phone);
+        (phone, is_redirected, state.follows(rules_version::PHONE_CORRECTIONS))
+    };
+    if is_redirected && !phone.is_empty() && staff.is_none() {
+        request.limit_message_rate(app)?;
+    }
+    Ok((is_redirected || is_supported).then_some(phone))
 }
 
 /// Stores an order's phone number. Repeating this has no further effect, so it does not need the client's idempotency

@@ -1,6 +1,7 @@
 //! `PATCH /api/v1/orders/{order}`: changes to the buyer, the answers and the staff note.
 
 use axum::extract::State as AxumState;
+use booking::Added;
 use booking::command::UpdateOrder;
 use booking::ids::OrderId;
 use booking::keys::Scope;
@@ -18,6 +19,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
 use crate::json::people;
+use crate::messages::contacts;
 
 /// Omitted fields do not change.
 #[derive(Debug, Default, Deserialize, ToSchema)]
@@ -31,7 +33,7 @@ pub(crate) struct BuyerChangeBody {
     #[serde(default, deserialize_with = "patch::given")]
     #[schema(value_type = Option<String>, max_length = 200)]
     email: Option<Box<str>>,
-    /// Null removes the phone number.
+    /// Null removes the phone number. Text messages follow the number, and stop if it is removed or incomplete.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = Option<String>, max_length = 64)]
     phone: Option<Box<str>>,
@@ -80,13 +82,19 @@ pub(crate) async fn update(
     }
     let expected_version = conditional::expected_version(request.headers())?;
     let tidied = |text: Option<Box<str>>| text.map(|text| tidy(&text).into());
+    let phone: Option<Box<str>> = tidied(buyer.phone);
+    let sms_phone = match &phone {
+        Some(phone) => contacts::corrected_phone(&app, &request, id, organization, phone)?,
+        None => None,
+    };
     let update = UpdateOrder {
         order: id,
         organization,
         expected: expected_version,
         name: buyer.name.map(|name| people::parse_name("/buyer/name", &name)).transpose()?,
         email: buyer.email.map(|email| people::parse_optional_email("/buyer/email", &email)).transpose()?,
-        phone: tidied(buyer.phone),
+        phone,
+        sms_phone: Added(sms_phone),
         language: tidied(buyer.language),
         note,
         answers: into_domain(answers),

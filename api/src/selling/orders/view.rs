@@ -6,6 +6,7 @@ use booking::State;
 use booking::books::ledger::{Posting, PostingId, PostingKind};
 use booking::books::tenders::Method;
 use booking::command::Actor;
+use booking::contacts::ContactId;
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, RefundId, ShowtimeId, TicketId};
 use booking::merchants::Mode;
 use booking::orders::{BookingReference, Order, OrderState, OrderStep, Payment};
@@ -213,6 +214,9 @@ pub(crate) struct OrderJson<'a> {
     /// `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`.
     state: &'static str,
     buyer: BuyerJson,
+    /// The number that gets text messages about the order; only visible to staff.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text_messages_to: Option<String>,
     items: Vec<ItemJson<'a>>,
     /// The cost breakdown of the whole order.
     receipt: ReceiptJson,
@@ -495,6 +499,8 @@ pub(crate) fn view<'a>(
             phone: buyer.phone.clone(),
             language: buyer.language.clone(),
         },
+        text_messages_to: (state.as_ref().filter(|_| staff))
+            .and_then(|state| state.sms_phone(ContactId::Order(order.id)).map(str::to_owned)),
         items: order
             .parts
             .iter()

@@ -235,7 +235,7 @@ pub(crate) fn view(app: &App, state: &State, entry: &Entry, for_staff: bool) -> 
             phone: buyer.phone.clone(),
             language: buyer.language.clone(),
         },
-        text_messages_to: state.contact(ContactId::Entry(entry.id)).and_then(|contact| contact.phone.clone()),
+        text_messages_to: state.sms_phone(ContactId::Entry(entry.id)).map(Box::from),
         position,
         chance: chance.map(|chance| ChanceJson { shows: chance.shows, enough: chance.enough }),
         offer: offer.map(|hold| OfferJson {

@@ -266,6 +266,7 @@ pub(super) fn order_commands() -> Vec<Command> {
         Command::ResolveTask(ResolveTask { organization: ORG, id: TASK, done: true, note: "n".into() }),
         Command::RotateTicketKey(RotateTicketKey { organization: ORG }),
         Command::UpdateOrder(Box::new(update())),
+        Command::UpdateOrder(Box::new(UpdateOrder { sms_phone: Added(Some("+1".into())), ..update() })),
         Command::Reseat(Box::new(reseat())),
     ]
 }
@@ -283,6 +284,7 @@ fn update() -> UpdateOrder {
         name: Some("B".into()),
         email: Some("b@i".into()),
         phone: Some("1".into()),
+        sms_phone: Added(None),
         language: Some("de".into()),
         note: Some("n".into()),
         answers: vec![given_answer()],

@@ -18,6 +18,7 @@ pub(super) fn empty_update(order: OrderId, organization: Option<OrganizationId>)
         name: None,
         email: None,
         phone: None,
+        sms_phone: booking::Added(None),
         language: None,
         note: None,
         answers: Vec::new(),

@@ -225,6 +225,7 @@ fn delivery_is_recorded_and_staff_can_resend() {
         name: None,
         email: Some("lovelace@example.org".into()),
         phone: None,
+        sms_phone: booking::Added(None),
         language: None,
         note: None,
         answers: Vec::new(),

@@ -164,6 +164,7 @@ impl Generator {
             expected: self.rng.one_in(4).then_some(order.version),
             name,
             email,
+            sms_phone: Added(phone.as_deref().map(|typed: &str| typed.replace("12", "+4915112").into())),
             phone,
             language: None,
             note,
