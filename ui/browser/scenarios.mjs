@@ -22,6 +22,7 @@ const FILES = {
   'access.mjs': 'access',
   'looks.mjs': 'looks',
   'odd-browsers.mjs': 'oddBrowsers',
+  'old-browsers.mjs': 'oldBrowsers',
   'account.mjs': 'account',
   'booking-references.mjs': 'bookingReferences',
   'staff.mjs': 'staff',

@@ -32,8 +32,11 @@ function within(ms: number, asked: Promise<Response>): Promise<Response> {
 }
 
 /** As in `api/client.ts`, which a classic worker cannot import: closes the connections to a machine that has lost power. */
-const closeSilentConnections = () =>
-  Promise.allSettled([...Array(6)].map(() => fetch('/healthz', { cache: 'no-store', signal: AbortSignal.timeout(1_000) })));
+function closeSilentConnections(): Promise<unknown> {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), 1_000);
+  return Promise.allSettled([...Array(6)].map(() => fetch('/healthz', { cache: 'no-store', signal: controller.signal })));
+}
 
 async function answer(request: Request, name: string): Promise<Response> {
   if (name.startsWith('/assets/')) {

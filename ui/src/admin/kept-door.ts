@@ -2,6 +2,7 @@
 //! and when all that was read. So a door opens again though its page was closed meanwhile, as telephones do with pages in the
 //! background. Names of guests are not in it.
 import type { Schemas } from '../api/client';
+import { jsonResponse } from '../api/fetching';
 import { device } from '../api/storage';
 import { keepPage, shelf } from '../pages/keep-offline';
 import type { Shown } from './programme';
@@ -29,7 +30,7 @@ async function forget(cache: Cache, request: Request): Promise<void> {
 /** Puts a door aside in the place of what was kept of it before. */
 export async function keepDoor(door: KeptDoor): Promise<void> {
   const cache = await shelf();
-  await cache?.put(NAME + door.shown.showtime.id, Response.json(door)).catch(() => undefined);
+  await cache?.put(NAME + door.shown.showtime.id, jsonResponse(door)).catch(() => undefined);
 }
 
 /** Keeps the page that doors are opened with, and `files` that it has not loaded yet; forgets doors that are long over. Says whether

@@ -4,6 +4,7 @@ import createClient from 'openapi-fetch';
 import { Refused, read } from './problem';
 import type { components, paths } from './types';
 import { cluster } from './clock';
+import { deadline, jsonResponse } from './fetching';
 
 export type Schemas = components['schemas'];
 
@@ -53,9 +54,14 @@ async function attempt(node: string, path: string, request: Request, body: Array
   if (least) headers.set('x-min-log-index', String(least));
   const size = body?.byteLength ?? 0;
   const isLong = size > LARGE_BYTES || headers.get('content-type')?.startsWith('image/') || /\/test(-payment)?$|cluster\/\w+\/settings$/.test(path);
-  const cut = AbortSignal.timeout((isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000);
-  const signal = request.signal ? AbortSignal.any([request.signal, cut]) : cut;
-  return globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });
+  const signal = deadline((isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000, request.signal);
+  try {
+    return await globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });
+  } catch (error) {
+    // Browsers disagree on the name of the error, so only the signals tell whether the time ran out.
+    if (!nodes[1] && signal.aborted && !request.signal.aborted) await closeSilentConnections();
+    throw error;
+  }
 }
 
 /**
@@ -63,7 +69,7 @@ async function attempt(node: string, path: string, request: Request, body: Array
  * and giving up closes them, so that the next request opens a new one, to an address that answers.
  */
 const closeSilentConnections = () =>
-  Promise.allSettled([...Array(6)].map(() => fetch('/healthz', { cache: 'no-store', signal: AbortSignal.timeout(1_000) })));
+  Promise.allSettled([...Array(6)].map(() => fetch('/healthz', { cache: 'no-store', signal: deadline(1_000) })));
 
 /** What another node, or the same in a moment, may answer better. */
 const again = (response: Response): boolean => response.status === 503 || response.status === 504 || response.status === 502;
@@ -74,7 +80,7 @@ async function ask(request: Request): Promise<Response> {
   if (request.method === 'GET' && boot.has(path)) {
     const answer = boot.get(path);
     boot.delete(path);
-    return Response.json(answer);
+    return jsonResponse(answer);
   }
   const reads = request.method === 'GET';
   const began = performance.now();
@@ -106,7 +112,6 @@ async function ask(request: Request): Promise<Response> {
         last = response;
       } catch (error) {
         if (request.signal?.aborted) throw error;
-        if (!nodes[1] && (error as Error).name === 'TimeoutError') await closeSilentConnections();
       }
     }
     // A read is not worth waiting long for: the page says what is wrong and offers to try again.

@@ -1,5 +1,6 @@
 //! Puts pages aside for the service worker: an order with its tickets' codes, and the door's. Nothing else of the visitor's is
 //! ever kept.
+import { jsonResponse } from '../api/fetching';
 import { shelfOfAnswers } from '../api/storage';
 
 const CACHE = 'usher-orders-1';
@@ -44,7 +45,7 @@ export async function keepOffline(answers: Map<string, unknown>, codes: Map<stri
   const cache = await shelf();
   if (!cache) return;
   try {
-    for (const [name, answer] of answers) await put(cache, name, Response.json(answer));
+    for (const [name, answer] of answers) await put(cache, name, jsonResponse(answer));
     for (const [name, svg] of codes) await put(cache, `${name}?svg`, new Response(svg, { headers: { 'content-type': 'image/svg+xml' } }));
     await keepPage(cache, '/kept/page', files);
   } catch {
