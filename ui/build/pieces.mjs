@@ -12,15 +12,15 @@ function files(manifest, name, found = new Set()) {
   return found;
 }
 
-/** The styles of all that buyers may load, now or later. */
-function buyersStyles(manifest, name = 'index.html', seen = new Set()) {
-  if (seen.has(name) || name.startsWith('src/admin/')) return [];
-  seen.add(name);
-  const { css = [], imports = [], dynamicImports = [] } = manifest[name];
-  return [...css.map((file) => `/${file}`), ...[...imports, ...dynamicImports].flatMap((other) => buyersStyles(manifest, other, seen))];
+/** For each language, all that a browser with an empty cache loads to show these modules: scripts, styles and texts. */
+function visit(manifest, ...modules) {
+  const code = new Set(['index.html', ...modules].flatMap((name) => [...files(manifest, name)]));
+  const later = Object.values(manifest).filter(({ file }) => code.has(`/${file}`)).flatMap(({ dynamicImports = [] }) => dynamicImports);
+  const texts = (language) => later.filter((name) => name.endsWith(`${language}.json`)).map((name) => `/${manifest[name].file}`);
+  return LANGUAGES.map((language) => [...new Set(['/theme.js', ...code, ...texts(language)])]);
 }
 
-/** By the first word of a page's address, and by language; for the sizes also what comes first of all, and for staff. */
+/** By the first word of a page's address, and by language; `visits` is for `budget.mjs`. */
 export function pieces(manifest) {
   const first = files(manifest, 'index.html');
   const more = (name) => [...files(manifest, name)].filter((file) => !first.has(file));
@@ -30,9 +30,13 @@ export function pieces(manifest) {
     return [...new Set(each.flat())].filter((file) => !file.endsWith('.css') || each.every((all) => all.includes(file)));
   };
   return {
-    first: [...first],
-    styles: [...new Set(buyersStyles(manifest))],
-    staff: ['Admin', 'Today'].flatMap((page) => more(`src/admin/${page}.svelte`)),
+    visits: {
+      'first page': visit(manifest),
+      'seat map': visit(manifest, 'src/pages/Seats.svelte', 'src/pages/seats/later.ts'),
+      checkout: visit(manifest, 'src/pages/Basket.svelte', 'src/basket/HeaderLink.svelte'),
+      'first staff page': visit(manifest, 'src/admin/Admin.svelte', 'src/admin/Today.svelte'),
+      widget: [['/widget.js']],
+    },
     pages: Object.fromEntries(Object.entries(PAGES).map(([word, pages]) => [word, preloads(pages)])),
     words: Object.fromEntries(LANGUAGES.map((language) => [language, more(`src/i18n/${language}.json`)])),
   };

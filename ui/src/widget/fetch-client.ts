@@ -1,4 +1,4 @@
-//! Takes the place of `openapi-fetch` in the widget's script, where that would use 2 KB of the 40. It has only what the
+//! Takes the place of `openapi-fetch` in the widget's script, where that would add 2 KB. It has only what the
 //! widget needs: JSON, path parameters, plain query parameters and a hook before each request.
 
 type Options = {
