@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { Skipped } from './skipped.mjs';
 
 export const PORT = Number(process.env.USHER_UI_PORT ?? 9380);
 export const BINARY = process.env.USHER_BIN ?? new URL('../../target/debug/usher', import.meta.url).pathname;
@@ -28,6 +29,9 @@ function running() {
   const demo = { urls: [], pids: [], key: '', clerk: {}, folder: '', stop: async () => undefined };
   for (const line of readFileSync(process.env.USHER_DEMO, 'utf8').split('\n')) learn(demo, line);
   demo.url = process.env.USHER_PAGES ?? demo.urls[0];
+  demo.kill = demo.fourth = () => {
+    throw new Skipped('it stops or adds nodes, and the demo in USHER_DEMO is not its own');
+  };
   return demo;
 }
 

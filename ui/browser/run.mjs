@@ -2,8 +2,11 @@
 //! others behind a `|`. Several run side by side, since each has visitors of its own and mostly waits. Those that need the house,
 //! its looks or its nodes for themselves come after, one by one; those that kill nodes last.
 //! `npm run scenarios -- --list` prints each one's file, whether it is a smoke test, and its name.
+//! The names of those that failed are written to the file `USHER_FAILED_SCENARIOS`, one a line.
+import { writeFileSync } from 'node:fs';
 import { startDemo } from './demo.mjs';
 import { allScenarios } from './scenarios.mjs';
+import { reportSkipped, Skipped } from './skipped.mjs';
 import { close, open, saveProcessorTime, scene } from './visitor.mjs';
 
 const ONE_MS = 180_000;
@@ -16,29 +19,49 @@ if (process.argv[2] === '--list') {
   await new Promise((written) => process.stdout.write(lines.join(''), written));
   process.exit(0);
 }
-if (!listed.some(isWanted)) throw new Error(`no scenario has these words in its name: ${wanted.join('|')}`);
+const unmatched = wanted.filter((words) => !listed.some(({ name }) => name.includes(words.trim())));
+if (unmatched.length) throw new Error(`no scenario has these words in its name: ${unmatched.join('|')}`);
+/** A scenario counts as failed until it has passed, so that a run that breaks off names those that it did not reach. */
+const failed = new Set(listed.filter(isWanted).map(({ name }) => name));
+const failedFile = process.env.USHER_FAILED_SCENARIOS;
+if (failedFile) process.on('exit', () => writeFileSync(failedFile, [...failed].map((name) => `${name}\n`).join('')));
 const demo = await startDemo();
-let [good, bad] = [0, []];
+let [good, bad] = [0, new Map()];
+
+// Node would end the whole run for a promise that nobody awaits, such as a download that a failed scenario was expecting.
+process.on('unhandledRejection', (error) => {
+  const name = scene.getStore()?.scenario;
+  console.log(`WRONG ${name ?? 'outside the scenarios'}, in a promise that nothing waits for\n${error?.stack}`);
+  if (name) failed.add(name);
+  bad.set(name ?? 'outside the scenarios', bad.get(name) ?? error);
+});
 
 /** Plays one scenario to its end; what its visitors have open is closed then. */
 async function play([name, run]) {
   const began = Date.now();
-  const contexts = [];
+  const contexts = Object.assign([], { scenario: name });
   let timer;
   const late = new Promise((_, fail) => (timer = setTimeout(() => fail(new Error('took too long')), ONE_MS)));
   try {
     await scene.run(contexts, () => Promise.race([run(), late]));
+    if (bad.has(name)) throw bad.get(name);
     good += 1;
+    failed.delete(name);
     console.log(`ok    ${name} (${((Date.now() - began) / 1000).toFixed(1)} s)`);
   } catch (error) {
-    bad.push(`${name}: ${String(error).split('\n').filter((line) => line.trim()).slice(0, 4).join('\n  ')}`);
-    console.log(`WRONG ${name}\n${error.stack}`);
+    if (error instanceof Skipped) {
+      failed.delete(name);
+      return reportSkipped(`the scenario "${name}"`, error.message);
+    }
+    bad.set(name, error);
+    console.log(`WRONG ${name}\n${error?.stack}`);
     const page = contexts.at(-1)?.pages().at(-1);
-    if (page && process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/wrong-${bad.length}.png`, fullPage: true }).catch(() => undefined);
+    if (page && process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/wrong-${bad.size}.png`, fullPage: true }).catch(() => undefined);
     for (const text of page?.complaints ?? []) console.log(`      the page: ${text}`);
+  } finally {
+    clearTimeout(timer);
+    for (const context of contexts) await context.close().catch(() => undefined);
   }
-  clearTimeout(timer);
-  for (const context of contexts) await context.close().catch(() => undefined);
 }
 
 /** Plays them all, so many at a time. */
@@ -59,5 +82,6 @@ try {
   await close();
   await demo.stop();
 }
-console.log([`\n${good} scenarios are good, ${bad.length} are not`, ...bad].join('\n'));
-process.exit(bad.length ? 1 : 0);
+const summaries = [...bad].map(([name, error]) => `${name}: ${String(error).split('\n').filter((line) => line.trim()).slice(0, 4).join('\n  ')}`);
+console.log([`\n${good} scenarios are good, ${bad.size} are not`, ...summaries].join('\n'));
+process.exit(bad.size ? 1 : 0);

@@ -148,7 +148,7 @@ for (const [name, options] of Object.entries({
   }
   await page.context().close();
 }
-if ('alone'.includes(wanted) && demo.kill) {
+if ('alone'.includes(wanted) && demo.restart) {
   // Two of three nodes are gone.
   for (const at of [1, 2]) demo.kill(at);
   for (const [name, options] of Object.entries({ 'desk-light': DESK, 'phone-dark': PHONE })) {

@@ -11,7 +11,7 @@ const flags = ['--no-sandbox', '--disable-dev-shm-usage'];
 export const saveProcessorTime = () => flags.push('--js-flags=--max-opt=1', '--disable-gpu');
 const launch = (...more) => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: [...flags, ...more] });
 let browser;
-export const open = async () => (browser ??= await launch());
+export const open = async () => (browser = browser?.isConnected() ? browser : await launch());
 /** The browser of somebody who has set text to be twice as large. */
 export const openLarge = () => launch('--blink-settings=defaultFontSize=32');
 export const close = async () => {
