@@ -1,4 +1,4 @@
-//! A follower gets the leader's reply to a write before it applies the write itself. Its response still shows the change.
+//! A follower gets the leader's reply to a write before it applies the write itself. Its response shows the change.
 
 use serde_json::json;
 use tests::fixture::{FixtureSpec, SalesFixture, hold, sell, text};

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use storage::{Disk, DiskFile, MemDisk};
+use storage::{BatchCounts, Disk, DiskFile, MemDisk};
 
 use crate::crash_points::CrashPoint;
 use crate::machines::{LastBatch, ProcessContext};
@@ -97,7 +97,9 @@ impl DiskFile for SimFile {
     fn write_at(&self, offset: u64, bytes: &[u8]) -> io::Result<()> {
         self.file.write_at(offset, bytes)?;
         if let Some(last_batch) = &self.last_batch {
-            last_batch.lock().unwrap_or_else(PoisonError::into_inner).offset = offset;
+            // Recovery writes to the log too, such as a segment's header. The log writer fills in its batches.
+            let mut last_batch = last_batch.lock().unwrap_or_else(PoisonError::into_inner);
+            (last_batch.offset, last_batch.contents) = (offset, BatchCounts::default());
         }
         Ok(())
     }

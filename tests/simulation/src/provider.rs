@@ -136,14 +136,16 @@ impl SimProvider {
         });
     }
 
-    /// Whether all orders are final and no tasks are pending, according to the most up-to-date node.
+    /// Whether all orders are final and no work is pending, according to the most up-to-date node.
     pub(crate) fn is_settled(machines: &Machines) -> bool {
         let idle = machines.provider.pending_tasks.load(Ordering::Relaxed) == 0;
         idle && Self::with_newest_state(machines, |state| {
             let pending = state.orders_of(SHOP, OrderId::ALL).any(|order| order.state == OrderState::Pending);
             // Permanently failed tasks wait for staff, so they do not count as pending.
             let open = state.tasks(TaskId(0)).any(|task| task.error.as_ref().is_none_or(|t| !t.is_permanent));
-            !pending && !open
+            // The next tick may start further refunds of a cancelled showtime, and can be 10 s away.
+            let is_work_due = state.next_due_ms().is_some_and(|due_ms| due_ms <= state.now_ms());
+            !pending && !open && !is_work_due
         })
         .unwrap_or(false)
     }

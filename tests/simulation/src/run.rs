@@ -326,3 +326,53 @@ fn describe_nodes(machines: &Machines) -> String {
     });
     nodes.collect::<Vec<_>>().join("; ")
 }
+
+#[cfg(test)]
+mod tests {
+    use booking::Command;
+    use booking::catalogue::ShowtimeState;
+    use booking::command::{RefundShowtime, UpdateShowtime};
+
+    use super::*;
+    use crate::fixture::{SHOP, SHOWTIMES};
+
+    async fn idle_cluster() -> (Arc<Machines>, Arc<Workload>) {
+        let options = RunOptions { seed: 1, faults_s: 0, keep_text: false };
+        raft::seed_thread(options.seed);
+        let machines = Machines::new(MACHINES, options.seed, &Trace::new(false));
+        let workload = Workload::new(&machines);
+        form_cluster(options, &machines, &workload).await;
+        assert!(until(CONVERGED_WITHIN, || have_converged(&machines) && SimProvider::is_settled(&machines)).await);
+        (machines, workload)
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn refunds_that_wait_for_a_tick_are_not_settled() {
+        let (machines, workload) = idle_cluster().await;
+        let (organization, id) = (SHOP, SHOWTIMES[0]);
+        let showtime = || machines.running(0).unwrap().node.state().showtime(id).unwrap().clone();
+        let mut details = showtime().details.clone();
+        details.state = ShowtimeState::Cancelled;
+        let cancel = UpdateShowtime { organization, id, expected: showtime().version, details };
+        let refund = RefundShowtime { organization, showtime: id, keeps_fees: false, reason: "fire".into() };
+        for (key, command) in [(1, Command::UpdateShowtime(cancel.into())), (2, Command::RefundShowtime(refund))] {
+            let request = fixture::keyed_request(Actor::Node, key, command);
+            workload.submit(&mut Rng::new(1, 1), &request).await.unwrap().outcome.unwrap();
+        }
+        assert!(!SimProvider::is_settled(&machines));
+        assert!(until(SETTLED_WITHIN, || SimProvider::is_settled(&machines)).await);
+        assert!(showtime().refunding.as_ref().unwrap().done_at_ms.is_some());
+        machines.tasks.abort_all();
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn what_recovery_writes_is_no_batch_to_corrupt() {
+        let (machines, _workload) = idle_cluster().await;
+        assert!(until(CONVERGED_WITHIN, || machines.last_batch_entries(1).is_some()).await);
+        machines.network.set_isolated(1, true);
+        machines.crash(1, "a fault", Some(Keep::Everything), true);
+        machines.start(1).await;
+        assert_eq!(machines.last_batch_entries(1), None);
+        machines.tasks.abort_all();
+    }
+}

@@ -55,6 +55,13 @@ fn regression_seeds_pass() {
     assert_promises_hold(REGRESSION_SEEDS, REGRESSION_FAULTS_S);
 }
 
+/// These once failed through mistakes of the simulation itself. A seed takes another course whenever the product's
+/// timing changes, so the tests in `run.rs` set both situations up directly.
+#[test]
+fn seeds_with_false_alarms_pass() {
+    assert_promises_hold([1_000_409, 1_000_898], 60);
+}
+
 #[test]
 fn queues_hold_changes_and_the_books_hold_under_faults() {
     let mut counts = std::collections::BTreeMap::new();

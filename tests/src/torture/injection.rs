@@ -93,7 +93,8 @@ impl Tracer {
     }
 }
 
-const CUT: LinkRule = LinkRule { cut: true, loss_percent: 0, duplicate_percent: 0, delay_ms: (0, 0) };
+const CUT: LinkRule =
+    LinkRule { cut: true, loss_percent: 0, duplicate_percent: 0, delay_ms: (0, 0), spares_replies: false };
 
 impl Fault {
     pub(super) fn new(kind: FaultKind, nodes: Vec<usize>, unavailable: Vec<usize>) -> Self {
