@@ -1,5 +1,5 @@
-//! Runs the Python scripts in `tests/clients`, which test Usher against third-party libraries. `.ci/install` installs those
-//! libraries into `target/tools`.
+//! Runs the Python scripts in `tests/clients`, which test Usher against third-party libraries. `.ci/install` installs
+//! those libraries into `target/tools`.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};

@@ -39,7 +39,7 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
 cargo xtask test [STEP…]   every check and test, or only: fmt deny python lint ui tidy http unit raft cluster pods
-                           browser schema clients clippy types rules corpus simulation defects
+                           browser engines schema clients clippy types rules corpus simulation defects
 cargo xtask test STEP WORD… build and run only that step's tests with one of the words in their names, such as
                            `rules voucher`, `http holds` or `browser basket`; STEP may be a crate's folder
 cargo xtask test --failed  only what has failed and not passed since

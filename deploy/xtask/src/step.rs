@@ -28,12 +28,12 @@ pub(crate) fn cargo() -> Command {
 
 /// Finds an external tool in `target/tools`, where `.ci/install` installs it, or else on the `PATH`.
 pub(crate) fn tool(name: &str) -> Option<PathBuf> {
+    tool_folders().into_iter().map(|folder| folder.join(name)).find(|file| file.is_file())
+}
+
+pub(crate) fn tool_folders() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let local_tools = target().join("tools/bin");
-    std::iter::once(local_tools)
-        .chain(std::env::split_paths(&path))
-        .map(|folder| folder.join(name))
-        .find(|file| file.is_file())
+    std::iter::once(target().join("tools/bin")).chain(std::env::split_paths(&path)).collect()
 }
 
 /// Runs a short command and returns its standard output.

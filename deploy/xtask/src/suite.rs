@@ -55,7 +55,7 @@ const ROUNDS: [[&[Step]; 2]; 3] = [
     ],
     [&[("cluster", Tests(&[CLUSTER])), ("pods", Usher(clients::pods))], &[]],
     [
-        &[("browser", FilteredUsher(ui::run_scenarios))],
+        &[("browser", FilteredUsher(ui::run_scenarios)), ("engines", Usher(ui::buy_in_other_engines))],
         &[("schema", Usher(schema::check)), ("clients", FilteredUsher(clients::check))],
     ],
 ];

@@ -135,3 +135,13 @@ pub(crate) fn run_scenarios(lane: &Lane<'_>, names: &[&str]) -> Result<()> {
     });
     Ok(())
 }
+
+/// Makes one purchase in Firefox and one in `WebKit`. The script reports a browser that is missing.
+pub(crate) fn buy_in_other_engines(lane: &Lane<'_>) -> Result<()> {
+    if step::tool("npm").is_none() {
+        return outcome::report_missing_tool("Node", "Firefox and WebKit");
+    }
+    let mut purchases = npm(&["run", "--silent", "engines"]);
+    purchases.env("USHER_BIN", build_program(lane, "usher")?).env("PATH", std::env::join_paths(step::tool_folders())?);
+    lane.run("purchases in Firefox and WebKit", &mut purchases, 2 * CHECK_LIMIT)
+}

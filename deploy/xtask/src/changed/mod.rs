@@ -138,7 +138,7 @@ fn describe_omissions(selection: &Selection, repository: &Repository) -> String 
     let pods = if is_omitted(Check::Step("pods")) { ", pods" } else { "" };
     let left = format!(
         "Left to `cargo xtask test`: the other tests of {crates} crates, {scripts} client scripts, \
-         {scenarios} browser scenarios,\nthe planted mistakes, and the steps cluster{pods} and schema."
+         {scenarios} browser scenarios,\nthe planted mistakes, and the steps cluster{pods}, engines and schema."
     );
     if selection.unmapped.is_empty() {
         return left;
