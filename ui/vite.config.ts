@@ -4,12 +4,13 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { devProxy } from './build/dev-proxy.ts';
 
 const closed = createHash('sha256').update(readFileSync(new URL('public/closed.html', import.meta.url))).digest('hex');
 const demo = process.env.USHER ?? 'http://127.0.0.1:8080';
 
 export default defineConfig({
-  plugins: [svelte()],
+  plugins: [svelte(), devProxy(demo)],
   define: { CLOSED_VERSION: JSON.stringify(closed.slice(0, 8)) },
   build: {
     target: 'es2022',
@@ -35,8 +36,6 @@ export default defineConfig({
       },
     },
   },
-  // For `npm run dev`: everything else comes from a demo.
-  server: { proxy: Object.fromEntries(['/api', '/images', '/docs', '/readyz'].map((path) => [path, { target: demo, ws: true, changeOrigin: true, headers: { origin: demo } }])) },
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
   // Vitest would leave one core idle, which is half of a small machine. In this pool each file gets a fresh context instead of a
   // fresh process, which would spend most of its time loading happy-dom. Threads will not do: tests set the time zone.
