@@ -4,16 +4,18 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { awaitedTexts } from './build/awaited-texts.ts';
+import { TARGET } from './build/browsers.mjs';
 import { devProxy } from './build/dev-proxy.ts';
 
 const closed = createHash('sha256').update(readFileSync(new URL('public/closed.html', import.meta.url))).digest('hex');
 const demo = process.env.USHER ?? 'http://127.0.0.1:8080';
 
 export default defineConfig({
-  plugins: [svelte(), devProxy(demo)],
+  plugins: [svelte(), awaitedTexts(), devProxy(demo)],
   define: { CLOSED_VERSION: JSON.stringify(closed.slice(0, 8)) },
   build: {
-    target: 'es2022',
+    target: TARGET,
     // Inlined pieces would need a laxer policy than the server sends.
     assetsInlineLimit: 0,
     // Read by `build/embed.mjs`, which removes it.
@@ -21,6 +23,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rollupOptions: {
       input: { index: 'index.html', sw: 'src/sw.ts' },
+      // A page that is merged with shared code loses its name in the manifest, where `build/pieces.mjs` looks it up.
+      experimental: { chunkOptimization: false },
       output: {
         entryFileNames: (chunk) => (chunk.name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),
         // Few files: a browser asks for six at a time, and each time takes a round trip.
@@ -39,5 +43,5 @@ export default defineConfig({
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
   // Vitest would leave one core idle, which is half of a small machine. In this pool each file gets a fresh context instead of a
   // fresh process, which would spend most of its time loading happy-dom. Threads will not do: tests set the time zone.
-  test: { maxWorkers: '100%', pool: 'vmForks', environment: 'happy-dom', include: ['src/**/*.test.ts'] },
+  test: { maxWorkers: '100%', pool: 'vmForks', environment: 'happy-dom', include: ['src/**/*.test.ts', 'build/**/*.test.mjs'] },
 });

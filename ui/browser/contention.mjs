@@ -1,6 +1,7 @@
 //! Two who want the same, and nodes that die: seats that are lost are told, maps stay true, and purchases end.
 import assert from 'node:assert/strict';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
+import { pretendUpgrade } from './old-browsers.mjs';
 import { addToBasket, alone, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, takeBest, visitor } from './visitor.mjs';
 
 /** All states of the page's map, and the same from a node, as digits. */
@@ -91,6 +92,7 @@ export const contention = (demo) => ({
     let [asked, pages] = [0, 0];
     page.on('request', (request) => (asked += Number(request.isNavigationRequest())));
     page.on('domcontentloaded', () => (pages += 1));
+    await pretendUpgrade(page);
     await page.route(/assets\/Event-.*\.js/, (route) => (asked > 1 ? route.continue() : route.fulfill({ status: 404, body: '' })));
     await page.goto(`${demo.url}/`);
     await page.locator('.event').first().waitFor();

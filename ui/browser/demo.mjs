@@ -44,9 +44,9 @@ function hasEnded(pid) {
   }
 }
 
-export async function startDemo(port = PORT) {
+export async function startDemo(port = PORT, nodes = 3) {
   if (process.env.USHER_DEMO) return running();
-  const child = spawn(BINARY, ['demo', '--port', String(port)], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(BINARY, ['demo', '--port', String(port), '--nodes', String(nodes)], { stdio: ['ignore', 'pipe', 'inherit'] });
   const demo = { url: `http://127.0.0.1:${port}`, urls: [], pids: [], key: '', clerk: {}, folder: '', child, port };
   const late = setTimeout(() => child.kill('SIGINT'), STARTED_WITHIN_MS);
   await new Promise((ready, fail) => {

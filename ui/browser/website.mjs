@@ -22,8 +22,9 @@ async function start(demo) {
   const server = createServer(({ url, headers }, response) => {
     if (url === '/site.css') return response.writeHead(200, { 'content-type': 'text/css' }).end(STYLES);
     if (url === '/cookie') return response.writeHead(200, { 'content-type': 'text/plain', 'set-cookie': 'seen=yes; SameSite=None; Secure', 'access-control-allow-origin': headers.origin ?? '*', 'access-control-allow-credentials': 'true' }).end(headers.cookie ?? 'none');
-    const page = pages[Number(url.slice(1))];
-    return response.writeHead(page ? 200 : 404, { 'content-type': 'text/html; charset=utf-8', 'content-security-policy': policy }).end(page);
+    const [number, query] = url.slice(1).split('?');
+    const page = pages[Number(number)];
+    return response.writeHead(page ? 200 : 404, { 'content-type': 'text/html; charset=utf-8', ...(query === 'no-policy' ? {} : { 'content-security-policy': policy }) }).end(page);
   });
   await once(server.listen(SITE_PORT, '127.0.0.1').unref(), 'listening');
   const { items: [{ id }] } = await api(demo, 'GET', '/api/v1/organizations');

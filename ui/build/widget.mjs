@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { TARGET } from './browsers.mjs';
 
 const root = new URL('..', import.meta.url).pathname;
 const folder = join(root, 'src/widget');
@@ -51,7 +52,7 @@ await build({
   define: { $state: 'Object' },
   css: { postcss: { plugins: [styles] } },
   build: {
-    target: 'es2022',
+    target: TARGET,
     emptyOutDir: false,
     modulePreload: false,
     rollupOptions: { input: join(folder, 'main.ts'), output: { format: 'iife', entryFileNames: 'widget.js' } },

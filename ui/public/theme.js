@@ -1,25 +1,34 @@
-// Before anything is asked for or drawn. Tiny and blocking, so that nothing flashes.
-{
+// Before anything is asked for or drawn. Tiny and blocking, so that nothing flashes. In ES5, so that any browser can read it.
+(function () {
   // Some mail filters write a link's `#` as `%23`. What stands behind it is for this page alone: no request may carry it.
-  const whole = location.href.replace(/%(?:25)*23(?=u(?:ht|tt|sl|wt)_)/, '#');
+  var whole = location.href.replace(/%(?:25)*23(?=u(?:ht|tt|sl|wt)_)/, '#');
   if (whole !== location.href) history.replaceState(null, '', whole);
-  const kept = (name) => {
+  function kept(name) {
     try {
       return localStorage.getItem(name);
-    } catch {
+    } catch (error) {
       // A browser that keeps nothing gets the defaults.
     }
-  };
+  }
   // House lights, and the language.
-  const theme = kept('usher.theme');
+  var theme = kept('usher.theme');
   if (theme) document.documentElement.dataset.theme = theme;
-  const language = kept('usher.language') || (navigator.languages || []).map((l) => l.slice(0, 2)).find((l) => ['en', 'de', 'tr'].includes(l));
+  var spoken = /(?:^|,)(en|de|tr)\b/.exec(navigator.languages || navigator.language);
+  var language = kept('usher.language') || (spoken && spoken[1]);
   if (language) document.documentElement.lang = language;
+  // The newest features that the pages cannot do without. `src/widget/main.ts` has a similar test.
+  if (!(Array.prototype.findLast && CSS.supports('height', '1dvh'))) {
+    document.documentElement.setAttribute('data-too-old', '');
+    addEventListener('DOMContentLoaded', function () {
+      document.head.appendChild(document.createElement('script')).src = '/old-browser.js';
+    });
+    return;
+  }
   // The colours of what the node wrote into the page, which may have no inline styles. `main.ts` removes them with it.
-  const style = document.querySelector('meta[name=usher-style]');
-  if (style) {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(`:root{${style.content.replaceAll(';', '!important;')}}`);
+  var style = document.querySelector('meta[name=usher-style]');
+  if (style && document.adoptedStyleSheets) {
+    var sheet = new CSSStyleSheet();
+    sheet.replaceSync(':root{' + style.content.replaceAll(';', '!important;') + '}');
     document.adoptedStyleSheets = [sheet];
   }
-}
+})();

@@ -4,39 +4,37 @@ import './app.css';
 import App from './App.svelte';
 import { nodes, ownerAtFirst } from './api/client';
 import { keepNodes } from './api/kept';
-import { standBy, visit } from './api/storage';
+import { standBy } from './api/storage';
 import { loadWords } from './i18n/words.svelte';
 import { wear } from './parts/brand.svelte';
 import { followTranslation } from './parts/translated';
 import { routeOf } from './router.svelte';
 import { keepPositions } from './scroll';
+import { reloadIfUpgraded } from './upgrade';
 
-// A node with another build was asked for a piece of this one, during an upgrade: begin anew with that build, once. Not in
-// checkout, which loads its pieces when it is entered, and not offline, where a reload could take a working door down.
-addEventListener('vite:preloadError', (event) => {
-  // Where the next page could not know of it, it would begin anew for ever.
-  if (!navigator.onLine || /^\/(c\/|basket)/.test(location.pathname) || visit.get('usher.reloaded') || !visit.set('usher.reloaded', '1')) return;
-  event.preventDefault();
-  location.reload();
-});
-
-followTranslation(document.body);
-// In the house's own looks from the first moment, if the page brought them: nothing jumps.
-await Promise.all([loadWords(), ownerAtFirst && wear(ownerAtFirst)]);
-// Buyers load nothing of the pages for staff.
-const staff = routeOf(location.pathname).page === 'admin';
-if (!staff) keepPositions();
-const target = document.getElementById('app') as HTMLElement;
-// What the node wrote into the page stays until the same is ready here, and is then replaced between two frames.
-const prerendered = document.getElementById('prerendered');
-if (prerendered) {
-  new MutationObserver((_, observer) => {
-    if (!target.querySelector('h1')) return;
-    observer.disconnect();
-    prerendered.remove();
-    document.adoptedStyleSheets = [];
-  }).observe(target, { childList: true, subtree: true });
+async function start(): Promise<void> {
+  addEventListener('vite:preloadError', reloadIfUpgraded);
+  followTranslation(document.body);
+  // In the house's own looks from the first moment, if the page brought them: nothing jumps.
+  await Promise.all([loadWords(), ownerAtFirst && wear(ownerAtFirst)]);
+  // Buyers load nothing of the pages for staff.
+  const staff = routeOf(location.pathname).page === 'admin';
+  if (!staff) keepPositions();
+  const target = document.getElementById('app') as HTMLElement;
+  // What the node wrote into the page stays until the same is ready here, and is then replaced between two frames.
+  const prerendered = document.getElementById('prerendered');
+  if (prerendered) {
+    new MutationObserver((_, observer) => {
+      if (!target.querySelector('h1')) return;
+      observer.disconnect();
+      prerendered.remove();
+      document.adoptedStyleSheets = [];
+    }).observe(target, { childList: true, subtree: true });
+  }
+  mount(staff ? (await import('./admin/Admin.svelte')).default : App, { target });
+  keepNodes(nodes);
+  if (!import.meta.env.DEV) standBy('/sw.js');
 }
-mount(staff ? (await import('./admin/Admin.svelte')).default : App, { target });
-keepNodes(nodes);
-if (!import.meta.env.DEV) standBy('/sw.js');
+
+// In a browser that is too old, `public/theme.js` shows a notice instead.
+if (!document.documentElement.hasAttribute('data-too-old')) void start();

@@ -28,7 +28,19 @@ export function routeOf(path: string): Route {
 /** Where the visitor is; changes with each step. */
 export const here = $state({ path: location.pathname, query: location.search, hash: location.hash, steps: 0 });
 
+let leaving = false;
+/** Whether the browser is on its way to another document. iOS has no event for that. */
+export const isLeaving = (): boolean => leaving;
+
+/** Loads another document, such as the payment page. */
+export function leaveTo(to: string): void {
+  leaving = true;
+  location.assign(to);
+}
+window.addEventListener('pageshow', (event) => (leaving &&= !event.persisted));
+
 function look(): void {
+  leaving = false;
   savePosition(here.path + here.query);
   if (here.path !== location.pathname) {
     here.steps += 1;
@@ -65,10 +77,11 @@ addEventListener('hashchange', () => (here.hash = location.hash));
 document.addEventListener('click', (event) => {
   const link = (event.target as Element | null)?.closest?.('a');
   const plain = event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey;
-  if (!link || !plain || event.defaultPrevented || link.target || link.hasAttribute('download') || link.origin !== location.origin) return;
+  if (!link || !plain || event.defaultPrevented || link.target || link.hasAttribute('download')) return;
   // From the public pages to those of staff and back the page is loaded anew: they are two programs.
   const page = routeOf(link.pathname).page;
-  const ours = page !== 'none' && (page === 'admin') === (routeOf(location.pathname).page === 'admin');
+  const ours = link.origin === location.origin && page !== 'none' && (page === 'admin') === (routeOf(location.pathname).page === 'admin');
+  leaving = !ours && link.protocol.startsWith('http');
   if (!ours || (link.hash && link.pathname === location.pathname && link.search === location.search)) return;
   event.preventDefault();
   go(link.pathname + link.search + link.hash);

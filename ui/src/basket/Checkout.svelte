@@ -11,7 +11,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { changed } from '../parts/questions';
   import SaleTerms from '../parts/SaleTerms.svelte';
-  import { go } from '../router.svelte';
+  import { go, leaveTo } from '../router.svelte';
   import { PaymentMethod } from '../show/payment-method.svelte';
   import BuyerForm from './BuyerForm.svelte';
   import { type BasketContents, type Line, tokensOf } from './contents.svelte';
@@ -146,7 +146,7 @@
     if (!payment?.page) return go(`/o/${id}${hash}`, true);
     // Back from the payment page leads to the order, not to this form.
     history.replaceState(null, '', `/o/${id}${hash}`);
-    location.assign(payment.page);
+    leaveTo(payment.page);
   }
 
   /** Shows a refusal where the buyer can do something about it. */

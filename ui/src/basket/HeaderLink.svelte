@@ -49,8 +49,10 @@
   }
   /* The name of the house leads to the programme too, and a phone has no room for both. */
   @media (max-width: 30rem) {
-    :global(.top nav:has(a[href='/basket'], strong) > a[href='/']) {
-      display: none;
+    @supports selector(:has(a)) {
+      :global(.top nav:has(a[href='/basket'], strong) > a[href='/']) {
+        display: none;
+      }
     }
   }
 </style>

@@ -80,8 +80,9 @@
     <div class="torn across">
       <div
         class="brief"
-        style:background={light ? `light-dark(${light}, ${dark})` : 'var(--soft)'}
-        style:color={ink ? `light-dark(${ink}, #faf0ee)` : undefined}
+        style:--light={light || 'var(--soft)'}
+        style:--dark={dark || 'var(--soft)'}
+        style:--on-light={ink || 'var(--ink)'}
       >
         {#if image?.files?.length}<Poster
             image={{ ...image, alt: '' }}
@@ -202,6 +203,8 @@
     align-items: center;
     gap: var(--s4);
     padding: var(--s4) var(--s4) var(--s5);
+    background: light-dark(var(--light), var(--dark));
+    color: light-dark(var(--on-light), #faf0ee);
   }
   .brief > div {
     flex: 1 1 9rem;

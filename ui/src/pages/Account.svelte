@@ -15,7 +15,7 @@
   import Exact from '../parts/Exact.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
-  import { go, here } from '../router.svelte';
+  import { go, here, leaveTo } from '../router.svelte';
   import Access from '../account/Access.svelte';
   import Data from '../account/Data.svelte';
   import { deviceOf } from '../account/device';
@@ -57,7 +57,7 @@
   void look();
 
   /** Only to pages of ours: nobody is sent on by a link that somebody else made. */
-  const goOn = async () => { if (next && isOurs(next)) location.assign(next); else await look(); };
+  const goOn = async () => { if (next && isOurs(next)) leaveTo(next); else await look(); };
   const enter = () => work.do(async () => {
     byPasskey = false;
     try {

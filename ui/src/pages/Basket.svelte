@@ -33,7 +33,7 @@
   let hasOrdered = false;
   /** At first the seller of the hold in the URL, or else of the newest hold. Ids sort by time. */
   const shown = $derived.by(() => {
-    const newest = contents.lines.toSorted((a, b) => (a.hold.id < b.hold.id ? 1 : -1));
+    const newest = [...contents.lines].sort((a, b) => (a.hold.id < b.hold.id ? 1 : -1));
     const first =
       newest.find((line) => line.seller === chosenSeller) ??
       newest.find((line) => line.hold.id === pathHold) ??
@@ -85,7 +85,7 @@
   <Title text={tell('basket.title')} />
   <div>
     {#if contents.lines.some((line) => line.isActive)}<Timer {contents} />{/if}
-    <div class="wrap page">
+    <div class="wrap page columns">
       <div class="items">
         <h1>{tell('basket.title')}</h1>
         {#if contents.problem}<ProblemBox problem={contents.problem} retry={contents.load} />{/if}
@@ -133,7 +133,7 @@
     margin: 0;
   }
   @media (min-width: 62rem) {
-    .page:has(.items) {
+    .columns {
       grid-template-columns: minmax(0, 1fr) min(26rem, 36%);
       padding-block-start: var(--s6);
     }

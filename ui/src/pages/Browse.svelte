@@ -114,7 +114,7 @@
 {#if result || problem || filtered || poster}
 <div class="wrap page">
   <h1>{say('browse.title')}</h1>
-  <search class="stack" aria-label={say('search')}>
+  <div role="search" class="stack" aria-label={say('search')}>
     <Combobox value={get('q')} onsearch={(q) => set({ q })} onpick={pick} />
     {#if result}
       <div class="chips one-line" role="group" aria-label={say('filter.category')}>
@@ -131,7 +131,7 @@
       </div>
       {#if panel}{#await import('./browse/Panel.svelte') then { default: Panel }}<Panel {panel} {result} {get} {set} />{/await}{/if}
     {/if}
-  </search>
+  </div>
 
   {#if result || problem}
     <section aria-busy={busy}>
@@ -148,7 +148,7 @@
           {#each others as event, i (event.id)}
             {@const next = event.next_showtime}
             {@const colors = onPaper(event, i)}
-            <li class="event" class:paper={colors} style:--paper={colors && `light-dark(${colors.paper}, ${colors.dark_paper})`} style:--on-paper={colors && `light-dark(${colors.ink}, #faf0ee)`}>
+            <li class="event" class:paper={colors} style:--light={colors?.paper} style:--dark={colors?.dark_paper} style:--on-light={colors?.ink}>
               {#if event.image?.files?.length}<Poster image={{ ...event.image, alt: '' }} sizes={colors ? '(min-width: 56rem) 27vw, 100vw' : '(min-width: 56rem) 22vw, 45vw'} eager={!lead && i < 2} />{:else}<div class="poster blank" aria-hidden="true">{event.title.map(({ text }) => text).join('')}</div>{/if}
               <div>
                 <h2 class="title"><a href={pathOf(event)}>{@render pieces(event.title)}</a></h2>
@@ -194,7 +194,7 @@
   li > :global(.poster) { inline-size: 100%; aspect-ratio: 4 / 5; margin-block-end: var(--s3); border-radius: var(--r-paper); object-fit: cover; transition: transform var(--slow) var(--ease); }
   li:hover > :global(.poster) { transform: translateY(-4px); }
   li > div:not(.poster) { display: grid; gap: var(--s1); }
-  li.paper { grid-column: 1 / -1; align-content: stretch; border-radius: var(--r-paper); overflow: hidden; }
+  li.paper { --paper: light-dark(var(--light), var(--dark)); --on-paper: light-dark(var(--on-light), #faf0ee); grid-column: 1 / -1; align-content: stretch; border-radius: var(--r-paper); overflow: hidden; }
   li.paper > :global(.poster) { margin: 0; border-radius: 0; transform: none; }
   li.paper > div { align-content: end; gap: var(--s2); padding: var(--s5); }
   li.paper .title { min-inline-size: 0; font-size: var(--t-xl); line-height: 1.05; letter-spacing: -0.02em; }

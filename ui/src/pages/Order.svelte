@@ -24,7 +24,7 @@
   import { here } from '../router.svelte';
   import { directions } from '../show/directions';
   import { inWords, seatNotes } from '../show/rows';
-  import { dropTicket, keepOffline } from './keep-offline';
+  import { dropTicket, forgetsSites, keepOffline } from './keep-offline';
 
   let { id }: { id: string } = $props();
   /** While something is under way it is looked at again: soon at first, then less and less. */
@@ -364,7 +364,7 @@
     <div class="wrap">
       <h1 data-state={order.state} class:plain={!!ticketId}>{ticketId ? event.title : heading}</h1>
       {#if !ticketId}
-        <p class="say">{#if order.state === 'paid'}{say('order.paid.more', { email: order.buyer.email ?? '' })}{:else}{#each performances as s, n (s.id)}{#if n}<br />{/if}{titleOf(s)}{/each}{/if}</p>
+        <p class="say">{#if order.state === 'paid'}{say('order.paid.more', { email: order.buyer.email ?? '' })} {say(forgetsSites() ? 'order.save' : 'order.offline')}{:else}{#each performances as s, n (s.id)}{#if n}<br />{/if}{titleOf(s)}{/each}{/if}</p>
         <p class="say" data-reference><Filled text={say('order.reference')} reference={order.booking_reference} /></p>
       {/if}
     </div>
@@ -433,8 +433,10 @@
   .say { margin-block-start: var(--s4); }
   .body { padding-block: var(--s5) var(--s7); }
   /* Where nothing else is to be said first, the tickets lie on the paper's edge. */
-  section:has(+ .body > ul:first-child) .wrap { padding-block-end: var(--s9); }
-  .body > ul:first-child { margin-block-start: calc(-1 * var(--s8) - var(--s5)); }
+  @supports selector(:has(a)) {
+    section:has(+ .body > ul:first-child) .wrap { padding-block-end: var(--s9); }
+    .body > ul:first-child { margin-block-start: calc(-1 * var(--s8) - var(--s5)); }
+  }
   h1.plain { font-size: var(--t-xl); }
   .code strong { display: inline-block; }
   .turn { justify-content: space-between; margin-block-start: var(--s4); }

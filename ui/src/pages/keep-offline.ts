@@ -10,6 +10,9 @@ const KEPT = 'x-kept';
 /** Where things lie that are put aside; none where the browser keeps nothing. */
 export const shelf = (): Promise<Cache | undefined> => shelfOfAnswers(CACHE);
 
+/** Safari, like every browser on an iPhone, deletes what a site has stored after a week without a visit. */
+export const forgetsSites = (): boolean => navigator.vendor.startsWith('Apple');
+
 async function put(cache: Cache, name: string, response: Response): Promise<void> {
   if (!response.ok) return;
   const headers = new Headers(response.headers);

@@ -25,6 +25,14 @@
 
 <style>
   .choice { min-block-size: 2.75rem; padding: 0.3rem 0.5rem; border: 0; border-radius: var(--r-control); background: transparent; font-weight: 600; }
+  /* An iPhone zooms in on a field with smaller text. */
+  @media (pointer: coarse) { .choice { font-size: 1rem; } }
+  /* Safari would draw a grey box. Forced colours remove gradients, so there the browser's own arrow stays. */
+  .choice {
+    appearance: none; padding-inline-end: 1.4rem;
+    background: linear-gradient(45deg, transparent 50%, currentColor 50%) right 13px center / 5px 5px no-repeat, linear-gradient(-45deg, transparent 50%, currentColor 50%) right 8px center / 5px 5px no-repeat;
+  }
+  @media (forced-colors: active) { .choice { appearance: auto; } }
   /* The list that opens is the browser's own. */
   option { background: var(--card); color: var(--ink); }
 </style>

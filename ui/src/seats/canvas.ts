@@ -6,6 +6,7 @@ import type { GridIndex } from './grid-index';
 import { drawChosen, drawChosenLabel, drawStageName, isStage, type Point } from './highlights';
 import { BLOCKED, COMPANION, HELD, type House, NO_TIER, SOLD, type Shape, WHEELCHAIR } from './house';
 import { type Label, lettering, NAMES, type Plate, TEXT, write } from './labels';
+import { roundedRect } from './rounded';
 
 export type View = { scale: number; x: number; y: number };
 /** What the map is drawn with: read from the page's own tokens. */
@@ -251,7 +252,7 @@ export class SeatCanvas {
     context.strokeStyle = palette.focus;
     context.lineWidth = 3 * density;
     context.beginPath();
-    context.roundRect(x - half, y - half, half * 2, half * 2, size * 0.3);
+    roundedRect(context, x - half, y - half, half * 2, half * 2, size * 0.3);
     context.stroke();
   }
 
@@ -259,10 +260,10 @@ export class SeatCanvas {
   private square(i: number, x: number, y: number, size: number): void {
     const { context, house } = this;
     const turned = house.turned[i] as number;
-    if (!turned) return context.roundRect(x - size / 2, y - size / 2, size, size, size * 0.3);
+    if (!turned) return roundedRect(context, x - size / 2, y - size / 2, size, size, size * 0.3);
     const [cos, sin] = [Math.cos(turned), Math.sin(turned)];
     context.setTransform(cos, sin, -sin, cos, x, y);
-    context.roundRect(-size / 2, -size / 2, size, size, size * 0.3);
+    roundedRect(context, -size / 2, -size / 2, size, size, size * 0.3);
     context.resetTransform();
   }
 

@@ -2,6 +2,7 @@
 import type { Palette } from './canvas';
 import type { Shape } from './house';
 import { lettering, NAMES } from './labels';
+import { roundedRect } from './rounded';
 
 type Context = CanvasRenderingContext2D;
 export type Point = [number, number];
@@ -25,7 +26,7 @@ function plate(context: Context, text: string, size: number, fill: string, ink: 
   const width = context.measureText(text).width + size;
   context.fillStyle = fill;
   context.beginPath();
-  context.roundRect(-width / 2, -size * 0.7, width, size * 1.4, size * 0.4);
+  roundedRect(context, -width / 2, -size * 0.7, width, size * 1.4, size * 0.4);
   context.fill();
   context.fillStyle = ink;
   context.fillText(text, 0, 0);

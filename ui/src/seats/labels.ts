@@ -1,5 +1,6 @@
 //! Words on the map: of one size, centred, each on a plate that is readable on whatever is below, none over another.
 import type { Palette } from './canvas';
+import { roundedRect } from './rounded';
 
 /** Pixels of what is written on sections, and of what is where that is too large. */
 export const TEXT = 12;
@@ -44,7 +45,7 @@ export function write(context: CanvasRenderingContext2D, palette: Palette, densi
     for (const { lines, x, y, wide, high, keep } of put) {
       context.fillStyle = palette.card;
       context.beginPath();
-      context.roundRect(x - wide / 2, y - high / 2, wide, high, 2 * density);
+      roundedRect(context, x - wide / 2, y - high / 2, wide, high, 2 * density);
       context.fill();
       lines.forEach((line, k) => {
         context.fillStyle = k && k >= keep ? palette.ink2 : palette.ink;

@@ -10,11 +10,17 @@ const NAME = 'usher-tickets';
 let sheet: CSSStyleSheet | undefined;
 
 /** Sites change what `rem` means, so sizes are made relative to the browser's own font size, which `plain` has. */
-function styles(plain: Element): CSSStyleSheet {
+function addStyles(root: ShadowRoot, plain: Element): void {
   const rem = parseFloat(getComputedStyle(plain).fontSize) || 16;
-  const made = new CSSStyleSheet();
-  made.replaceSync(css.replace(/([\d.]+)rem\b/g, (_, size: string) => `${Number(size) * rem}px`));
-  return made;
+  const text = css.replace(/([\d.]+)rem\b/g, (_, size: string) => `${Number(size) * rem}px`);
+  if (root.adoptedStyleSheets) {
+    if (!sheet) (sheet = new CSSStyleSheet()).replaceSync(text);
+    root.adoptedStyleSheets = [sheet];
+    return;
+  }
+  // Before Safari 16.4. If the site's policy forbids inline styles, its link to the event shows instead of the widget.
+  const style = root.appendChild(Object.assign(document.createElement('style'), { textContent: text }));
+  if (!style.sheet) root.replaceChildren(document.createElement('slot'));
 }
 
 class Tickets extends HTMLElement {
@@ -30,8 +36,9 @@ class Tickets extends HTMLElement {
       plain.style.cssText = 'all: initial; display: block; direction: ltr';
       this.frame.className = 'widget';
       this.root.appendChild(plain).append(this.frame);
-      this.root.adoptedStyleSheets = [(sheet ??= styles(plain))];
+      addStyles(this.root, plain);
     }
+    if (!this.frame.isConnected) return;
     this.dress();
     this.widget ??= new Widget(this.getAttribute('event')?.trim() || '-', this.frame);
   }
@@ -56,7 +63,8 @@ class Tickets extends HTMLElement {
 }
 
 // A page may have the script more than once: with each snippet, or from several nodes. The first that arrives is used.
-if (!customElements.get(NAME)) {
+// A browser that is too old keeps the link to the event's page, which tells it so.
+if (CSS.supports('height', '1dvh') && !customElements.get(NAME)) {
   startAt((document.currentScript as HTMLScriptElement).src);
   forgetOldBaskets();
   customElements.define(NAME, Tickets);

@@ -95,14 +95,14 @@ export class Widget {
       this.seats?.plan.refresh();
       this.render();
     };
-    this.frame.ariaBusy = 'true';
+    this.frame.setAttribute('aria-busy', 'true');
     if (focus || showtime) keepOpenDate(this.id, showtime);
     try {
       const choice = showtime ? await Choice.read(showtime, this.event?.title ?? '', { changed, touched: (seat) => this.seats?.plan.touch(seat), gone: () => void this.load() }) : undefined;
       if (step !== this.step) return;
       this.seats?.stop();
       [this.seats, this.problem] = [choice && new Seats(choice, this.frame, this.render), undefined];
-      this.frame.ariaBusy = null;
+      this.frame.removeAttribute('aria-busy');
       this.render();
       if (focus) this.frame.querySelector('h2')?.focus();
     } catch (error) {
@@ -112,7 +112,8 @@ export class Widget {
 
   private fail(step: number, error: unknown): void {
     if (step !== this.step) return;
-    [this.problem, this.frame.ariaBusy] = [problemOf(error), null];
+    this.problem = problemOf(error);
+    this.frame.removeAttribute('aria-busy');
     this.render();
   }
 

@@ -98,6 +98,6 @@
 <style>
   fieldset { border: 0; padding: 0; margin-inline: 0; }
   .pick { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s4); padding-block-end: var(--s3); border-block-end: 1px solid var(--hair); }
-  .pick legend { float: inline-start; inline-size: 100%; }
+  .pick legend { float: left; inline-size: 100%; }
   .ticks { flex-basis: 100%; display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 15rem), 1fr)); max-block-size: 16rem; overflow-y: auto; }
 </style>

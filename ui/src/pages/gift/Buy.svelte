@@ -14,7 +14,7 @@
   import Method from '../../paying/Method.svelte';
   import Voucher from '../../paying/Voucher.svelte';
   import { explained, tell } from '../../paying/words';
-  import { go } from '../../router.svelte';
+  import { go, leaveTo } from '../../router.svelte';
   import { PaymentMethod } from '../../show/payment-method.svelte';
 
   let { organization, offer }: { organization: string; offer: Schemas['GiftShopOffer'] } = $props();
@@ -90,7 +90,7 @@
       if (!page) return go(link);
       // Back from the payment page leads to the order, not to this form.
       history.replaceState(null, '', link);
-      location.assign(page);
+      leaveTo(page);
     } catch (error) {
       const problem = explained(problemOf(error));
       busy = false;

@@ -121,7 +121,7 @@
   .words { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s5); justify-items: start; }
   .words p { margin: 0; }
   .big { font: 800 min(clamp(6.5rem, 4rem + 9vw, 11rem), 21vw)/0.85 var(--display); letter-spacing: -0.035em; font-variant-numeric: tabular-nums; }
-  .way { inline-size: min(100%, 34rem); block-size: 1rem; border-radius: 1rem; background: color-mix(in oklab, currentColor 16%, transparent); overflow: hidden; forced-color-adjust: none; }
+  .way { inline-size: min(100%, 34rem); block-size: 1rem; border-radius: 1rem; background: var(--tint-strong); overflow: hidden; forced-color-adjust: none; }
   .way i { display: block; min-inline-size: 1rem; block-size: 100%; border-radius: inherit; background: currentColor; }
   .more { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr)); gap: var(--s6); padding-block: var(--s6) var(--s7); }
   .more :global(h2) { margin-block-end: var(--s3); font-size: var(--t-l); }

@@ -107,7 +107,13 @@
 
 {#snippet icon(path: string)}<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg>{/snippet}
 
-<div class="pick" class:asking={!selection.atPlan || !house.count} class:seatless={!house.count} data-status={status}>
+<div
+  class="pick"
+  class:asking={!selection.atPlan || !house.count}
+  class:posterless={!event.images?.[0]}
+  class:seatless={!house.count}
+  data-status={status}
+>
   <header class="paper">
     {@render heading()}
     {#if selling}

@@ -100,7 +100,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    align-content: start;
+    align-content: flex-start;
     justify-content: space-between;
     gap: 0 var(--s3);
   }
