@@ -9,6 +9,7 @@ import {
   holdInBasket,
   live,
   openLarge,
+  openList,
   PHONE,
   setParty,
   showPlan,
@@ -102,6 +103,30 @@ const pixelsOf = (page, index) =>
     return count;
   }, index);
 
+/** In the browser: counts in `window.drawn` what lies within the plan's canvas since that was last cleared. */
+function recordDrawing() {
+  const places = { stages: new Set(), squares: new Set(), circles: new Set() };
+  const watch = (name, note) => {
+    const original = CanvasRenderingContext2D.prototype[name];
+    CanvasRenderingContext2D.prototype[name] = function (...args) {
+      if (this.canvas.matches('[data-map]')) note(this, ...args);
+      window.drawn = Object.fromEntries(Object.entries(places).map(([kind, { size }]) => [kind, size]));
+      return original.apply(this, args);
+    };
+  };
+  const add = (kind, context, point) => {
+    const { x, y } = context.getTransform().transformPoint(point);
+    if (x > 0 && y > 0 && x < context.canvas.width && y < context.canvas.height) places[kind].add(`${x} ${y}`);
+  };
+  watch(
+    'fillRect',
+    ({ canvas }, x, y, width) => width >= canvas.width && Object.values(places).forEach((set) => set.clear()),
+  );
+  watch('fillText', (context, text, x, y) => text === 'Stage' && add('stages', context, { x, y }));
+  watch('roundRect', (context, x, y, width, height) => width === height && add('squares', context, { x, y }));
+  watch('arc', (context, x, y) => add('circles', context, { x, y }));
+}
+
 /** The height of the plan, and the controls that lie on it. */
 const planRoom = (page) =>
   page.evaluate(() => {
@@ -190,6 +215,40 @@ export const seats = (demo) => ({
     await page.locator('[data-turn]').waitFor();
     await addToBasket(page, 'Update basket');
     await button(page, 'Pay €25.00').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'seats: the plan opens whole with a labelled stage, and only chosen seats are round': async () => {
+    const page = await visitor(SMALL_PHONE);
+    await page.addInitScript(recordDrawing);
+    const zones = [section('Stalls', 100, 4, 12), section('Gallery', 260, 2, 8)];
+    await page.goto(`${demo.url}/s/${await performance(demo, zones, TIERS.slice(0, 2))}`);
+    await live(page);
+    await showPlan(page);
+    const drawn = () => page.evaluate(() => ({ ...window.drawn }));
+    await until('the stage and all 64 seats are in view', async () => {
+      assert.deepEqual(await drawn(), { stages: 1, squares: 64, circles: 0 });
+      return true;
+    });
+    await findBest(page);
+    await until('two seats are circles', async () => (await drawn()).circles === 2);
+  },
+
+  'seats: the list follows a price, and sells child tickets and standing places as the plan does': async () => {
+    const page = await openSeats(demo, await performance(demo));
+    await setParty(page, 1, 'Adult');
+    await setParty(page, 1, 'Child');
+    await openList(page);
+    await button(page, /^€15/).tap();
+    await said(page, '16 seats available: Gallery');
+    const seat = page.getByRole('gridcell', { name: /€15.*available|available.*€15/, selected: false }).first();
+    await seat.tap();
+    await seat.tap();
+    await bar(page, '€23.00');
+    await button(page, /^€10/).tap();
+    await bar(page, '2 × Floor');
+    await addToBasket(page);
+    await button(page, 'Pay €15.00').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 
