@@ -97,10 +97,12 @@ async fn text_messages_follow_a_corrected_phone_number() {
     let path = format!("/api/v1/showtimes/{}", fixture.showtime);
     let postponed = node.staff("PATCH", &path, &json!({"state": "postponed"})).await;
     postponed.expect(200);
-    node.wait_past_index(postponed.header("usher-index").parse().unwrap()).await;
+    node.wait_past_index(postponed.header("x-log-index").parse().unwrap()).await;
     for (order, expected) in orders {
         let state = node.cluster.state();
-        let messages = state.messages_of_order(order.parse().unwrap());
+        let compose =
+            |message: &Message| node.api.composer().short_message(&state, message, Links::Shown, state.now_ms());
+        let messages = state.messages_of_order(order.parse().unwrap()).filter(|message| compose(message).is_some());
         let numbers: Vec<_> = messages.filter_map(|message| message.to.strip_prefix("tel:")).collect();
         assert_eq!(numbers, expected.as_slice().repeat(2), "the unsent tickets, and the postponement");
     }
@@ -112,7 +114,7 @@ async fn during_an_upgrade_only_a_phone_number_without_text_messages_can_be_corr
     let fixture = Fixture::build(&node).await;
     let path = format!("/api/v1/orders/{}", id(&sell(&node, &fixture, "+49 171 2345680").await.0.expect(201)));
     let change = json!({"buyer": {"phone": "+49 171 2345681"}});
-    assert_eq!(node.staff("PATCH", &path, &change).await.json()["code"], "upgrade-in-progress");
+    assert_eq!(node.staff("PATCH", &path, &change).await.problem(409, "conflict")["reason"], "upgrade-in-progress");
     node.staff("PATCH", &format!("{path}/contact"), &json!({"phone": ""})).await.expect(200);
     node.staff("PATCH", &path, &change).await.expect(200);
 }

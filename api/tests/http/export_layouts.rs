@@ -80,7 +80,7 @@ async fn current_layouts() -> Layouts {
     layouts.fetch(&node, "/orders.csv?state=refunded", &[2]).await;
     layouts.fetch(&node, "/tickets.csv?state=refunded", &[3]).await;
     layouts.fetch(&node, "/audit.csv?action=till_opened", &[6]).await;
-    layouts.fetch(&node, "/cluster/audit.csv?action=till_opened", &[6]).await;
+    layouts.fetch(&node, "/cluster/audit.csv?action=organization_created", &[6]).await;
     for by in GROUPINGS {
         layouts.fetch(&node, &format!("/reports?format=csv&by={by}"), &[0]).await;
     }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{EntryId, MessageId, OrderId, PushId};
-use crate::messages::MessageKind;
+use crate::messages::{Message, MessageKind};
 use crate::state::State;
 use crate::store::digest;
 use crate::store::table::{Table, owner};
@@ -201,6 +201,12 @@ impl State {
     /// The number that gets text messages about an order or a waitlist entry.
     pub fn sms_phone(&self, id: ContactId) -> Option<&str> {
         self.contact(id)?.phone.as_deref()
+    }
+
+    /// Whether a text message is addressed to a number that has been corrected or removed since it was queued.
+    pub fn is_to_former_phone(&self, message: &Message) -> bool {
+        let addressed = phone_number(&message.to).zip(extra_channels(&message.kind));
+        addressed.is_some_and(|(number, (id, _))| self.sms_phone(id) != Some(number))
     }
 
     /// The subscription that a push message is addressed to, and its contact; `None` if the subscription has been

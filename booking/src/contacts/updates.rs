@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use crate::command::{ChangeContact, ContactChange};
-use crate::contacts::{Contact, ContactId, PHONE_PREFIX, PushSubscription, phone_number};
+use crate::contacts::{Contact, ContactId, PHONE_PREFIX, PushSubscription};
 use crate::ids::OrderId;
 use crate::inventory::PlaceState;
-use crate::messages::{self, DeliveryStatus, MessageKind};
+use crate::messages::{self, MessageKind};
 use crate::rejection::{Rejection, Resource, Violation};
 use crate::state::{Context, State};
-use crate::{limits, rules_version, text};
+use crate::{limits, text};
 
 /// Sets the phone number of a contact, or adds or removes a push subscription.
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> Result<(), Rejection> {
@@ -48,12 +48,6 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> 
     if after == before {
         return Ok(());
     }
-    if let Some(old) = before.phone.as_deref().filter(|_| after.phone != before.phone)
-        && let ContactId::Order(order) = c.id
-        && state.follows(rules_version::PHONE_CORRECTIONS)
-    {
-        redirect_unsent(state, cx, order, old, after.phone.as_deref());
-    }
     if after.phone.is_none() && after.browsers.is_empty() {
         state.contacts.all.remove(&mut cx.journal, c.id);
     } else {
@@ -75,19 +69,6 @@ pub(crate) fn redirect(state: &mut State, cx: &mut Context, order: OrderId, phon
     }
     let phone = (!phone.is_empty()).then(|| phone.into());
     change(state, cx, &ChangeContact { id, organization: None, change: ContactChange::Phone(phone) })
-}
-
-/// Withdraws the text messages that have not reached the old number, because they may contain the link to the tickets
-/// and failed ones can be retried. Those that were waiting go to the new number.
-fn redirect_unsent(state: &mut State, cx: &mut Context, order: OrderId, old: &str, new: Option<&str>) {
-    let to_old = state.messages_of_order(order).filter(|message| phone_number(&message.to) == Some(old));
-    let unsent: Vec<_> = to_old.filter(|it| !matches!(it.delivery, DeliveryStatus::Sent { .. })).cloned().collect();
-    for message in unsent {
-        messages::remove(state, cx, message.id);
-        if let Some(new) = new.filter(|_| message.is_waiting()) {
-            messages::enqueue_to(state, cx, &format!("{PHONE_PREFIX}{new}"), message.kind.clone());
-        }
-    }
 }
 
 /// Sends tickets that were already issued to a newly added phone number. Numbers are unverified, so at most

@@ -34,6 +34,9 @@ impl ShortMessage {
 impl Composer {
     /// Composes an SMS or a push notification at cluster time `now_ms`. `None` if the message is obsolete.
     pub fn short_message(&self, state: &State, message: &Message, links: Links, now_ms: u64) -> Option<ShortMessage> {
+        if message.is_waiting() && state.is_to_former_phone(message) {
+            return None;
+        }
         let content = EmailContent::for_message(self, state, message, links, now_ms)?;
         let blocks_links = |number: &str| self.sms_without_links_to.iter().any(|prefix| number.starts_with(prefix));
         let has_link = !phone_number(&message.to).is_some_and(blocks_links);
