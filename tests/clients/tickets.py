@@ -152,7 +152,7 @@ def check(demo):
         printed += int(re.sub(r"\D", "", re.search(r"Preis\D*([\d.,]*\d)", text)[1]))
         seat = ticket.get("seat")
         place = f"{seat['section']}, Reihe {seat['row']}, Platz {seat['number']}" if seat else ticket["label"]
-        for wanted in [event["title"], place, NAME, "Eintrittskarte", order["id"], ticket["id"]]:
+        for wanted in [event["title"], place, NAME, "Buchungsnummer", order["booking_reference"], ticket["number"]]:
             if " ".join(wanted.split()) not in text:
                 sys.exit(f"{wanted!r} is not in the text of the PDF: {text}")
 
