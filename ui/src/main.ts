@@ -8,7 +8,7 @@ import { standBy } from './api/storage';
 import { loadWords } from './i18n/words.svelte';
 import { wear } from './parts/brand.svelte';
 import { followTranslation } from './parts/translated';
-import { routeOf } from './router.svelte';
+import { here, routeOf } from './router.svelte';
 import { keepPositions } from './scroll';
 import { reloadIfUpgraded } from './upgrade';
 
@@ -19,7 +19,7 @@ async function start(): Promise<void> {
   await Promise.all([loadWords(), ownerAtFirst && wear(ownerAtFirst)]);
   // Buyers load nothing of the pages for staff.
   const staff = routeOf(location.pathname).page === 'admin';
-  if (!staff) keepPositions();
+  if (!staff) keepPositions(() => here.path + here.query);
   const target = document.getElementById('app') as HTMLElement;
   // What the node wrote into the page stays until the same is ready here, and is then replaced between two frames.
   const prerendered = document.getElementById('prerendered');

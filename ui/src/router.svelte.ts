@@ -73,6 +73,10 @@ addEventListener('popstate', () => {
   look();
   if (left !== here.path + here.query) restorePosition(here.path + here.query);
 });
+// Back from the payment page may bring the form out of the browser's cache, under the address of its order.
+window.addEventListener('pageshow', ({ persisted }) => {
+  if (persisted && here.path !== location.pathname && routeOf(location.pathname).page === 'order') go(location.href, true);
+});
 addEventListener('hashchange', () => (here.hash = location.hash));
 document.addEventListener('click', (event) => {
   const link = (event.target as Element | null)?.closest?.('a');

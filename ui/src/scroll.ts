@@ -30,9 +30,8 @@ export function restorePosition(address: string): void {
   timer = setTimeout(stop, PATIENCE_MS);
 }
 
-/** Takes over from the browser. */
-export function keepPositions(): void {
-  const address = () => location.pathname + location.search;
+/** Takes over from the browser. `address` is that of the page on show: a form that leaves to pay has its order's URL. */
+export function keepPositions(address: () => string): void {
   history.scrollRestoration = 'manual';
   positions = JSON.parse(visit.get(KEY) ?? '{}') as typeof positions;
   new ResizeObserver(apply).observe(document.body);
