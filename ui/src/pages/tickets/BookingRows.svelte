@@ -9,14 +9,18 @@
 </script>
 
 <ol class="plain">
-  {#each bookings as { key, href, title, startsAt, zone, giftValue, reference, tickets, status } (key)}
+  {#each bookings as { key, href, title, startsAt, zone, giftValue, reference, tickets, status, change } (key)}
     <li>
-      <span class="day" aria-hidden="true">{date(startsAt, zone, { day: 'numeric' }).replace(/\D/g, '')}</span>
+      <span class="day" aria-hidden="true">
+        {change === 'postponed' ? '–' : date(startsAt, zone, { day: 'numeric' }).replace(/\D/g, '')}
+      </span>
       <div>
         <a {href}>
           {#if giftValue}{say('gift')}, <Exact text={money(giftValue)} />{:else}{title}{/if}
         </a>
+        {#if change}<p><span class="tag warn">{tell(`find.show.${change}`)}</span></p>{/if}
         <p class="small dim">
+          {#if change === 'postponed'}{tell('find.originally')}{/if}
           {date(startsAt, zone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' })},
           <Exact text={time(startsAt, zone)} />
         </p>

@@ -8,16 +8,19 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import BookingRows from './BookingRows.svelte';
-  import { groupBookings } from './bookings';
+  import { groupBookings, type Performance } from './bookings';
   import { tell } from './words';
 
   let { signedIn }: { signedIn: boolean | Promise<boolean> } = $props();
   const PAGE_SIZE = 100;
+  /** Performances older than this are taken to have happened, so a long history does not cost a request each. */
+  const CHECKED_MS = 365 * 86_400_000;
   const work = new Work();
   let kept = $state.raw(allKept().filter((item) => item.order));
   let orders: Schemas['Order'][] = $state.raw([]);
+  let performances: Performance[] = $state.raw([]);
   let emptyText = $state<'find.none' | 'find.none.account'>();
-  const groups = $derived(groupBookings(orders, kept, cluster.now()));
+  const groups = $derived(groupBookings(orders, kept, cluster.now(), performances));
 
   /** Loads all pages, because the order that was placed first may be for the next performance. */
   async function loadAccountOrders(): Promise<void> {
@@ -41,6 +44,23 @@
     }
   }
 
+  /** An order does not say whether its performances still take place. */
+  async function loadPerformances(): Promise<void> {
+    const recent = orders
+      .flatMap(({ items }) => items)
+      .filter((item) => Date.parse(item.starts_at) > cluster.now() - CHECKED_MS);
+    const loadOne = async (showtime: string) => {
+      try {
+        const loaded = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime } } }));
+        performances = [loaded, ...performances];
+      } catch (error) {
+        // An event that is no longer published cannot be read.
+        if (problemOf(error).status !== 404) throw error;
+      }
+    };
+    if (navigator.onLine) await Promise.all([...new Set(recent.map(({ showtime }) => showtime))].map(loadOne));
+  }
+
   const load = () =>
     work.do(async () => {
       const hasAccount = await signedIn;
@@ -49,6 +69,7 @@
       const tokens = new Map(missing.map(({ order = '', token }) => [order, token]));
       await Promise.all([...tokens].map(([order, token]) => loadKeptOrder(order, token)));
       emptyText = hasAccount ? 'find.none.account' : 'find.none';
+      await loadPerformances();
     });
   onMount(() => void load());
 </script>

@@ -69,6 +69,19 @@ test('an order is listed once, with its token if this browser has it', () => {
   ]);
 });
 
+test('a postponed performance waits beyond its old date, a cancelled one is over, and a moved one has its new date', () => {
+  const groups = groupBookings([order('a', [10, 11, 20])], [], NOW + 5 * 86_400_000, [
+    { id: 's10', state: 'postponed', starts_at: startOf(10) },
+    { id: 's11', state: 'on_sale', starts_at: startOf(25), moved_from: startOf(11) },
+    { id: 's20', state: 'cancelled', starts_at: startOf(20) },
+  ]);
+  expect(groups).toMatchObject([
+    ['upcoming', [{ change: 'moved', startsAt: startOf(25) }]],
+    ['postponed', [{ change: 'postponed' }]],
+    ['past', [{ change: 'cancelled' }]],
+  ]);
+});
+
 test('every language has all texts', () => {
   for (const words of [de, tr]) expect(Object.keys(words)).toEqual(Object.keys(en));
 });

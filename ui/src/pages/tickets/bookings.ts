@@ -3,11 +3,15 @@ import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
 
 type Order = Schemas['Order'];
+export type Performance = Pick<Schemas['Showtime'], 'id' | 'state' | 'starts_at' | 'moved_from'>;
 
 export type Booking = {
   key: string;
   href: string;
   title: string;
+  showtime?: string;
+  /** What has happened to the performance. */
+  change?: 'cancelled' | 'postponed' | 'moved' | undefined;
   /** For a gift voucher, when it was ordered. */
   startsAt: string;
   zone: string;
@@ -18,11 +22,11 @@ export type Booking = {
   tickets?: number;
   status?: 'unpaid' | 'cancelled' | 'refunded' | undefined;
 };
-export type Group = 'upcoming' | 'gifts' | 'past';
+export type Group = 'upcoming' | 'postponed' | 'gifts' | 'past';
 
 /** A performance that has begun stays at the top for latecomers and for the interval. */
 const UPCOMING_AFTER_START_MS = 6 * 3_600_000;
-const GROUPS: Group[] = ['upcoming', 'gifts', 'past'];
+const GROUPS: Group[] = ['upcoming', 'postponed', 'gifts', 'past'];
 
 const linkTo = (order: string, token?: string) => `/o/${order}${token ? `#${token}` : ''}`;
 
@@ -46,6 +50,7 @@ function fromOrder(order: Order, token?: string): Booking[] {
     return {
       ...common,
       key: order.id + showtime,
+      showtime,
       title,
       startsAt,
       zone,
@@ -55,8 +60,17 @@ function fromOrder(order: Order, token?: string): Booking[] {
   });
 }
 
-function groupOf({ giftValue, startsAt, status }: Booking, now: number): Group {
-  if (status === 'cancelled' || status === 'refunded') return 'past';
+function withChange(booking: Booking, performances: Performance[]): Booking {
+  const performance = performances.find(({ id }) => id === booking.showtime);
+  if (!performance) return booking;
+  const { state, starts_at: startsAt, moved_from } = performance;
+  if (state === 'cancelled' || state === 'postponed') return { ...booking, startsAt, change: state };
+  return { ...booking, startsAt, change: moved_from ? 'moved' : undefined };
+}
+
+function groupOf({ giftValue, startsAt, status, change }: Booking, now: number): Group {
+  if (status === 'cancelled' || status === 'refunded' || change === 'cancelled') return 'past';
+  if (change === 'postponed') return 'postponed';
   if (giftValue) return 'gifts';
   return Date.parse(startsAt) + UPCOMING_AFTER_START_MS > now ? 'upcoming' : 'past';
 }
@@ -65,14 +79,31 @@ function groupOf({ giftValue, startsAt, status }: Booking, now: number): Group {
  * The groups that have rows: the next performance first, and otherwise the newest first. What this browser has `kept` is
  * shown from its storage unless the order is among the loaded `orders`.
  */
-export function groupBookings(orders: Order[], kept: Kept[], now: number): [Group, Booking[]][] {
+export function groupBookings(
+  orders: Order[],
+  kept: Kept[],
+  now: number,
+  performances: Performance[] = [],
+): [Group, Booking[]][] {
   const stored = kept.flatMap(({ order, token, showtime, title, startsAt, zone, gift }): Booking[] =>
     !order || orders.some(({ id }) => id === order)
       ? []
-      : [{ key: order + showtime, href: linkTo(order, token), title, startsAt, zone, giftValue: gift?.value }],
+      : [
+          {
+            key: order + showtime,
+            href: linkTo(order, token),
+            showtime,
+            title,
+            startsAt,
+            zone,
+            giftValue: gift?.value,
+          },
+        ],
   );
   const loaded = orders.flatMap((order) => fromOrder(order, kept.find((item) => item.order === order.id)?.token));
-  const bookings = [...new Map([...stored, ...loaded].map((booking) => [booking.key, booking])).values()];
+  const bookings = [
+    ...new Map([...stored, ...loaded].map((booking) => [booking.key, withChange(booking, performances)])).values(),
+  ];
   bookings.sort((a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt));
   return GROUPS.flatMap((group): [Group, Booking[]][] => {
     const rows = bookings.filter((booking) => groupOf(booking, now) === group);
