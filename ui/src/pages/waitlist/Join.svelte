@@ -5,6 +5,7 @@
   import { isSignedIn, keepWaiting, queueTicket, rememberedBuyer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { type Problem, problemOf, told } from '../../api/problem';
+  import { buyable, isSoldOut, stateOf } from '../../show/sale';
   import { readShow, type Show } from '../../show/show';
   import { type Entry, waitingFor } from '../../api/waitlist';
   import { date, day, dayKey, time } from '../../i18n/format';
@@ -91,7 +92,7 @@
 {:else if show}
   <Halves {show} label={tell('ticket.about')}>
     {#snippet stub()}
-      {#if waitingFor(show!.showtime).open}<strong>{say('state.soldout')}</strong><br /><span class="small dim">{waiting ? tell('waiting', { n: waiting }) : tell('waiting.none')}</span>
+      {#if waitingFor(show!.showtime).open}<strong>{stateOf(show!.showtime, now()).word}</strong><br /><span class="small dim">{waiting ? tell('waiting', { n: waiting }) : tell('waiting.none')}</span>
       {:else}<a href="/e/{show!.event.id}">{say('back.event')}</a>{/if}
     {/snippet}
     {#if !waitingFor(show.showtime).open}
@@ -105,6 +106,7 @@
     {:else}
       <h1>{tell('join')}</h1>
       <p class="say">{tell('join.lead')}</p>
+      {#if buyable(show.showtime, now()) && !isSoldOut(show.showtime)}<p class="note">{tell('join.available')} <a href="/s/{id}">{tell('join.available.see')}</a></p>{/if}
       {#if joined.length}<div class="note bad" role="alert" tabindex="-1" bind:this={results}>{@render outcomes()}</div>{/if}
       <form onsubmit={join}>
         {#if dates.length > 1}
