@@ -50,6 +50,8 @@
   let moving = $state(false);
   let payingOut: Schemas['Refund'] | undefined = $state.raw();
 
+  let tiers: Record<string, Schemas['PriceTier'][]> = $state({});
+
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
   const shows = $derived([...new Map(order?.items.map((item) => [item.showtime, item])).values()]);
   const picked = $derived(valid.filter((ticket) => chosen.includes(ticket.id)));
@@ -66,9 +68,15 @@
     problem = undefined;
     try {
       order = await given(client.GET('/api/v1/orders/{order}', { params: { path: { order: id } } }));
+      for (const { showtime } of shows) if (!tiers[showtime]) void loadTiers(showtime);
     } catch (error) {
       problem = problemOf(error);
     }
+  }
+  /** Only for the names of ticket types, so the order is shown without them if this fails. */
+  async function loadTiers(showtime: string): Promise<void> {
+    const found = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime } } })).catch(() => undefined);
+    if (found) tiers[showtime] = found.price_tiers;
   }
   onMount(load);
   const list = { href: '/admin/orders', name: tell('orders') };
@@ -107,7 +115,16 @@
     }
   }
   const by = ({ by: who, by_name: name }: Schemas['OrderStep']) => name ?? (who === 'buyer' ? tell('order.by.buyer') : who === 'node' ? tell('order.by.node') : who);
-  const labelOf = (ticket: string | null | undefined) => order?.tickets.find((one) => one.id === ticket)?.label;
+  const typeNames = (showtime: string) => (tier: string, type: string | null | undefined) => tiers[showtime]?.find((one) => one.id === tier)?.ticket_types?.find((one) => one.id === type)?.name ?? '';
+  /** Empty if the order has only one performance, which the heading names. */
+  function performanceOf(showtime: string): string {
+    const item = shows.length > 1 && shows.find((one) => one.showtime === showtime);
+    return item ? `${item.title}, ${date(item.starts_at, item.zone, { dateStyle: 'medium', timeStyle: 'short' })}` : '';
+  }
+  function labelOf(ticket: string | null | undefined): string | undefined {
+    const found = order?.tickets.find((one) => one.id === ticket);
+    return found && (shows.length > 1 ? `${found.label} (${performanceOf(found.showtime)})` : found.label);
+  }
 </script>
 
 {#if problem}
@@ -138,7 +155,8 @@
       {#if order.gift}<OrderedGift gift={order.gift} /><RecordWithdrawal {order} ondone={(now) => settled(now, word('order.withdrawal.done'))} />{:else}<h2 class="rule">{tell('order.tickets')}</h2>{/if}
       <ul class="plain">
         {#each order.tickets as ticket (ticket.id)}
-          <li><label class="check"><input type="checkbox" value={ticket.id} bind:group={chosen} disabled={ticket.state !== 'valid'} /><span><strong><Exact text={ticket.label} /></strong>{#if ticket.place_tier} <span class="small dim">{ticket.tier} → {ticket.place_tier}</span>{/if}<br /><span class="small dim num"><Exact text={ticket.number} /></span></span></label>
+          {@const about = [typeNames(ticket.showtime)(ticket.tier, ticket.ticket_type), performanceOf(ticket.showtime)].filter(Boolean).join(' · ')}
+          <li><label class="check"><input type="checkbox" value={ticket.id} bind:group={chosen} disabled={ticket.state !== 'valid'} /><span><strong><Exact text={ticket.label} /></strong>{#if ticket.place_tier} <span class="small dim">{ticket.tier} → {ticket.place_tier}</span>{/if}{#if about}<br /><span class="small">{about}</span>{/if}<br /><span class="small dim num"><Exact text={ticket.number} /></span></span></label>
             <span class="tag" class:ok={ticket.state === 'valid'}>{ticket.state === 'valid' ? tell('valid') : tell('void')}</span></li>
         {/each}
       </ul>
@@ -164,7 +182,7 @@
     </div>
     <aside class="slip">
       {#key order.id}<Buyer {order} onsaved={(now) => (order = now)} />{/key}
-      <Receipt places={order.items.flatMap((item) => item.places)} areas={order.items.flatMap((item) => item.areas ?? [])} receipt={order.receipt} total={order.total} />
+      <Receipt groups={order.items.map(({ showtime, places, areas }) => ({ title: performanceOf(showtime), places, areas, typeName: typeNames(showtime) }))} receipt={order.receipt} total={order.total} />
       <Payments {order} oncorrected={() => { done = word('owed.corrected'); void load(); }} />
       {#key order}<Receipts source={{ order: order.id }} />{/key}
       {#if order.tickets.length}{#key order}<OrderInvoices {order} onissued={load} />{/key}{/if}

@@ -407,7 +407,7 @@
       {/if}
       {#if more && order.unpaid}<more.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
       {@render refunds(order)}
-      <h2 class="rule">{say(order.state === 'pending' || order.unpaid || order.refunds.some((one) => one.deducted) ? 'receipt' : 'receipt.paid')}</h2>
+      <h2 class="rule">{say(!order.tickets.length || order.state === 'pending' || order.state === 'failed' || order.unpaid || order.refunds.some((one) => one.deducted) ? 'receipt' : 'receipt.paid')}</h2>
       <Receipt groups={order.items.map(({ showtime, places, areas }) => ({ title: hasSeveral ? titleOf(showtimes[showtime]) : '', places, areas, typeName: typeNames(showtime) }))} receipt={order.receipt} total={order.total} />
       {#if more}<more.Tenders {order} />{/if}
     {:else}

@@ -9,6 +9,10 @@ test('seats are named by section and row; other labels stay whole', () => {
   ]);
 });
 
+test('seats are named in order, however they were chosen', () => {
+  expect(rowsOf(['Stalls C-11', 'Stalls C-9', 'Stalls C-10'])[0]?.seats).toEqual(['9', '10', '11']);
+});
+
 test('a row is a line', async () => {
   await loadWords('en');
   expect(inWords(['Stalls C-7', 'Stalls C-8', 'Stalls D-1', 'Box 3'])).toEqual(['Stalls, Row C, Seats 7 and 8', 'Stalls, Row D, Seat 1', 'Box 3']);

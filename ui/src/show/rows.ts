@@ -2,6 +2,9 @@
 import { list } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 
+/** Sorts seat 9 before seat 10. */
+export const byNumber = new Intl.Collator('en', { numeric: true }).compare;
+
 /** Seats by their section and row, as a ticket names them. What is labelled otherwise stays as it is. */
 export function rowsOf(labels: string[]): { section: string; row: string; seats: string[] }[] {
   const rows = new Map<string, { section: string; row: string; seats: string[] }>();
@@ -12,6 +15,7 @@ export function rowsOf(labels: string[]): { section: string; row: string; seats:
     if (known) known.seats.push(seat);
     else rows.set(key, { section, row, seats: seat ? [seat] : [] });
   }
+  for (const { seats } of rows.values()) seats.sort(byNumber);
   return [...rows.values()];
 }
 
