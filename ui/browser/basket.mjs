@@ -1,9 +1,24 @@
 //! The basket: several performances with one payment, ticket types that change in place, and what the header leads to.
 import assert from 'node:assert/strict';
+import { clerk } from './clerk.mjs';
 import { api, until } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
-import { barriers, fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import {
+  addToBasket,
+  barriers,
+  fillIn,
+  findBest,
+  holdInBasket,
+  openList,
+  pay,
+  PHONE,
+  setParty,
+  showPlan,
+  state,
+  takeBest,
+  visitor,
+} from './visitor.mjs';
 
 const euros = (amount) => ({ amount, currency: 'EUR' });
 const TYPES = [
@@ -51,13 +66,19 @@ const linkTo = (demo, ...holds) => `${demo.url}/basket#${holds.map(({ id, token 
 const show = (page, title) => page.getByRole('article', { name: title });
 const payButton = (page, amount) => page.getByRole('button', { name: `Pay ${amount}`, disabled: false });
 const header = (page) => page.getByRole('banner');
+const button = (within, name) => within.getByRole('button', { name, exact: true });
+const summaryRow = (page, name) => page.getByRole('row', { name }).waitFor();
+async function checkOnScreen(part) {
+  const { y, height } = await part.boundingBox();
+  assert.ok(y >= 0 && y + height <= part.page().viewportSize().height, `${part} is at ${y}`);
+}
 
 export const basket = (demo) => ({
   'basket: a family buys two shows with one payment, with Back and reload at every step': async () => {
-    const { house } = await newHouse(demo, `Family Stage ${Date.now()}`);
+    const { house, owner } = await newHouse(demo, `Family Stage ${Date.now()}`);
     const fees = [{ name: 'Booking fee', amount: euros(100), per: 'order' }];
     const questions = [{ id: 'age', text: 'Age', per: 'ticket' }];
-    const boat = await performance(house, 'Paper Boat', { fees });
+    const boat = await performance(house, 'Paper Boat', { fees, seats: 3, orphan_rule: 'off' });
     const moon = await performance(house, 'Tin Moon', { fees, questions, starts_at: '2099-01-08T15:00:00Z' });
     await api(house, 'POST', '/api/v1/vouchers', { code: 'HALF', discount: { basis_points: 5000 }, max_uses: 5 });
     const orders = async () => (await api(house, 'GET', '/api/v1/orders')).items;
@@ -70,9 +91,31 @@ export const basket = (demo) => ({
     };
 
     await page.goto(`${demo.url}/s/${boat}`);
-    await takeBest(page);
-    await show(page, 'Paper Boat').getByRole('combobox').last().selectOption('child');
+    await setParty(page, 1, 'Child');
+    await setParty(page, 1, 'Adult');
+    await findBest(page);
+    await page.locator('[data-total]').getByText('€24.00').waitFor();
+    await page.reload();
+    await addToBasket(page);
     await payButton(page, '€24.00').waitFor();
+
+    // Nora wants two of the three seats, and would get them if the family's were free for a moment.
+    const before = await api(house, 'GET', `/api/v1/holds/${await holdInBasket(page)}`);
+    const buyer = { name: 'Nora', email: `nora-${boat}@example.org` };
+    const nora = await api(house, 'POST', `/api/v1/showtimes/${boat}/waitlist`, { quantity: 2, buyer });
+    await page.goBack();
+    await openList(page);
+    await page.getByRole('gridcell', { name: /available/, selected: false }).click();
+    await button(page, 'Update basket').waitFor();
+    await page.reload();
+    await addToBasket(page, 'Update basket');
+    await payButton(page, '€24.00').waitFor();
+    const after = await api(house, 'GET', `/api/v1/holds/${await holdInBasket(page)}`);
+    const added = after.places.filter(({ id }) => !before.places.some((place) => place.id === id));
+    assert.deepEqual([after.id, after.expires_at, added.length], [before.id, before.expires_at, 1]);
+    assert.equal((await api(house, 'GET', `/api/v1/waitlist/${nora.id}`)).state, 'waiting');
+    await api(house, 'DELETE', `/api/v1/waitlist/${nora.id}`);
+
     await fillIn(page, 'Ada Lovelace', 'ada.family@example.org');
     await page.reload();
     await payButton(page, '€24.00').waitFor();
@@ -83,21 +126,21 @@ export const basket = (demo) => ({
 
     await page.goto(`${demo.url}/s/${moon}`);
     await takeBest(page);
-    // The fee per order is paid once.
-    await payButton(page, '€54.00').waitFor();
+    // The same people are coming, and the fee per order is paid once.
+    await payButton(page, '€47.00').waitFor();
     await page.goBack();
     await page.reload();
     await page.goto(`${demo.url}/help`);
     await backToBasket();
     assert.equal(await page.getByRole('timer').count(), 1);
-    await show(page, 'Tin Moon').getByRole('combobox').last().selectOption('child');
-    await payButton(page, '€47.00').waitFor();
+    await summaryRow(page, /Tin Moon Thu.* 8 Jan/);
     await page.getByLabel(/^Age/).last().fill('7');
 
     // An answer stays with its seat when the tickets before it come and go.
     await show(page, 'Paper Boat')
+      .getByRole('listitem')
+      .filter({ has: page.locator('option[value=child]:checked') })
       .getByRole('button', { name: /^Remove Stalls/ })
-      .last()
       .click();
     await payButton(page, '€39.00').waitFor();
     await page.getByRole('button', { name: 'Undo' }).click();
@@ -120,6 +163,9 @@ export const basket = (demo) => ({
     await page.locator('input[name=number]').waitFor();
     await page.goBack();
     await page.getByText('ada.family@example.org').waitFor();
+    await page.locator('[data-total]').waitFor();
+    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    await checkOnScreen(page.locator('h1[data-state]'));
     await page.goto(`${demo.url}/help`);
     await header(page).getByRole('link', { name: 'Unpaid order' }).click();
     await page.reload();
@@ -148,27 +194,92 @@ export const basket = (demo) => ({
       0,
     );
     assert.equal(await page.evaluate(() => sessionStorage.getItem('usher.form')), null);
+
+    const staff = await clerk(demo, `/admin/order/${order.id}`, owner);
+    await staff.getByRole('checkbox', { name: /Child · Tin Moon, 8 Jan/ }).waitFor();
+    await staff.getByRole('checkbox', { name: /Adult · Paper Boat, 1 Jan/ }).waitFor();
+    await api(house, 'PATCH', `/api/v1/showtimes/${moon}`, { state: 'postponed' });
+    await page.goto(`${demo.url}/find`);
+    await page.locator('[data-group=postponed]').getByText('Tin Moon').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 
+  'basket: a code on two shows counts once and can be replaced, and a refused one does not stop the payment':
+    async () => {
+      const { house } = await newHouse(demo, `Code Stage ${Date.now()}`);
+      const fees = [{ name: 'Booking fee', amount: euros(100), per: 'order' }];
+      await api(house, 'POST', '/api/v1/vouchers', { code: 'TENOFF', discount: { amount: euros(1000), per: 'order' } });
+      await api(house, 'POST', '/api/v1/vouchers', { code: 'HALF', discount: { basis_points: 5000 } });
+      const page = await visitor(PHONE);
+      const apply = async (code) => {
+        await page.getByLabel('Promo code').fill(code);
+        await button(page, 'Apply').tap();
+      };
+      const first = await performance(house, 'Paper Boat', { fees });
+      await page.goto(`${demo.url}/w/${first}`);
+      await page.getByText('Available', { exact: true }).waitFor();
+      await page.getByRole('link', { name: 'See what’s left' }).tap();
+      await page.getByText('Have a promo code?').tap();
+      await apply('TENOFF');
+      await page.getByText('Your code is valid').waitFor();
+      await takeBest(page);
+      await payButton(page, '€21.00').waitFor();
+      const second = await performance(house, 'Tin Moon', { fees });
+      const body = { places: ['A1', 'A2'], voucher: 'TENOFF' };
+      await page.goto(linkTo(demo, await api(house, 'POST', `/api/v1/showtimes/${second}/holds`, body)));
+      await payButton(page, '€51.00').waitFor();
+      await summaryRow(page, 'TENOFF counts only once per order €10.00');
+      await summaryRow(page, 'Order fee charged only once −€1.00');
+
+      await apply('HALF');
+      await page.getByText('Remove it to use another').waitFor();
+      await button(page, 'Remove code TENOFF').tap();
+      await payButton(page, '€61.00').waitFor();
+      await show(page, 'Paper Boat').getByRole('link', { name: 'Change seats' }).tap();
+      await addToBasket(page, 'Go to basket');
+      await fillIn(page);
+      await apply('HALF');
+      await payButton(page, '€31.00').waitFor();
+      await apply('NOPE');
+      await page.getByText('You can also carry on without this code').waitFor();
+      await payButton(page, '€31.00').tap();
+      await page.locator('input[name=number]').waitFor();
+      assert.deepEqual(page.complaints, []);
+    },
+
   'basket: changing ticket types gives nothing to the waitlist, neither in an offer nor afterwards': async () => {
-    const showtime = await performance(demo, 'Last Three', { seats: 3 });
-    const all = await hold(demo, showtime, ['A1', 'A2', 'A3']);
+    const showtime = await performance(demo, 'Last Four', { seats: 4 });
+    const all = await hold(demo, showtime, ['A1', 'A2', 'A3', 'A4']);
     const wait = (name, quantity) =>
       api(demo, 'POST', `/api/v1/showtimes/${showtime}/waitlist`, {
         quantity,
         buyer: { name, email: `${name}-${showtime}@example.org` },
       });
-    const [wanda, nora] = [await wait('Wanda', 3), await wait('Nora', 2)];
+    const [wanda, nora] = [await wait('Wanda', 4), await wait('Nora', 2)];
     await api(demo, 'DELETE', `/api/v1/holds/${all.id}`);
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/w/${wanda.id}#${wanda.token}`);
-    await page.getByText('Book for €45').tap();
+    await page.getByText('Book for €60').tap();
     await page.getByRole('heading', { name: 'Checkout' }).waitFor();
     await until(
       'the form is filled in',
       async () => (await page.getByLabel('Name', { exact: true }).inputValue()) === 'Wanda',
     );
+
+    // An offer never grows again, so both pages ask before it shrinks.
+    await page.getByRole('link', { name: 'Change seats' }).tap();
+    await setParty(page, 3);
+    await showPlan(page);
+    await addToBasket(page, 'Update basket');
+    await button(page, 'Keep my tickets').tap();
+    await addToBasket(page, 'Go to basket');
+    await button(page, 'Remove all tickets for Last Four').tap();
+    await button(page, 'Keep my tickets').tap();
+    await button(page, 'Remove Stalls, Row A, Seat 4').tap();
+    await button(page.getByRole('dialog'), 'Remove').tap();
+    await page.getByText('Removed: Stalls, Row A, Seat 4').waitFor();
+    assert.equal(await button(page, 'Undo').count(), 0);
+
     for (const seat of [2, 3])
       await page.getByLabel(`Ticket type for Stalls, Row A, Seat ${seat}`).selectOption('child');
     await payButton(page, '€31.00').tap();
@@ -201,6 +312,9 @@ export const basket = (demo) => ({
     await payButton(page, '€45.00').tap();
     await show(page, 'Lost').getByText('Your seats have been released').waitFor();
     await payButton(page, '€30.00').waitFor();
+    await checkOnScreen(page.getByRole('region', { name: 'Time left' }).getByText('No longer in your order: Lost'));
+    await button(page, 'See why').tap();
+    await checkOnScreen(button(page, 'Try for the same seats'));
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Try for the same seats' }).tap();
     await payButton(page, '€45.00').waitFor();
@@ -227,5 +341,8 @@ export const basket = (demo) => ({
     await other.getByRole('heading', { name: 'Your payment didn’t go through' }).waitFor();
     assert.match(other.url(), /redirect_status=succeeded/);
     assert.deepEqual([await barriers(other), other.complaints], [[], []]);
+    await page.goBack();
+    await state(page, 'failed');
+    await page.getByRole('heading', { name: 'Order summary' }).waitFor();
   },
 });

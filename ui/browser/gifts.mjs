@@ -52,6 +52,9 @@ export const gifts = (demo) => ({
     await redeem(code);
     await page.getByText('Left on it afterwards: €0.00').waitFor();
     await isSound(page, 'gift-checkout');
+    // A refused code that stays in the field does not stop the payment.
+    await redeem('NO-SUCH-CODE');
+    await page.getByText('You can also carry on without this code').waitFor();
     await page.getByRole('button', { name: 'Pay €6.00' }).tap();
     await pay(page);
     await state(page, 'paid');

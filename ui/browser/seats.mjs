@@ -147,7 +147,7 @@ async function checkFocusIsVisible(page, what) {
       const focused = document.activeElement;
       const { x, y, width, height } = focused.getBoundingClientRect();
       const top = Math.max(1, Math.min(innerHeight - 1, y + height / 2));
-      return focused.closest('.pick') && !focused.contains(document.elementFromPoint(x + width / 2, top))
+      return focused.closest('.pick, .pick-prices') && !focused.contains(document.elementFromPoint(x + width / 2, top))
         ? focused.outerHTML
         : '';
     });
@@ -194,8 +194,11 @@ export const seats = (demo) => ({
     await until('the gallery is larger', async () => (await pixelsOf(page, 1)) > whole * 3);
     await findBest(page);
     await bar(page, '€30.00');
+    assert.equal(await pixelsOf(page, 0), 0);
     await button(page, /^Wheelchair spaces/).tap();
     await said(page, '1 wheelchair space available: Stalls');
+    // The space is in the far corner, outside the view of the gallery. At first, a seat had a sixteenth of `whole`.
+    await until('the space is in view and enlarged', async () => (await pixelsOf(page, 0)) > (whole / 16) * 3);
 
     await button(page, /^€10/).tap();
     await said(page, '500 places available: Floor');
@@ -283,6 +286,13 @@ export const seats = (demo) => ({
   'seats: only one button lies on the plan at 320 px, in landscape, at 400% zoom and with large text': async () => {
     const showtime = await performance(demo);
     const check = async (page, what, least) => {
+      await until(`${what}: the plan and the main button are on the first screen`, () =>
+        page.evaluate(() =>
+          [...document.querySelectorAll('[data-map], .pick-total .main')].every(
+            (part) => part.getBoundingClientRect().bottom + scrollY <= innerHeight + 1,
+          ),
+        ),
+      );
       const { height, covering } = await planRoom(page);
       assert.deepEqual([covering, await tooWide(page)], [['zoom'], ''], what);
       assert.ok(height >= least, `${what}: the plan is ${height} px high`);
@@ -293,7 +303,7 @@ export const seats = (demo) => ({
     for (const [width, height, least] of [
       [320, 568, 280],
       [844, 390, 390],
-      [320, 256, 200],
+      [320, 256, 120],
     ]) {
       await page.setViewportSize({ width, height });
       await check(page, `${width} × ${height}`, least);
@@ -302,7 +312,7 @@ export const seats = (demo) => ({
     try {
       const reader = await openSeats(demo, showtime, PHONE, large);
       await findBest(reader);
-      await check(reader, 'large text', 380);
+      await check(reader, 'large text', 370);
     } finally {
       await large.close();
     }

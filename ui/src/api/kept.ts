@@ -5,7 +5,7 @@ import { device, store, stored } from './storage';
 
 /** An order for a gift voucher has no showtime: its title is the house's name, and its time is when it was placed. The payment page
     leads back to it by its `key`. `expiresAt` (of the hold) and `paysUntil` (of an unpaid order) are cluster times in ms. */
-export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string }; organization?: string; tickets?: number; expiresAt?: number; paysUntil?: number };
+export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string }; organization?: string; tickets?: number; people?: string[]; expiresAt?: number; paysUntil?: number };
 export type Buyer = { name: string; email: string; phone: string };
 
 const KEPT_MAX = 40;
@@ -36,8 +36,10 @@ export const ticketTokenIn = (hash: string): string | undefined => /#(utt_[\w.-]
 export const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
 /** What the visitor is on the waitlist for, and what opens that. */
-export type Waiting = { entry: string; token: string; showtime: string; event: string };
+export type Waiting = { entry: string; token: string; showtime: string; event: string; offeredHold?: string | undefined };
 export const allWaiting = (): Waiting[] => stored<Waiting[]>(WAITING, []);
+/** Whether a hold is an offer from a waitlist. Tickets that are removed from one cannot be put back. */
+export const isOffer = (hold: string): boolean => allWaiting().some((one) => one.offeredHold === hold);
 export const keepWaiting = (one: Waiting): void => store(WAITING, [one, ...allWaiting().filter((other) => other.entry !== one.entry)].slice(0, KEPT_MAX));
 export const forgetWaiting = (entry: string): void => store(WAITING, allWaiting().filter((one) => one.entry !== entry));
 /** The token that a link to a place on a waitlist carries. */

@@ -16,6 +16,7 @@
   import BuyerForm from './BuyerForm.svelte';
   import { type BasketContents, type Line, tokensOf } from './contents.svelte';
   import { Details } from './details.svelte';
+  import Lapsed from './Lapsed.svelte';
   import PromoCode from './PromoCode.svelte';
   import { questionsOf } from './questions';
   import { forgetCodes, Quote, summaryRows } from './quote.svelte';
@@ -24,8 +25,8 @@
   import { tell } from './words';
 
   /** `lines` are active and never empty. `onordered` is called just before the page is left. */
-  type Props = { contents: BasketContents; lines: Line[]; organization: string; onordered: () => void };
-  let { contents, lines, organization, onordered }: Props = $props();
+  type Props = { contents: BasketContents; lines: Line[]; lapsed: Line[]; organization: string; onordered: () => void };
+  let { contents, lines, lapsed, organization, onordered }: Props = $props();
   type Paying = typeof import('../paying/checkout');
 
   let details = $state(new Details());
@@ -162,7 +163,10 @@
     refusal = isRestTooSmall ? { ...problem, code: 'rest-too-small' } : (paying?.explained(problem) ?? problem);
     if (!isFinal) return;
     // A hold may have ended or been ordered, and a code may have been used up.
+    const before = lapsed.length;
     await contents.load();
+    // The notice about released seats says more than the refusal does.
+    if (lapsed.length > before) refusal = undefined;
     if (lines.length) await refresh();
   }
 
@@ -179,6 +183,11 @@
     return !!field;
   }
 
+  /** The first click may have brought up a refused code or a new total, which the buyer has yet to read. */
+  function ignoreDoubleClick(clicked: MouseEvent): void {
+    if (clicked.detail > 1) clicked.preventDefault();
+  }
+
   function jumpToCheckout(clicked: Event): void {
     clicked.preventDefault();
     heading?.scrollIntoView();
@@ -190,10 +199,11 @@
   <h2 bind:this={heading} id="checkout" tabindex="-1">{tell('checkout.title')}</h2>
   <BuyerForm bind:this={form} bind:details {questions} namesEvents={lines.length > 1} onsubmit={order} />
   <div class="panel">
-    {#if receipt?.total.amount !== 0 || quote.promo}
+    {#if receipt?.total.amount !== 0 || quote.promo || lines.some(({ hold }) => hold.voucher)}
       <PromoCode
         bind:this={promoCode}
         {quote}
+        {contents}
         {lines}
         redeemGift={async (code) => !!redeem && (await redeem.take(code))}
       />
@@ -220,6 +230,7 @@
         buying="tickets"
       />
     {/if}
+    {#if lapsed.length}<div class="lapsed"><Lapsed lines={lapsed} /></div>{/if}
     {#if refusal}<ProblemBox problem={refusal} />{/if}
     {#if quote.problem && !(ownReceipt && method)}<ProblemBox problem={quote.problem} retry={refresh} />{/if}
     {#if provider.test && byCard}<div class="note warn" data-test-mode>
@@ -227,7 +238,12 @@
       </div>{/if}
     {#if method && receipt && due}
       <SaleTerms {organization} events={lines.map(({ show }) => show.event)}>
-        <button class="button main wide pay" form="order" disabled={isOrdering || !isSettled || awaitsTransfer}>
+        <button
+          class="button main wide pay"
+          form="order"
+          onclick={ignoreDoubleClick}
+          disabled={isOrdering || !isSettled || awaitsTransfer}
+        >
           <span><Filled text={label} price={money(due.amount ? due : receipt.total)} /></span>
         </button>
       </SaleTerms>
@@ -262,6 +278,12 @@
   }
   strong.timer {
     display: block;
+  }
+  /* On a screen this high the timer stays in view, and has the same notice. */
+  @media (min-height: 30rem) {
+    .lapsed {
+      display: none;
+    }
   }
   @media (max-width: 61.99rem) and (min-height: 30rem) {
     .summary-bar {

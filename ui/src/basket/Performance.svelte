@@ -3,26 +3,29 @@
   import { tick } from 'svelte';
   import { date, money, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import Ask from '../pages/waitlist/Ask.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import { paperColours } from '../parts/paper.svelte';
   import Poster from '../parts/Poster.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import WaitlistLink from '../parts/WaitlistLink.svelte';
-  import { inWords, rowsOf, seatNotes } from '../show/rows';
+  import { byNumber, inWords, rowsOf, seatNotes } from '../show/rows';
   import type { BasketContents, Line } from './contents.svelte';
   import { type HeldTicket, priceOf } from './tickets';
   import { tell } from './words';
 
   let { line, contents }: { line: Line; contents: BasketContents } = $props();
   const id = $props.id();
-  const { hold, tickets } = $derived(line);
+  const { hold } = $derived(line);
+  const tickets = $derived([...line.tickets].sort((a, b) => byNumber(a.label, b.label)));
   const { showtime, event, venue } = $derived(line.show);
   const zone = $derived(showtime.zone ?? 'UTC');
   const image = $derived(event.images?.[0]);
   const [light, dark, ink] = $derived(paperColours(image));
   const rows = $derived(rowsOf(hold.places.map((place) => place.label)));
   const orderFees = $derived(tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, hold.total.amount));
+  let asking: { ticket: HeldTicket | undefined } | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
 
   const fullName = ({ label, seat }: HeldTicket) => (seat ? (inWords([label])[0] ?? label) : label);
@@ -46,20 +49,33 @@
     await tick();
     (element?.querySelector<HTMLElement>('[data-undo]') ?? element?.querySelector('h2'))?.focus();
   }
+  /** Removes one ticket, or else all. */
+  function remove(ticket?: HeldTicket): void {
+    asking = undefined;
+    void thenFocus(ticket ? contents.removeTicket(line, ticket.key) : contents.remove(line));
+  }
+  function askOrRemove(ticket?: HeldTicket): void {
+    if (line.isOffer) asking = { ticket };
+    else remove(ticket);
+  }
 </script>
 
 {#snippet undo(text: string, restore: () => Promise<boolean>)}
   <p class="row small">
-    <span id="{id}-removed">{text}</span>
-    <button
-      class="button quiet small"
-      type="button"
-      data-undo
-      aria-describedby="{id}-removed"
-      onclick={() => thenFocus(restore())}
-    >
-      {tell('undo')}
-    </button>
+    {#if line.isOffer}
+      <span tabindex="-1" data-undo>{text}</span>
+    {:else}
+      <span id="{id}-removed">{text}</span>
+      <button
+        class="button quiet small"
+        type="button"
+        data-undo
+        aria-describedby="{id}-removed"
+        onclick={() => thenFocus(restore())}
+      >
+        {tell('undo')}
+      </button>
+    {/if}
   </p>
 {/snippet}
 
@@ -132,7 +148,7 @@
                   class="round"
                   type="button"
                   aria-label={tell('remove.ticket', { seat: fullName(ticket) })}
-                  onclick={() => thenFocus(contents.removeTicket(line, ticket.key))}
+                  onclick={() => askOrRemove(ticket)}
                 >
                   <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
                 </button>
@@ -159,7 +175,7 @@
               class="button quiet small"
               type="button"
               aria-label={tell('remove.show', { title: event.title })}
-              onclick={() => thenFocus(contents.remove(line))}
+              onclick={() => askOrRemove()}
             >
               {tell('remove.all')}
             </button>
@@ -195,6 +211,16 @@
     </div>
   {/if}
 </article>
+{#if asking && line.isActive}
+  <Ask
+    title={asking.ticket ? tell('offered.remove', { seat: fullName(asking.ticket) }) : tell('offered.remove.all')}
+    more={tell('offered.more')}
+    does={say('remove')}
+    not={tell('offered.keep')}
+    onyes={() => remove(asking?.ticket)}
+    onno={() => (asking = undefined)}
+  />
+{/if}
 
 <style>
   .torn > .brief {

@@ -6,18 +6,27 @@
   import { say } from '../i18n/words.svelte';
   import Filled from '../parts/Filled.svelte';
   import { codeIn } from '../paying/codes';
-  import type { Line } from './contents.svelte';
+  import type { BasketContents, Line } from './contents.svelte';
   import type { Quote } from './quote.svelte';
   import { tell } from './words';
 
   /** `redeemGift` is offered a code that is no promo code, and says whether it was a gift voucher's. */
-  type Props = { quote: Quote; lines: Line[]; redeemGift: (code: string) => Promise<boolean> };
-  let { quote, lines, redeemGift }: Props = $props();
+  type Props = {
+    quote: Quote;
+    contents: BasketContents;
+    lines: Line[];
+    redeemGift: (code: string) => Promise<boolean>;
+  };
+  let { quote, contents, lines, redeemGift }: Props = $props();
   let typed = $state('');
   let error = $state('');
+  /** Whether the buyer has been told that what is in the field cannot be used. */
+  let isRefused = $state(false);
   let busy = false;
   let field: HTMLInputElement | undefined = $state();
   const saving = $derived(quote.options?.discount);
+  /** Codes from the seat page belong to their holds, not to the order. */
+  const heldCodes = $derived([...new Set(lines.flatMap(({ hold }) => hold.voucher ?? []))]);
 
   /** Applies a code, or says why it cannot be used. */
   async function whyNot(code: string): Promise<string> {
@@ -34,23 +43,37 @@
 
   async function apply(): Promise<void> {
     if (busy) return;
-    [busy, error] = [true, ''];
+    [busy, error, isRefused] = [true, '', false];
     error = await whyNot(codeIn(typed));
-    busy = false;
+    [busy, isRefused] = [false, !!error && !!typed.trim()];
     if (error) field?.focus();
     else typed = '';
   }
 
   async function remove(): Promise<void> {
     const refusal = await quote.use({ promo: '' });
-    error = refusal ? told(refusal) : '';
+    [error, isRefused] = [refusal ? told(refusal) : '', false];
     await tick();
+    field?.focus();
+  }
+
+  async function removeHeld(code: string): Promise<void> {
+    [error, isRefused] = ['', false];
+    const holders = lines.filter(({ hold }) => hold.voucher === code);
+    await Promise.all(holders.map((line) => contents.removeCode(line)));
+    for (const line of holders) {
+      if (!line.problem) continue;
+      // The places are the same, so they are only refused if the code had unlocked them.
+      const isNeeded = [409, 422].includes(line.problem.status) && line.problem.code !== 'not-on-sale';
+      error = isNeeded ? tell('promo.needed', { code, title: line.show.event.title }) : told(line.problem);
+      line.problem = undefined;
+    }
     field?.focus();
   }
 
   /** Applies a code that was typed and left in the field. Says whether the buyer has to look again before paying. */
   export async function finish(): Promise<boolean> {
-    if (!typed.trim()) return false;
+    if (!typed.trim() || isRefused) return false;
     await apply();
     field?.focus();
     return true;
@@ -70,7 +93,7 @@
       id="promo"
       bind:this={field}
       bind:value={typed}
-      oninput={() => (error = '')}
+      oninput={() => ([error, isRefused] = ['', false])}
       maxlength="40"
       autocomplete="off"
       autocapitalize="characters"
@@ -82,6 +105,7 @@
   </div>
   <div id="promo-answer" role="status">
     {#if error}<span class="wrong">{error}</span>{/if}
+    {#if isRefused}<span class="hint">{tell('promo.without')}</span>{/if}
     {#if quote.dropped.length}<span class="wrong">
         {tell('promo.dropped', { code: quote.dropped.join(', ') })}
       </span>{/if}
@@ -92,6 +116,11 @@
   {#if quote.promo}<button class="button quiet small" type="button" onclick={remove}>
       {tell('promo.remove')}
     </button>{/if}
+  {#each heldCodes as code (code)}
+    <button class="button quiet small" type="button" onclick={() => removeHeld(code)}>
+      {tell('promo.remove.named', { code })}
+    </button>
+  {/each}
 </form>
 
 <style>

@@ -1,9 +1,10 @@
 <!-- What each performance costs, what is taken off, and the total with what it includes. -->
 <script lang="ts">
   import type { Schemas } from '../api/client';
-  import { feeName, money } from '../i18n/format';
+  import { feeName, list, money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
+  import { adjustments, repeatedCodes } from './adjustments';
   import type { SummaryRow } from './quote.svelte';
   import { tell } from './words';
 
@@ -14,22 +15,27 @@
     discount: Schemas['Money'] | null | undefined;
   };
   let { rows, receipt, promo, discount }: Props = $props();
-  /** Each hold's total has the fee per order in it, but an order pays that only once. */
-  const waived = $derived(
-    rows.reduce((sum, { total }) => sum + total.amount, 0) - (discount?.amount ?? 0) - receipt.total.amount,
-  );
+  const { fees, codes } = $derived(adjustments(rows, { receipt, discount: discount ?? null }));
 </script>
 
-{#snippet row(name: string, amount: Schemas['Money'], style = '')}
-  <tr class="small {style}"><th scope="row">{name}</th><td><Exact text={money(amount).replace('-', '−')} /></td></tr>
+{#snippet row(name: string, amount: Schemas['Money'], style = '', more = '')}
+  <tr class="small {style}">
+    <th scope="row">
+      {name}{#if more}<br /><span class="dim"><Exact text={more} /></span>{/if}
+    </th><td><Exact text={money(amount).replace('-', '−')} /></td>
+  </tr>
 {/snippet}
 
 <table class="receipt">
   <caption class="vh">{say('receipt')}</caption>
   <tbody>
-    {#each rows as { text, total }, n (n)}{@render row(text, total)}{/each}
+    {#each rows as { text, when, hold } (hold.id)}{@render row(text, hold.total, '', when)}{/each}
+    {#if codes}
+      {@const text = tell('promo.once', { code: list(repeatedCodes(rows)) })}
+      {@render row(text, { ...receipt.total, amount: codes })}
+    {/if}
     {#if discount?.amount}{@render row(`${say('voucher')} ${promo}`, { ...discount, amount: -discount.amount })}{/if}
-    {#if waived > 0}{@render row(tell('fees.waived'), { ...receipt.total, amount: -waived })}{/if}
+    {#if fees}{@render row(tell('fees.waived'), { ...receipt.total, amount: fees })}{/if}
     <tr class="all">
       <th scope="row">{tell('total.all')}</th><td data-total><Exact text={money(receipt.total)} /></td>
     </tr>

@@ -1,8 +1,9 @@
 //! What the basket page shows and changes: each hold with its performance, as the cluster last confirmed it.
 import { client, drawn, given, type Schemas } from '../api/client';
 import { Skew } from '../api/clock';
-import { allKept, holdToken, ofHold, queueTicket } from '../api/kept';
+import { allKept, holdToken, isOffer, ofHold, queueTicket } from '../api/kept';
 import { type Problem, problemOf } from '../api/problem';
+import { dayShort, time } from '../i18n/format';
 import { alike, lacking } from '../seats/alike';
 import { readShow, type Show } from '../show/show';
 import {
@@ -42,6 +43,17 @@ export class Line {
   }
   get isActive(): boolean {
     return this.hold.state === 'active';
+  }
+  /** Whether the seats were released without the buyer removing them. */
+  get hasLapsed(): boolean {
+    return !this.isActive && !this.isRemoved;
+  }
+  get isOffer(): boolean {
+    return isOffer(this.hold.id);
+  }
+  get when(): string {
+    const { startsAt, zone } = this.item;
+    return `${dayShort(startsAt, zone)}, ${time(startsAt, zone)}`;
   }
   /** An order has one organization and one currency, so only lines with the same seller are paid together. */
   get seller(): string {
@@ -168,6 +180,12 @@ export class BasketContents {
     return this.change(line, async () => {
       if (line.removedTicket) await this.replaceTickets(line, [...line.tickets, line.removedTicket]);
       line.removedTicket = undefined;
+    });
+  }
+
+  removeCode(line: Line): Promise<boolean> {
+    return this.change(line, async () => {
+      line.hold = await changeHold(line.item, { ...requestFor(line.tickets), voucher: '' });
     });
   }
 

@@ -3,17 +3,23 @@ import { client, given, type Schemas } from '../api/client';
 import { type Problem, problemOf } from '../api/problem';
 import { store, stored, visit } from '../api/storage';
 import { keepCodes, keptCodes } from '../paying/codes';
+import type { Priced } from './adjustments';
 import { type Line, tokensOf } from './contents.svelte';
 
 type Codes = { promo: string; gifts: string[] };
-export type SummaryRow = { text: string; total: Schemas['Money'] };
+export type SummaryRow = Priced & { text: string; when: string };
 const PROMO = 'usher.promo';
 
 /** A refusal that asking again would not change. */
 const isFinal = ({ status }: Problem) => status >= 400 && status < 500 && status !== 429;
 
 export const summaryRows = (lines: Line[]): SummaryRow[] =>
-  lines.map(({ tickets, show, hold }) => ({ text: `${tickets.length} × ${show.event.title}`, total: hold.total }));
+  lines.map(({ tickets, show, when, hold }) => ({
+    text: `${tickets.length} × ${show.event.title}`,
+    when,
+    hold,
+    showtime: show.showtime,
+  }));
 
 export class Quote {
   options: Schemas['PaymentOptions'] | undefined = $state.raw();
@@ -32,7 +38,7 @@ export class Quote {
 
   /** Changes whenever the price may have. */
   get basis(): string {
-    return JSON.stringify(this.lines().map(({ hold }) => [hold.id, hold.total, hold.places, hold.areas]));
+    return JSON.stringify(this.lines().map(({ hold }) => [hold.id, hold.total, hold.voucher, hold.places, hold.areas]));
   }
 
   get isCurrent(): boolean {

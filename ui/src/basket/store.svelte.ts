@@ -4,6 +4,7 @@ import { client, given, type Schemas } from '../api/client';
 import { cluster } from '../api/clock';
 import { allKept, forget, holdToken, keep, type Kept, queueTicket } from '../api/kept';
 import { problemOf } from '../api/problem';
+import { peopleIn } from './tickets';
 
 export type Hold = Schemas['Hold'];
 /** A hold's token with what the header and the basket show before the hold is loaded. */
@@ -33,6 +34,10 @@ export const basketItems = (): BasketItem[] =>
 export const itemFor = (showtime: string): BasketItem | undefined =>
   basketItems().find((item) => item.showtime === showtime && (item.expiresAt ?? Infinity) > cluster.now());
 
+/** Who is coming to the performance that was added last. Ids sort by time. */
+export const lastParty = (): string[] | undefined =>
+  basketItems().sort((a, b) => (a.hold < b.hold ? 1 : -1))[0]?.people;
+
 /** The items of orders that can still be paid. An order for several performances has an item for each. */
 export const unpaidItems = (): BasketItem[] =>
   entries.filter((item) => item.order && (item.paysUntil ?? 0) > cluster.now());
@@ -51,6 +56,7 @@ export function saveItem(item: BasketItem, hold: Hold): void {
       showtime: hold.showtime,
       expiresAt: Date.parse(hold.expires_at),
       tickets: ticketCount(hold),
+      ...(hold.state === 'active' ? { people: peopleIn(hold) } : {}),
       ...(order ? { order } : {}),
     });
   }

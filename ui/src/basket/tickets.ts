@@ -37,3 +37,9 @@ export const priceOf = ({ price, discount, fees, tax }: HeldTicket): Schemas['Mo
   ...price,
   amount: price.amount - (discount?.amount ?? 0) + fees.amount + (tax?.amount ?? 0),
 });
+
+/** The name of each ticket's type, which is empty where there is no choice. */
+export const peopleIn = (hold: Schemas['Hold']): string[] =>
+  ticketsOf(hold).map(
+    ({ ticket_type, ticket_types }) => ticket_types?.find(({ id }) => id === ticket_type)?.name ?? '',
+  );

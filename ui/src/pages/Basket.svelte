@@ -44,6 +44,7 @@
   const { seller, organization } = $derived(shown);
   const lines = $derived(contents.lines.filter((line) => line.seller === seller));
   const active = $derived(lines.filter((line) => line.isActive));
+  const lapsed = $derived(lines.filter((line) => line.hasLapsed));
   const elsewhere = $derived(contents.lines.filter((line) => line.seller !== seller && line.isActive));
   const otherSellers = $derived([...new Set(elsewhere.map((line) => line.seller))]);
   const titles = (of: string) =>
@@ -84,7 +85,7 @@
 {:else}
   <Title text={tell('basket.title')} />
   <div>
-    {#if contents.lines.some((line) => line.isActive)}<Timer {contents} />{/if}
+    {#if contents.lines.some((line) => line.isActive)}<Timer {contents} {lapsed} />{/if}
     <div class="wrap page columns">
       <div class="items">
         <h1>{tell('basket.title')}</h1>
@@ -111,7 +112,13 @@
         {/if}
       </div>
       {#if active.length && organization}
-        {#key seller}<Checkout {contents} lines={active} {organization} onordered={() => (hasOrdered = true)} />{/key}
+        {#key seller}<Checkout
+            {contents}
+            lines={active}
+            {lapsed}
+            {organization}
+            onordered={() => (hasOrdered = true)}
+          />{/key}
       {/if}
     </div>
   </div>

@@ -78,7 +78,7 @@
       const house = new House(geometry, tiersOf(showtime), showtime);
       const made = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas));
       const saved = savedSelection(id);
-      made.voucher = own.hold?.voucher ?? saved.voucher ?? '';
+      made.voucher = own.hold?.voucher ?? (own.hold && saved.hadVoucher ? '' : saved.voucher) ?? '';
       // Before the saved seats, which the code may have opened. If it is refused now, "Add to basket" will say so.
       if (made.voucher) await (await import('./seats/later')).applyPromoCode(made).catch(() => undefined);
       made.setHold(own.hold);

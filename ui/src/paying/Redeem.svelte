@@ -64,7 +64,7 @@
 
   /** Redeems a code that was typed and left in the field. Says whether the buyer has to look again before paying. */
   export async function finish(): Promise<boolean> {
-    if (!busy && !typed.trim()) return false;
+    if (!busy && (!typed.trim() || (wrong && open))) return false;
     open = true;
     await change(() => add(codeIn(typed)));
     return true;
@@ -99,7 +99,7 @@
     <div class="field">
       <label for="gift-code">{tell('gift.code')}</label>
       <input id="gift-code" bind:this={field} bind:value={typed} oninput={() => (wrong = '')} onkeydown={(e) => { if (e.key === 'Enter') { e.preventDefault(); void change(() => add(codeIn(typed))); } }} maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" aria-invalid={!!wrong} aria-describedby={wrong ? 'gift-wrong' : undefined} />
-      {#if wrong}<span class="wrong" id="gift-wrong" role="alert">{wrong}</span>{/if}
+      {#if wrong}<span class="wrong" id="gift-wrong" role="alert">{wrong}</span>{#if typed.trim()}<span class="hint">{tell('redeem.without')}</span>{/if}{/if}
     </div>
     <button class="button small" type="button" onclick={() => change(() => add(codeIn(typed)))}>{tell('redeem')}</button>
   </details>

@@ -1,6 +1,7 @@
 <!-- What stands in the way of buying, what the buyer already has, and what somebody else was faster to take. -->
 <script lang="ts">
   import { minutes } from '../../api/clock';
+  import { isOffer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { sells } from '../../api/sells.svelte';
   import { ticketCount } from '../../basket/store.svelte';
@@ -99,6 +100,8 @@
           <button class="button small" type="button" onclick={takeSuggestion}>{say('orphan.repair')}</button>
         {:else}<p>{say('orphan.more')}</p>{/if}
       </div>
+    {:else if refusal.code === 'too-many-places' && hold && isOffer(hold.id) && selection.size > ticketCount(hold)}
+      <div class="note warn" role="alert"><h2>{tell('pick.offer.limit')}</h2></div>
     {:else if refusal.code === 'too-many-places'}
       {@const n = refusal.max ?? most}
       <div class="note warn" role="alert">

@@ -2,10 +2,13 @@
      Prices, status line, notices and the bar have rows of their own, so that they never cover the plan. -->
 <script lang="ts">
   import { onMount, type Snippet, tick, untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import type { Schemas } from '../../api/client';
+  import { isOffer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { problemOf } from '../../api/problem';
   import { sells } from '../../api/sells.svelte';
+  import { ticketCount } from '../../basket/store.svelte';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Poster from '../../parts/Poster.svelte';
@@ -39,6 +42,10 @@
   let section = $state(0);
   let question: HTMLElement | undefined = $state();
   let prices: HTMLElement | undefined = $state();
+  let plan: HTMLElement | undefined = $state();
+  let isAsking = $state(false);
+  /** With very large text or zoom the prices would fill the first screen, so they come after the plan and the bar. */
+  const cramped = new MediaQuery('(max-height: 30rem) and (max-width: 33.99rem)');
 
   const isAhead = (at: string | null | undefined) => Date.parse(at ?? '') > now();
   const selling = $derived(
@@ -85,7 +92,26 @@
     untrack(() => map?.recounted());
   });
 
-  const add = () => whenReady(({ addToBasket }) => selection.busy || addToBasket(selection, event.title));
+  function send(): Promise<void> {
+    isAsking = false;
+    return whenReady(({ addToBasket }) => selection.busy || addToBasket(selection, event.title));
+  }
+  async function add(): Promise<void> {
+    const { hold } = selection;
+    if (hold && isOffer(hold.id) && places(lines) < ticketCount(hold)) isAsking = true;
+    else await send();
+  }
+  function keepOffer(): void {
+    isAsking = false;
+    if (selection.hold) selection.adopt(selection.hold);
+  }
+  async function switchView(): Promise<void> {
+    asList = !asList;
+    if (!cramped.current) return;
+    await tick();
+    plan?.focus({ preventScroll: true });
+    plan?.scrollIntoView();
+  }
   async function act(): Promise<void> {
     if (selection.busy) return;
     if (!missing) return selection.isInBasket ? go('/basket') : add();
@@ -96,7 +122,7 @@
     selection.atPlan = atPlan;
     await tick();
     scrollTo(0, 0);
-    (atPlan ? prices : question)?.focus({ preventScroll: true });
+    (!atPlan ? question : cramped.current ? plan : prices)?.focus({ preventScroll: true });
   }
   const showOnly = (filter: Filter) => whenReady(({ setFilter }) => setFilter(selection, filter, canChoose));
   function chooseArea(index: number): void {
@@ -107,8 +133,29 @@
 
 {#snippet icon(path: string)}<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg>{/snippet}
 
+{#snippet filters()}
+  <div class="pick-prices" tabindex="-1" bind:this={prices}>
+    <Prices {selection} onfilter={showOnly} />
+    <div class="pick-status">
+      <p role="status" data-said>
+        {#if status === 'stale' || status === 'paused'}<b>{say(`live.${status}`)}.</b>{/if}
+        {later?.statusLine(selection) || (canChoose ? tell(asList ? 'pick.hint.list' : 'pick.hint') : '')}
+      </p>
+      {#if later && showtime.venue && firstSeat !== undefined}<later.Sight
+          venue={showtime.venue}
+          {house}
+          seat={firstSeat}
+        />{/if}
+      <button class="button quiet small" type="button" onclick={switchView}>
+        {say(asList ? 'view.plan' : 'view.list')}
+      </button>
+    </div>
+  </div>
+{/snippet}
+
 <div
   class="pick"
+  class:listed={asList}
   class:asking={!selection.atPlan || !house.count}
   class:posterless={!event.images?.[0]}
   class:seatless={!house.count}
@@ -171,24 +218,8 @@
   </div>
 
   {#if house.count}
-    <div class="pick-prices" tabindex="-1" bind:this={prices}>
-      <Prices {selection} onfilter={showOnly} />
-      <div class="pick-status">
-        <p role="status" data-said>
-          {#if status === 'stale' || status === 'paused'}<b>{say(`live.${status}`)}.</b>{/if}
-          {later?.statusLine(selection) || (canChoose ? tell(asList ? 'pick.hint.list' : 'pick.hint') : '')}
-        </p>
-        {#if later && showtime.venue && firstSeat !== undefined}<later.Sight
-            venue={showtime.venue}
-            {house}
-            seat={firstSeat}
-          />{/if}
-        <button class="button quiet small" type="button" onclick={() => (asList = !asList)}>
-          {say(asList ? 'view.plan' : 'view.list')}
-        </button>
-      </div>
-    </div>
-    <section class="pick-plan" aria-label={say('plan')}>
+    {#if !cramped.current}{@render filters()}{/if}
+    <section class="pick-plan" tabindex="-1" bind:this={plan} aria-label={say('plan')}>
       <div inert={asList}>
         <SeatMap
           bind:this={map}
@@ -229,3 +260,14 @@
     {/if}
   </aside>
 </div>
+{#if cramped.current && house.count && selection.atPlan}<div>{@render filters()}</div>{/if}
+{#if later && isAsking}
+  <later.Ask
+    title={tell('pick.offer.ask')}
+    more={tell('pick.offer.more')}
+    does={tell('pick.update')}
+    not={tell('pick.offer.keep')}
+    onyes={send}
+    onno={keepOffer}
+  />
+{/if}

@@ -7,3 +7,4 @@ export { default as PromoCode } from './PromoCode.svelte';
 export { addToBasket, applyPromoCode } from './requests';
 export { default as Sight } from './Sight.svelte';
 export { statusLine } from './status';
+export { default as Ask } from '../waitlist/Ask.svelte';

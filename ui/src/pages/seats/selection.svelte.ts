@@ -3,7 +3,7 @@
 import type { Schemas } from '../../api/client';
 import type { Problem } from '../../api/problem';
 import { store, stored, visit } from '../../api/storage';
-import type { Hold } from '../../basket/store.svelte';
+import { type Hold, lastParty } from '../../basket/store.svelte';
 import { say } from '../../i18n/words.svelte';
 import { isSame, type Line, linesOf, type Named, places, wanted } from '../../seats/cart';
 import { type Area, COMPANION, type House, type Shows, WHEELCHAIR } from '../../seats/house';
@@ -27,6 +27,8 @@ type Saved = {
   chosen?: Named;
   basis?: string;
   voucher?: string;
+  /** Whether the hold had a code. If it has none now, the buyer has removed it in the basket. */
+  hadVoucher?: boolean;
   atPlan?: boolean;
   wheelchair?: boolean;
 };
@@ -98,7 +100,7 @@ export class Selection {
   }
 
   /** Starts from what this tab last showed, or from the basket if that has changed since. */
-  restore({ people = ['', ''], chosen, basis, atPlan, wheelchair }: Saved): void {
+  restore({ people = lastParty() ?? ['', ''], chosen, basis, atPlan, wheelchair }: Saved): void {
     this.party = partyOf(this.types, people.slice(0, this.most));
     this.atPlan = !!atPlan || !!this.hold || this.unpaid.length > 0;
     if (wheelchair) this.filter = 'wheelchair';
@@ -110,7 +112,15 @@ export class Selection {
     const { places, areas } = wanted(this.house, this.lines);
     const chosen = { places: places.map((place) => (typeof place === 'string' ? { id: place } : place)), areas };
     const { people, basis, voucher, atPlan } = this;
-    const saved: Saved = { people, chosen, basis, voucher, atPlan, wheelchair: this.filter === 'wheelchair' };
+    const saved: Saved = {
+      people,
+      chosen,
+      basis,
+      voucher,
+      hadVoucher: !!this.hold?.voucher,
+      atPlan,
+      wheelchair: this.filter === 'wheelchair',
+    };
     store(`usher.seats.${this.showtime.id}`, saved, visit);
   }
 

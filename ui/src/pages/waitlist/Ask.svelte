@@ -1,7 +1,12 @@
 <!-- Asks before something is lost that nobody can bring back. -->
 <script lang="ts">
   let { title, more, does, not, onyes, onno }: { title: string; more: string; does: string; not: string; onyes: () => void; onno: () => void } = $props();
-  const open = (dialog: HTMLDialogElement) => dialog.showModal();
+  function open(dialog: HTMLDialogElement): { destroy: () => void } {
+    const opener = document.activeElement as HTMLElement | null;
+    dialog.showModal();
+    // The browser returns the focus only from a dialog that is closed, not from one that is removed.
+    return { destroy: () => opener?.focus() };
+  }
 </script>
 
 <dialog class="sheet" aria-labelledby="ask" use:open oncancel={onno}>

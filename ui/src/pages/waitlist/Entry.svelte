@@ -76,7 +76,7 @@
     if (!entry) form = formOf(read, show.showtime.starts_at);
     entry = read;
     if (isOver) forgetWaiting(id);
-    else keepWaiting({ entry: id, token, showtime: read.showtime, event: read.event });
+    else keepWaiting({ entry: id, token, showtime: read.showtime, event: read.event, offeredHold: read.offer?.hold });
   }
   // The link may be opened in the window that waits for it.
   $effect(() => {
