@@ -77,7 +77,8 @@ export const desk = (demo) => ({
     const page = await clerk(demo, `/admin/desk/${dates[0]}`, owner, { ...DESK, viewport: { width: 1280, height: 800 } });
     await hold(page, 2);
     for (const id of dates.slice(1)) {
-      await page.keyboard.type('a');
+      // "Other date" keeps the sale just as "Add a date" does.
+      await page.keyboard.type(id === dates[1] ? 'd' : 'a');
       await page.getByRole('heading', { name: 'In this sale' }).waitFor();
       await page.locator(`[data-date=${id}] a`).press('Enter');
       await hold(page, 1);
@@ -99,6 +100,20 @@ export const desk = (demo) => ({
     const sold = await order(house, await page.locator('[data-sold]').getAttribute('data-sold'));
     assert.deepEqual([sold.items.length, sold.total.amount, await page.locator('[data-reference]').textContent()], [3, 5_200, sold.booking_reference]);
     assert.deepEqual([(await places(house, dates[1])).held, await page.locator('[data-item]').count()], [0, 0]);
+
+    // So does the tab of another date. An amount off the order counts once, and the bill says so.
+    await api(house, 'POST', '/api/v1/vouchers', { code: 'FIVE', discount: { amount: { amount: 500, currency: 'EUR' }, per: 'order' } });
+    const holdWithCode = async () => {
+      await focused(page, '[data-cell]');
+      await page.getByLabel('Promo code').fill('FIVE');
+      await page.locator('[data-cell]').focus();
+      await hold(page, 1);
+    };
+    await holdWithCode();
+    await page.locator('.dates a:not([aria-current])').first().click();
+    await page.locator(`[data-item=${dates[0]}]`).waitFor();
+    await holdWithCode();
+    for (const line of [/FIVE counts only once per order\s*€5.00/, /Order fees charged only once\s*.€2.00/, /To pay\s*€17.00/]) await page.getByText(line).waitFor();
   },
 
   'desk: three of four reserved come and one is a child, after sales have closed': async () => {

@@ -1,7 +1,8 @@
 <!-- What a sale costs: an estimate while tickets are being chosen, and the server's figures once they are held. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { feeName, money } from '../../i18n/format';
+  import { adjustments, repeatedCodes } from '../../basket/adjustments';
+  import { feeName, list, money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { estimate, sumOf } from './basket';
@@ -37,6 +38,7 @@
   const lines = $derived(sale.hold ? held(sale.hold) : wanted());
   const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));
   const total = $derived(sale.ready ? sale.total?.amount : sum);
+  const adjusted = $derived(sale.quote && adjustments(sale.items, sale.quote));
 </script>
 
 <div>
@@ -46,7 +48,8 @@
   {#if !sale.others.length || !sale.hold}
     {#each lines as line, n (n)}<p><span>{line.text}</span><span class="num"><Exact text={show(line.amount)} /></span></p>{/each}
   {/if}
-  {#if total !== undefined && total !== sum}<p><span>{word('desk.fees.once')}</span><span class="num"><Exact text={show(total - sum)} /></span></p>{/if}
+  {#if adjusted?.codes}<p><span>{word('desk.promo.once', { code: list(repeatedCodes(sale.items)) })}</span><span class="num"><Exact text={show(adjusted.codes)} /></span></p>{/if}
+  {#if adjusted?.fees}<p><span>{word('desk.fees.once')}</span><span class="num"><Exact text={show(adjusted.fees)} /></span></p>{/if}
   <p class="total"><span>{word('desk.total')}</span><b class="num" data-total><Exact text={total === undefined ? '…' : show(sale.payment.way === 'free' ? 0 : total)} /></b></p>
 </div>
 

@@ -20,7 +20,7 @@ type Desk = { house: House; showtime: Schemas['Showtime']; title: string; zone: 
 const WAYS = ['cash', 'card', 'gift', 'invoice', 'free'] as const;
 const TICK_MS = 250;
 
-/** Create it while a component is initialised. When that goes, this date's seats are released unless the sale has several dates. */
+/** Create it while a component is initialised. When that goes, this date's seats stay in the sale until their time is up. */
 export class Sale {
   typed: Typed = $state.raw({});
   chosen: Chosen[] = $state.raw([]);
@@ -50,8 +50,8 @@ export class Sale {
   #edited = $state(false);
   /** Held seats that make up the numbers typed before any others are looked for. */
   #reusable: Chosen[] = $state.raw([]);
-  /** What several holds cost together, which is less than their sum if there are fees per order. */
-  #quoted: { contents: string; total: Schemas['Money'] } | undefined = $state.raw();
+  /** What several holds cost together, which need not be their sum. */
+  #quoted: { contents: string; options: Schemas['PaymentOptions'] } | undefined = $state.raw();
   /** Changes whenever the total may have. */
   readonly #contents: string;
   #once = new Once();
@@ -101,7 +101,10 @@ export class Sale {
   get total(): Schemas['Money'] | undefined {
     const [first, second] = this.ready ? this.items : [];
     if (!second) return first?.hold.total;
-    return this.#quoted?.contents === this.#contents ? this.#quoted.total : undefined;
+    return this.quote?.total;
+  }
+  get quote(): Schemas['PaymentOptions'] | undefined {
+    return this.ready && this.#quoted?.contents === this.#contents ? this.#quoted.options : undefined;
   }
   get #ownCurrency(): string {
     return this.desk.showtime.price_tiers[0]?.price?.currency ?? this.offers[0]?.types[0]?.total.currency ?? 'EUR';
@@ -327,9 +330,8 @@ export class Sale {
   }
 
   #leave(): void {
-    if (!this.held) return;
-    if (saleItems().length) keepItem(this.#item(this.held));
-    else this.remove(this.#item(this.held));
+    // A reservation that was only looked at loses nothing, and must not end up in the next customer's sale.
+    if (this.held && (!this.reservation || saleItems().length)) keepItem(this.#item(this.held));
   }
 
   #item(hold: Hold): SaleItem {
@@ -361,8 +363,8 @@ export class Sale {
     const [contents, holds] = [this.#contents, this.items.map(({ hold }) => hold.id)];
     if (holds.length < 2) return;
     try {
-      const { total } = await given(client.POST('/api/v1/payment-options', { body: { holds } }));
-      if (contents === this.#contents) this.#quoted = { contents, total };
+      const options = await given(client.POST('/api/v1/payment-options', { body: { holds } }));
+      if (contents === this.#contents) this.#quoted = { contents, options };
     } catch (error) {
       if (contents === this.#contents) this.refused = problemOf(error);
     }
