@@ -191,15 +191,28 @@ export const widget = (demo) => ({
 
     await page.goto(await pageWith(demo, shows.map(({ event }) => code(demo.url, event)).join('')));
     const [first, second] = [0, 1].map((at) => page.locator('usher-tickets').nth(at));
+    // The party is that of the first show, but the child stays at home.
+    await button(second, 'Find best 3 seats').waitFor();
+    await second.getByRole('group', { name: 'Child' }).getByRole('button', { name: 'Fewer' }).tap();
     await button(second, 'Find best 2 seats').tap();
     await button(second, 'Add to basket').tap();
     await first.getByText('5 tickets').waitFor();
     await button(second, 'Checkout').waitFor();
     assert.deepEqual(await page.locator('[data-total]').allTextContents(), ['€70.00', '€70.00']);
+
+    // Holds can get a promo code on Usher's seat page.
+    const { code: voucher } = await api(demo, 'POST', '/api/v1/vouchers', { code: `TEN-${shows[0].id.slice(-6).toUpperCase()}`, discount: { amount: { amount: 1000, currency: 'EUR' }, per: 'order' } });
+    for (const { id } of shows) {
+      const path = `/api/v1/holds/${await page.evaluate((key) => JSON.parse(localStorage.getItem(key)).hold.id, `usher.widget.basket.${id}`)}`;
+      const { places } = await api(demo, 'GET', path);
+      await api(demo, 'PATCH', path, { places: places.map(({ id, ticket_type }) => ({ id, ticket_type })), voucher });
+    }
+    await page.reload();
+    for (const text of ['−€10.00', 'it counts only once', 'from €50.00']) await second.getByText(text).waitFor();
     await look(page, 'two-shows');
     await button(second, 'Checkout').tap();
     await fillIn(page);
-    await button(page, 'Pay €70.00').tap();
+    await button(page, 'Pay €60.00').tap();
     await pay(page);
     await state(page, 'paid');
     assert.equal(await page.locator('.pass').count(), 5);

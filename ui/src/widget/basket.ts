@@ -2,11 +2,11 @@
 import type { Schemas } from '../api/client';
 import { cluster, minutes } from '../api/clock';
 import { type Problem, problemOf } from '../api/problem';
+import { orderFee, repeatedCodes } from '../basket/adjustments';
 import { dayShort, lasting, money, time } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 import { cost, type Line, once, places, total } from '../seats/cart';
 import { AISLE } from '../seats/house';
-import { listed } from '../seats/tiers';
 import { inWords, seatNamed } from '../show/rows';
 import { buyable, zone } from '../show/sale';
 import type { Choice } from './choice';
@@ -28,16 +28,6 @@ const nameOf = ({ title, showtime: s }: Held) =>
   `${title}, ${dayShort(s.starts_at, zone(s))}, ${time(s.starts_at, zone(s))}`;
 const removeButton = (name: string, onclick: () => void) =>
   h('button.round', { 'aria-label': `${say('remove')}: ${name}`, onclick }, icon('M6 6l12 12M18 6 6 18'));
-
-/** The part of a hold's total that an order pays only once, however many performances it has. */
-function orderFee({ hold, showtime }: Held): number {
-  const tiers = listed(showtime);
-  const fees = [...hold.places, ...(hold.areas ?? [])].map(({ tier, ticket_type }) => {
-    const type = tiers.find(({ id }) => id === tier)?.types.find(({ id }) => id === (ticket_type ?? undefined));
-    return type ? type.total.amount - type.further.amount : 0;
-  });
-  return Math.max(0, ...fees);
-}
 
 function refusalView(choice: Choice): Child {
   const { refusal, showtime, house } = choice;
@@ -163,6 +153,10 @@ export class Basket {
     const fee = Math.max(...fees);
     const amount = (own?.amount ?? 0) + sumOf(others.map(({ hold }) => hold.total.amount)) - sumOf(fees) + fee;
     const currency = (own ?? others[0]?.hold.total)?.currency;
+    // A hold gets a promo code on Usher's own pages. Only those may ask what several holds cost as one order.
+    const repeated = repeatedCodes(all).join(', ');
+    const saving = held?.hold.voucher ? (total(lines)?.amount ?? 0) - (own?.amount ?? 0) : 0;
+    const price = currency ? money({ amount, currency }) : '';
     const left = Math.min(...all.map(timeLeft));
     const extendable = all.filter(({ hold }) => hold.extensions_left > 0);
     const busy = this.busy || choice?.busy;
@@ -194,6 +188,10 @@ export class Basket {
       !!currency &&
         fee > 0 &&
         h('p.held.small', {}, h('span', {}, say('fee.once')), exact(money({ amount: fee, currency }))),
+      !!currency &&
+        saving > 0 &&
+        h('p.held.small', {}, h('span', {}, say('discount')), exact(`−${money({ amount: saving, currency })}`)),
+      !!repeated && h('p.small', {}, word('basket.code.once', { code: repeated })),
       !currency && h('p.small.dim', {}, word(choice?.house.count ? 'basket.empty' : 'basket.none')),
       held &&
         h(
@@ -233,7 +231,7 @@ export class Basket {
             'span.words',
             {},
             h('span.small', {}, word('basket.tickets', { n: places(lines) + sumOf(others.map(ticketsIn)) })),
-            h('strong.num', { translate: 'no', 'data-total': '' }, money({ amount, currency })),
+            h('strong.num', { translate: 'no', 'data-total': '' }, repeated ? say('price.from', { price }) : price),
           ),
         h('button.button.main', { 'aria-disabled': !ready, onclick: next }, word(busy ? 'basket.busy' : label)),
       ),

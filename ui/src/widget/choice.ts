@@ -1,6 +1,7 @@
 //! Choosing and holding tickets for one date: the live house, what is selected, and the hold. Deliberately not here: how it looks.
 import { client, drawn, given, type Schemas, socketNode } from '../api/client';
 import { type Problem, problemOf } from '../api/problem';
+import { peopleIn } from '../basket/tickets';
 import { say } from '../i18n/words.svelte';
 import { Feed, type Socket, type Status } from '../live/feed';
 import { withProof } from '../pages/queue/proof';
@@ -11,8 +12,8 @@ import { assignTypes, type Party, partyOf, partySize, partyTypes, type PartyType
 import { readSeats } from '../seats/read';
 import { tiersOf } from '../seats/tiers';
 import { inWords } from '../show/rows';
-import { ended, type Held, heldFor, holdRequest, listeners, loadHold, saveChange } from './holds';
-import { type Basket, basketOf, keepBasket } from './kept';
+import { basketFor, ended, type Held, heldFor, holdRequest, listeners, loadHold, saveChange } from './holds';
+import { type Basket, basketOf, isHolding, keepBasket, storedDates } from './kept';
 import { word } from './words';
 
 export type Watcher = {
@@ -92,7 +93,11 @@ export class Choice {
     const showtime = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } }));
     const geometry = await given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } }));
     const choice = new Choice(showtime, new House(geometry, tiersOf(showtime), showtime), title, watcher);
-    await loadHold(id);
+    const unread = storedDates().filter((other) => other !== id && isHolding(other) && !heldFor(other));
+    await Promise.all([loadHold(id), Promise.allSettled(unread.map(loadHold))]);
+    // The same people usually come to the next show. Ids sort by time.
+    const [last] = basketFor(showtime).sort((a, b) => (a.hold.id < b.hold.id ? 1 : -1));
+    if (last) choice.party = partyOf(choice.types, peopleIn(last.hold).slice(0, choice.most));
     choice.follow();
     choice.countParty();
     return choice;
