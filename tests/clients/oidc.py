@@ -84,12 +84,8 @@ class Run:
         """A browser in which somebody who was invited is signed in."""
         organization = self.demo.told["organization"]
         self.demo.staff("POST", f"/api/v1/organizations/{organization}/invitations", {"email": email, "role": role})
-
-        def links():
-            mails = self.demo.staff("GET", "/api/v1/mails")["items"]
-            return [re.search(r"usl_[\w-]+", mail["text"]) for mail in mails if mail["to"] == email]
-
-        link = until("the invitation", links)[-1]
+        mails = self.demo.staff("GET", f"/api/v1/mails?to={email}")["items"]
+        link = [re.search(r"usl_[\w-]+", mail["text"]) for mail in mails if mail["to"] == email][-1]
         browser = requests.Session()
         body = {"token": link.group(), "name": "Ada", "password": PASSWORD}
         answer = browser.post(f"{self.urls[0]}/api/v1/account/links/follow", json=body, timeout=20)

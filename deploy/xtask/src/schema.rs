@@ -158,7 +158,7 @@ impl Demo {
     /// Creates an account and returns its session cookie.
     fn sign_in(&self) -> Result<String> {
         self.call("POST", "account/links", "{\"email\": \"ada@example.org\"}")?;
-        let messages = self.call("GET", "mails", "")?;
+        let messages = self.call("GET", "mails?to=ada@example.org", "")?;
         let links = ids(&messages, "usl_");
         let link = links.first().context("no letter has a link")?;
         let body = format!("{{\"token\": \"{link}\", \"name\": \"Ada\", \"password\": \"correct horse battery\"}}");
