@@ -26,8 +26,7 @@ async fn no_data_of_one_organization_is_visible_to_another() {
 
     let voucher = json!({"code": "OURS", "discount": {"basis_points": 1000}});
     let voucher = id(&node.staff("POST", "/api/v1/vouchers", &voucher).await.expect(201));
-    let name = json!({"name": "Stolen"});
-    let state = json!({"state": "archived"});
+    let (name, state) = (json!({"name": "Stolen"}), json!({"state": "archived"}));
     let (stolen, nothing) = (json!({"note": "stolen"}), json!({}));
     let attempts: Vec<(&str, String, &Value)> = vec![
         ("GET", format!("/api/v1/events/{draft}"), &Value::Null),

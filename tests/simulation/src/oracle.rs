@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use booking::command::CancelOrder;
-use booking::holds::HoldState;
+use booking::holds::{Hold, HoldState};
 use booking::ids::{HoldId, OrderId, ShowtimeId};
 use booking::inventory::PlaceState;
 use booking::limits::{ENDED_HOLD_KEPT_MS, IDEMPOTENCY_HOLD_MS};
@@ -193,22 +193,7 @@ impl Oracle {
             observed.outcomes.insert(key, (result.outcome.clone(), result.at_ms));
         }
         match &result.outcome {
-            Ok(Reply::Hold(hold)) => {
-                let places = hold.places.seats.iter().map(|seat| (hold.showtime, seat.seat)).collect();
-                let (index, expires_at_ms) = (result.index, observed.time.to_stamp(result.index, hold.expires_at_ms));
-                // A replayed deadline may be from before the time was set.
-                let extended = result.replayed && !observed.time.offsets_ms.is_empty();
-                let index_is_exact = !result.replayed;
-                // The hold of a waitlist offer is first seen in the reply to the command that ends the hold.
-                let end_requested = hold.state != HoldState::Active;
-                let first = ObservedHold { index, places, expires_at_ms, extended, index_is_exact, end_requested };
-                let known_hold = observed.holds.entry(hold.id).or_insert(first);
-                let is_change = matches!(request.command, Command::ChangeHold(_));
-                if is_change && !known_hold.extended && !extended && expires_at_ms != known_hold.expires_at_ms {
-                    self.trace.violation(format!("a change moved the deadline of hold {}", hold.id));
-                }
-                known_hold.expires_at_ms = known_hold.expires_at_ms.max(expires_at_ms);
-            }
+            Ok(Reply::Hold(hold)) => self.check_hold(&mut observed, request, result, hold),
             Ok(Reply::Order(order)) => {
                 self.check_holds_of(&observed, request, result);
                 // Orders with refunds are left to the ledger check and to the invariants in `booking`.
@@ -262,6 +247,23 @@ impl Oracle {
             )
             | Err(_) => {}
         }
+    }
+
+    fn check_hold(&self, observed: &mut Observations, request: &Request, result: &CommandResult, hold: &Hold) {
+        let places = hold.places.seats.iter().map(|seat| (hold.showtime, seat.seat)).collect();
+        let (index, expires_at_ms) = (result.index, observed.time.to_stamp(result.index, hold.expires_at_ms));
+        // A replayed deadline may be from before the time was set.
+        let extended = result.replayed && !observed.time.offsets_ms.is_empty();
+        let index_is_exact = !result.replayed;
+        // The hold of a waitlist offer is first seen in the reply to the command that ends the hold.
+        let end_requested = hold.state != HoldState::Active;
+        let first = ObservedHold { index, places, expires_at_ms, extended, index_is_exact, end_requested };
+        let known_hold = observed.holds.entry(hold.id).or_insert(first);
+        let is_change = matches!(request.command, Command::ChangeHold(_));
+        if is_change && !known_hold.extended && !extended && expires_at_ms != known_hold.expires_at_ms {
+            self.trace.violation(format!("a change moved the deadline of hold {}", hold.id));
+        }
+        known_hold.expires_at_ms = known_hold.expires_at_ms.max(expires_at_ms);
     }
 
     /// Checks that a result's index, term and time are consistent with all earlier results.

@@ -216,6 +216,7 @@ pub(super) fn order_commands() -> Vec<Command> {
         }))
     };
     let held = TransferHeldTicket { ticket: TicketId(0x1a), generation: 1, holder: holder() };
+    let transfer = TransferTicket { organization: None, ticket: TicketId(0x1a), holder: holder() };
     vec![
         place(Pay::Comp),
         place(Pay::Cash),
@@ -251,11 +252,7 @@ pub(super) fn order_commands() -> Vec<Command> {
             gate: "G".into(),
             at_ms: Some(4),
         }),
-        Command::TransferTicket(Box::new(TransferTicket {
-            organization: None,
-            ticket: TicketId(0x1a),
-            holder: holder(),
-        })),
+        Command::TransferTicket(Box::new(transfer)),
         Command::TransferHeldTicket(Box::new(held)),
         Command::RefundShowtime(RefundShowtime {
             organization: ORG,
