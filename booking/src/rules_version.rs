@@ -64,3 +64,9 @@ pub const HOLD_CHANGES: u32 = 10;
 pub const PHONE_CORRECTIONS: u32 = 10;
 /// An amount off the order is given once, however many of its holds have the voucher.
 pub const ORDER_DISCOUNTS: u32 = 10;
+/// Transfers count on the bank's booking day, and a month is compared with the bank and the payment provider.
+pub const RECONCILIATION: u32 = 10;
+/// Invoices keep net prices, list levies apart from VAT, and know every country.
+pub const INVOICE_LINES: u32 = 10;
+/// A till's float can be corrected.
+pub const FLOAT_CORRECTIONS: u32 = 10;

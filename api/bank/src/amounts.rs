@@ -14,7 +14,7 @@ pub(crate) type Millionths = i128;
 
 /// Whether a credit/debit indicator means that money came in. `None` if the word is not an indicator.
 pub(crate) fn is_incoming(indicator: &str) -> Option<bool> {
-    const IN: &str = "+ h c cr crdt credit crédit credito kredit haben gutschrift eingang bij in accredito alacak \
+    const IN: &str = "+ h k c cr crdt credit crédit credito kredit haben gutschrift eingang bij in accredito alacak \
                       incoming inflow deposit einnahme entrata entrée abono";
     const OUT: &str = "- s d dr db dbit debit débit debito debet soll belastung lastschrift ausgang af out addebito borç borc \
                        outgoing outflow withdrawal ausgabe uscita sortie cargo";

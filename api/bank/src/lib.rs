@@ -17,6 +17,7 @@
 //! - `identity`: recognising a credit when it is imported again, and where that fails
 //! - `likeness`: whether two lines of different statements are the same transfer
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use crate::camt::BatchDetails;
@@ -61,8 +62,13 @@ pub struct Statement {
     pub format: Format,
     /// The incoming payments, in file order.
     pub credits: Vec<Credit>,
-    /// The number of entries skipped because they are not incoming payments: debits, reversals, returned transfers and
-    /// zero amounts.
+    /// The entries that must not pay anything until somebody has looked at them, in file order.
+    pub doubtful: Vec<(Doubt, Credit)>,
+    /// The IBANs of the accounts that the file is for, as far as it names them.
+    pub accounts: BTreeSet<String>,
+    /// The days of all booked entries and closing balances.
+    pub days: BTreeSet<Date>,
+    /// The number of entries skipped because they are not incoming payments: debits and zero amounts.
     pub debits: usize,
     /// The number of entries skipped because the bank has not booked them.
     pub pending: usize,
@@ -84,6 +90,17 @@ pub enum Format {
     Mt940,
 }
 
+/// Why an entry is not simply an incoming payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Doubt {
+    /// The bank took an earlier credit back.
+    Reversal,
+    /// An outgoing payment has come back. A refund that bounces often carries its order's reference.
+    Returned,
+    /// The transfers of a batch do not add up to its amount.
+    UnevenBatch,
+}
+
 /// One incoming payment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Credit {
@@ -97,6 +114,8 @@ pub struct Credit {
     pub line: usize,
     /// In minor units: more than zero, and less than 10^15.
     pub amount: u64,
+    /// The sum of the batch that the payment is part of, in minor units.
+    pub batch_amount: Option<u64>,
     /// A currency code of three capital letters.
     pub currency: String,
     /// The payer's name; may be empty.
@@ -106,7 +125,8 @@ pub struct Credit {
     /// All remittance information, structured and unstructured, on one line. A truncated text keeps its payment
     /// references.
     pub text: String,
-    /// A key that stays the same when this credit is imported again. No two credits in a file have the same key.
+    /// A key that stays the same when this credit is imported again. No two credits in a file have the same key. It
+    /// is empty in a doubtful entry.
     pub identity: String,
 }
 

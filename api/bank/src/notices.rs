@@ -15,6 +15,12 @@ pub enum Notice {
     GuessedColumn { index: usize, name: String, role: Role },
     /// No amount is negative and no column gives a direction, so every entry was read as a credit.
     UnsignedAmounts,
+    /// No amount is negative, so the entries at which the balance falls were read as debits.
+    DebitsByBalance,
+    /// No date shows whether the day or the month comes first. `text` is the first such date.
+    AmbiguousDates { line: usize, text: String },
+    /// A credit whose status does not say that the money has arrived. It counts as pending.
+    UnknownStatus { line: usize, status: String },
     /// A file in an archive that was not read, with one English sentence that says why.
     SkippedFile { name: String, reason: String },
 }
@@ -63,6 +69,20 @@ impl fmt::Display for Notice {
             Self::UnsignedAmounts => {
                 f.write_str("Nothing in this file marks an entry as a debit, so all entries were read as credits.")
             }
+            Self::DebitsByBalance => f.write_str(
+                "The amounts have no signs, so entries that lower the balance were read as debits. Check the oldest \
+                 entry, which has no balance before it.",
+            ),
+            Self::AmbiguousDates { line, text } => write!(
+                f,
+                "Dates such as \"{text}\" in line {line} were read with the day first. If the month comes first, \
+                 export a period with an entry after the 12th."
+            ),
+            Self::UnknownStatus { line, status } => write!(
+                f,
+                "Line {line} has the status \"{status}\" and was skipped. If that means booked, set the status \
+                 column to be ignored."
+            ),
             Self::SkippedFile { name, reason } => write!(f, "\"{name}\" was not read. {reason}"),
         }
     }

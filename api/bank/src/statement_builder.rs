@@ -1,14 +1,14 @@
 //! Collects the parsed entries of any format into a statement, and enforces the statement's limits.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use crate::amounts::{self, Millionths};
 use crate::archive::FileKind;
 use crate::identity::Identities;
 use crate::references::{self, Evidence, reference};
 use crate::{
-    Columns, Credit, Date, ENTRIES_MAX, Error, Format, Notice, PAYER_CHARS_MAX, SkipCause, Statement, TEXT_CHARS_MAX,
-    UnreadableEntry,
+    Columns, Credit, Date, Doubt, ENTRIES_MAX, Error, Format, Notice, PAYER_CHARS_MAX, SkipCause, Statement,
+    TEXT_CHARS_MAX, UnreadableEntry,
 };
 
 /// An entry is reported as unreadable if the fields that are searched for references total more bytes than this. For
@@ -54,6 +54,8 @@ pub(crate) struct Supplement {
     pub(crate) payer: String,
     /// Appended to the payment's text.
     pub(crate) text: String,
+    pub(crate) doubt: Option<Doubt>,
+    pub(crate) batch_amount: Option<Millionths>,
 }
 
 /// What is known about the files of an archive that have been read so far.
@@ -147,6 +149,9 @@ impl<'a> StatementBuilder<'a> {
         let statement = Statement {
             format: Format::Csv,
             credits: Vec::new(),
+            doubtful: Vec::new(),
+            accounts: BTreeSet::new(),
+            days: BTreeSet::new(),
             debits: 0,
             pending: 0,
             unreadable: Vec::new(),
@@ -165,6 +170,15 @@ impl<'a> StatementBuilder<'a> {
 
     pub(crate) fn set_columns(&mut self, columns: Columns) {
         self.statement.columns.get_or_insert(columns);
+    }
+
+    /// Notes an account that the file is for. Anything but an IBAN cannot be compared, and is left out.
+    pub(crate) fn add_account(&mut self, account: &str) {
+        self.statement.accounts.extend(crate::iban(account));
+    }
+
+    pub(crate) fn add_day(&mut self, day: Option<Date>) {
+        self.statement.days.extend(day);
     }
 
     /// Begins the next file of an archive. Files must come in the order of their kinds.
@@ -196,7 +210,10 @@ impl<'a> StatementBuilder<'a> {
     fn is_duplicate(&mut self, payment: &RawPayment) -> Result<bool, String> {
         let Some((_, kind)) = self.archive.file else { return Ok(false) };
         let RawPayment { booked, amount, currency, payer, text, supplement, .. } = payment;
-        let key = format!("{booked} {amount} {currency} {payer}\n{text}\n{}", supplement.bank_reference);
+        let key = format!(
+            "{booked} {amount} {currency} {payer}\n{text}\n{} {:?}",
+            supplement.bank_reference, supplement.doubt
+        );
         let in_file = self.archive.occurrences_in_file.entry(key.clone()).or_default();
         *in_file += 1;
         let accepted = self.archive.occurrences.entry(key).or_default();
@@ -218,15 +235,17 @@ impl<'a> StatementBuilder<'a> {
             self.archive.duplicates += 1;
             self.skip(line, SkipCause::Duplicate, &format!("{} {} {}", payment.booked, payment.payer, payment.text));
         } else {
-            let credit = self.credit(line, payment)?;
-            self.statement.credits.push(credit);
+            match (payment.supplement.doubt, self.credit(line, payment)?) {
+                (Some(doubt), credit) => self.statement.doubtful.push((doubt, credit)),
+                (None, credit) => self.statement.credits.push(credit),
+            }
         }
         Ok(())
     }
 
     pub(crate) fn add(&mut self, line: usize, parsed: ParsedEntry) -> Result<(), Error> {
-        let Statement { credits, debits, pending, unreadable, .. } = &self.statement;
-        if credits.len() + debits + pending + unreadable.len() >= ENTRIES_MAX
+        let Statement { credits, doubtful, debits, pending, unreadable, .. } = &self.statement;
+        if credits.len() + doubtful.len() + debits + pending + unreadable.len() >= ENTRIES_MAX
             || self.archive.duplicates > 2 * ENTRIES_MAX
         {
             return Err(too_many_entries());
@@ -261,6 +280,7 @@ impl<'a> StatementBuilder<'a> {
             bank_reference: if is_placeholder { String::new() } else { bank_reference },
             line,
             amount,
+            batch_amount: supplement.batch_amount.and_then(|sum| amounts::minor_units(sum, decimals)),
             currency,
             payer: truncate_chars(&one_line(&payment.payer), PAYER_CHARS_MAX).to_owned(),
             iban: crate::iban(&payment.iban).unwrap_or_default(),
@@ -268,7 +288,9 @@ impl<'a> StatementBuilder<'a> {
             identity: String::new(),
         };
         let mut references = references::find(&credit.text);
-        credit.identity = self.identities.assign(&credit, &references);
+        if supplement.doubt.is_none() {
+            credit.identity = self.identities.assign(&credit, &references);
+        }
         if credit.payer.is_empty() {
             truncate_chars(&one_line(&supplement.payer), PAYER_CHARS_MAX).clone_into(&mut credit.payer);
         }

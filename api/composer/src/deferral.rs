@@ -76,7 +76,7 @@ impl Deferrable {
             MessageKind::TicketsVoided(order, _)
             | MessageKind::Reseated(order, _)
             | MessageKind::InvoiceDue(order, _)
-            | MessageKind::BankTransfer(order, transfers::TransferMessage::DueSoon | transfers::TransferMessage::Ended) => Self::for_order(state, *order),
+            | MessageKind::BankTransfer(order, transfers::TransferMessage::DueSoon | transfers::TransferMessage::Outstanding | transfers::TransferMessage::Ended) => Self::for_order(state, *order),
             MessageKind::Waitlist(entry, event) => {
                 let entry = state.entry(*entry)?;
                 let offer = if let EntryState::Offered(hold) = entry.state { state.hold(hold) } else { None };

@@ -131,6 +131,6 @@ pub fn row_names(state: &State, key: &RowKey, locale: Locale, zone: &str) -> (St
 
 /// Joins an invoice line's title, its kind of ticket and, for a fee, the word "Fees".
 pub fn line_description(locale: Locale, line: &InvoiceLine) -> String {
-    let parts = [&*line.title, &line.kind, if line.is_fee { locale.labels().fees } else { "" }];
+    let parts = [&*line.title, &line.kind, if line.is_fee && !line.is_levy() { locale.labels().fees } else { "" }];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }

@@ -74,7 +74,7 @@ impl Shop {
     }
 
     /// The only credit in a state.
-    async fn credit(&self, state: &str) -> Value {
+    pub(crate) async fn credit(&self, state: &str) -> Value {
         let all = self.credits().await;
         let found: Vec<&Value> = all.iter().filter(|credit| credit["state"] == state).collect();
         assert_eq!(found.len(), 1, "{state}: {all:?}");
@@ -90,11 +90,11 @@ impl Shop {
         self.post(&format!("/orders/{}/payments", id(order)), json!({ "tenders": tenders })).await
     }
 
-    async fn answer(&self, credit: &Value, answer: &str) -> TestResponse {
+    pub(crate) async fn answer(&self, credit: &Value, answer: &str) -> TestResponse {
         self.post(&format!("/bank-credits/{}/answer", id(credit)), json!({ "answer": answer })).await
     }
 
-    async fn decide(&self, credit: &Value, decision: Value) -> TestResponse {
+    pub(crate) async fn decide(&self, credit: &Value, decision: Value) -> TestResponse {
         self.post(&format!("/bank-credits/{}/decision", id(credit)), decision).await
     }
 
@@ -163,7 +163,7 @@ pub(crate) fn camt_statement(entries: &str) -> String {
     )
 }
 
-fn camt_notification(entries: &str) -> String {
+pub(crate) fn camt_notification(entries: &str) -> String {
     format!(
         "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.054.001.08'>\
          <BkToCstmrDbtCdtNtfctn><Ntfctn>{entries}</Ntfctn></BkToCstmrDbtCdtNtfctn></Document>"

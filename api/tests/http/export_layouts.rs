@@ -75,12 +75,13 @@ impl Layouts {
 
 async fn current_layouts() -> Layouts {
     let (_clock, node, _, show) = start().await;
+    crate::months::enter_datev_numbers(&node).await;
     do_business(&node, &show).await;
     let mut layouts = Layouts::default();
     layouts.fetch(&node, "/orders.csv?state=refunded", &[2]).await;
     layouts.fetch(&node, "/tickets.csv?state=refunded", &[3]).await;
-    layouts.fetch(&node, "/audit.csv?action=till_opened", &[6]).await;
-    layouts.fetch(&node, "/cluster/audit.csv?action=organization_created", &[6]).await;
+    layouts.fetch(&node, "/audit.csv?action=till_opened", &[4]).await;
+    layouts.fetch(&node, "/cluster/audit.csv?action=organization_created", &[4]).await;
     for by in GROUPINGS {
         layouts.fetch(&node, &format!("/reports?format=csv&by={by}"), &[0]).await;
     }

@@ -8,6 +8,7 @@ mod alerts;
 mod answers;
 mod audit;
 mod bank_credits;
+mod bank_doubts;
 mod bank_statements;
 mod booking_references;
 mod books;

@@ -359,8 +359,13 @@ async fn a_payout_on_a_bank_statement_needs_no_decision() {
     let (kind, amount) =
         (BalanceEntryKind::Payout { arrives_at_ms: at_ms }, Money { amount: -9_000, currency: Currency::EUR });
     let entries = vec![BalanceEntry { kind, reference: "po_1".into(), amount, at_ms }];
-    let import =
-        ImportBalance { account: AccountId { organization, number: 0 }, from_ms: 0, until_ms: at_ms + 1, entries };
+    let import = ImportBalance {
+        account: AccountId { organization, number: 0 },
+        from_ms: 0,
+        until_ms: at_ms + 1,
+        entries,
+        changes: booking::Added(None),
+    };
     let request = booking::Request::from_node(Command::ImportBalance(Box::new(import)));
     node.cluster.propose(organization, request).await.unwrap().outcome.unwrap();
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use raft::ManualClock;
 use serde_json::{Value, json};
 
+use crate::bank_credits::{reference, upload};
 use crate::support::{Fixture, Node, TestResponse, id, showtime};
 
 const HOUR_MS: u64 = 3_600_000;
@@ -41,6 +42,12 @@ pub(crate) async fn sell(node: &Node, show: &str, place: &str, tenders: Value) -
     let hold = call(node, "POST", &format!("/showtimes/{show}/holds"), json!({ "places": [place] })).await.expect(201);
     let order = json!({ "holds": [id(&hold)], "payment": { "method": "box_office", "tenders": tenders } });
     call(node, "POST", "/orders", order).await.expect(201)
+}
+
+pub(crate) async fn enter_datev_numbers(node: &Node) {
+    let mut settings = get(node, "/accounting-settings").await.expect(200);
+    (settings["datev"]["adviser"], settings["datev"]["client"]) = (json!(29_098), json!(55_003));
+    call(node, "PUT", "/accounting-settings", settings).await.expect(200);
 }
 
 /// The files of a month's download by name, read as UTF-8 or else as Latin-1. Excel files and PDFs are left empty.
@@ -94,6 +101,7 @@ async fn a_closed_month_and_its_download_never_change() {
     assert_eq!((batch[0].len(), batch[1][7]), (31, "Gegenkonto (ohne BU-Schlüssel)"));
     assert_eq!(batch[0][10..16], ["29098", "55003", "20270101", "4", "20270101", "20270131"]);
     assert!(batch[1..].iter().all(|row| row.len() == 125));
+    assert!(batch[1][113] == "Festschreibung" && batch[2..].iter().all(|row| row[113] == "0"));
     let rows: Vec<String> = batch[2..].iter().map(|row| [row[0], row[1], row[6], row[7], row[9]].join(" ")).collect();
     let expected = [
         "7,00 \"S\" 1369 1591 3101",
@@ -146,4 +154,48 @@ async fn exports_name_their_period_and_the_journal_streams_every_entry_once() {
     let journal = text(&node, "/ledger").await;
     assert!(journal.len() > 32 * 1024, "{}", journal.len());
     assert_eq!(journal.lines().count(), 1 + 3 + 2 * 200);
+}
+
+#[tokio::test]
+async fn a_month_waits_for_its_last_statement_and_counts_what_the_bank_booked_in_it() {
+    let (clock, node, _, show) = start().await;
+    let account = json!({ "offered": true, "holder": "House", "iban": "DE02100100100006820101", "bic": "",
+        "currency": "EUR", "days": 7, "grace_days": 3, "share": 25 });
+    call(&node, "PUT", "/bank-account", account).await.expect(200);
+    let late = sell(&node, &show, "1-1", json!([{ "method": "invoice" }])).await;
+    let typed = sell(&node, &show, "1-2", json!([{ "method": "invoice" }])).await;
+    call(&node, "POST", "/bank-credits", json!({ "order": id(&typed), "amount": 10_700 })).await.expect(201);
+    clock.advance(2 * HOUR_MS);
+    let import = async |lines: &str| {
+        upload(&node, &node.key, "/bank-statements", format!("Date;Text;Amount\n{lines}")).await.expect(200)
+    };
+    import("2027-01-27;Paint;-5.00\n2062-01-27;Slip of the pen;-5.00\n").await;
+    let month = get(&node, "/months/2027-01").await.expect(200);
+    let open = month["checks"].as_array().unwrap().iter().filter(|check| check["status"] != "passed");
+    let open: Value = open.map(|check| json!([check["kind"], check["count"]])).collect();
+    assert_eq!(open, json!([["statements", 4], ["recorded_transfers", 1]]));
+    assert_eq!(month["unconfirmed_transfers"][0]["order"], typed["id"]);
+    assert_eq!(call(&node, "POST", "/months/2027-01/close", json!({})).await.status, 409);
+
+    import(&[late, typed].map(|order| format!("2027-01-31;{};107.00\n", reference(&order))).concat()).await;
+    let closed = call(&node, "POST", "/months/2027-01/close", json!({})).await.expect(200);
+    let section = &closed["sections"][0];
+    assert_eq!(json!([section["takings"], section["unpaid_invoices"]["closing"]]), json!([21_400, 0]));
+    assert_eq!(section["bank"], json!({ "on_statements": 21_400, "unconfirmed": 0, "difference": 0 }));
+}
+
+#[tokio::test]
+async fn there_is_no_datev_file_that_datev_would_refuse() {
+    let (_clock, node, ..) = start().await;
+    for currency in ["JPY", "KWD"] {
+        let gift = json!({ "currency": currency, "amount": 9_090, "tenders": [{ "method": "card" }] });
+        call(&node, "POST", "/gift-vouchers", gift).await.expect(201);
+    }
+    let files = download(&node, "2027-01", "en").await;
+    assert!(files["no-DATEV-file-2027-01-draft-JPY.txt"].contains("adviser and client"));
+    assert!(files.keys().all(|name| !name.starts_with("EXTF")));
+    enter_datev_numbers(&node).await;
+    let files = download(&node, "2027-01", "en").await;
+    assert!(files["EXTF_Buchungsstapel_2027-01-draft_JPY.csv"].contains("\r\n9090,00;"));
+    assert!(files["no-DATEV-file-2027-01-draft-KWD.txt"].contains("two decimals"));
 }

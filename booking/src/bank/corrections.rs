@@ -3,10 +3,11 @@
 //! Tickets that the money paid for stay valid, since their holders may be on their way. The order becomes owed like an
 //! order on invoice: the real transfer pays it, and refunding it pays out nothing.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::bank::credits::{self, Credit, CreditState};
-use crate::bank::questions;
+use crate::bank::{booking_day, questions, reminders};
 use crate::books::ledger::{Correction, Posting, PostingId, PostingKind, post};
 use crate::books::tenders::{Method, Tender};
 use crate::command::{Actor, CorrectCredit, CreditCorrection};
@@ -72,12 +73,13 @@ fn post_reversal(
     cx: &mut Context,
     credit: &Credit,
     of: Option<PostingId>,
+    at_ms: u64,
     posting: Posting,
     reason: &str,
 ) {
     let last = std::iter::successors(of, |id| state.correction_of(*id).map(|(next, _)| next)).last();
     let correction = Added(last.map(|of| Box::new(Correction { of, reason: reason.into() })));
-    post(state, cx, credit.organization, cx.now_ms, Posting { correction, ..posting });
+    post(state, cx, credit.organization, at_ms, Posting { correction, ..posting });
 }
 
 /// A posting in which `amount` is both received by `method` and owed to the payer.
@@ -98,6 +100,7 @@ fn take_back(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit,
     let received =
         [credit.id].into_iter().chain(related).find_map(|id| original(state, id, PostingKind::CreditReceived));
     let spent = state.credit_spent(credit);
+    let at_ms = booking_day::reversal_ms(state, credit, received, cx.now_ms);
     let unconfirmed = credit.orders.last().filter(|_| credit.is_unconfirmed());
     if credit.state == CreditState::Assigned && credit.own_amount() > 0 {
         let kind = PostingKind::CreditReceived(credit.id);
@@ -106,6 +109,7 @@ fn take_back(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit,
             cx,
             credit,
             received,
+            at_ms,
             posting(kind, actor, credit, Method::Transfer, -credit.own_amount()),
             reason,
         );
@@ -117,7 +121,8 @@ fn take_back(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit,
     });
     for (order, amount) in spent {
         let owed_again = posting(PostingKind::InvoicePaid(order), actor, credit, Method::Invoice, amount);
-        post_reversal(state, cx, credit, received, owed_again, reason);
+        post_reversal(state, cx, credit, received, at_ms, owed_again, reason);
+        reminders::after_reversal(state, cx, order);
         change(state, cx, order, |order, now_ms| add_step(order, now_ms, actor, OrderStep::PaymentReversed));
     }
     for order in &credit.orders {
@@ -131,7 +136,15 @@ fn take_back(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit,
 fn undo_return(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit, reason: &str) {
     let (amount, kind) = (state.returned_amount(credit.id), PostingKind::CreditReturned(credit.id));
     let returned = original(state, credit.id, PostingKind::CreditReturned);
-    post_reversal(state, cx, credit, returned, posting(kind, actor, credit, Method::Transfer, amount), reason);
+    post_reversal(
+        state,
+        cx,
+        credit,
+        returned,
+        cx.now_ms,
+        posting(kind, actor, credit, Method::Transfer, amount),
+        reason,
+    );
     state.bank.credits.update(&mut cx.journal, credit.id, |credit| {
         (credit.state, credit.remainder) = (CreditState::Assigned, amount);
     });
@@ -163,11 +176,37 @@ impl State {
         returns.map(|(_, posting)| -posting.owed).sum()
     }
 
-    /// The amount that bank credits have paid for an order, in minor units.
-    fn paid_from_credits(&self, order: OrderId) -> i64 {
+    /// The postings in which bank credits paid for an order or were taken away from it, oldest first.
+    fn credit_postings(&self, order: OrderId) -> impl Iterator<Item = (PostingId, &Posting)> {
         let is_payment =
             |kind| matches!(kind, PostingKind::Sale(_) | PostingKind::GiftOrdered(_) | PostingKind::InvoicePaid(_));
-        self.postings_of(order).filter(|(_, posting)| is_payment(posting.kind)).map(|(_, posting)| -posting.owed).sum()
+        self.postings_of(order).filter(move |(_, posting)| is_payment(posting.kind) && posting.owed != 0)
+    }
+
+    /// The amount that bank credits have paid for an order, in minor units.
+    fn paid_from_credits(&self, order: OrderId) -> i64 {
+        self.credit_postings(order).map(|(_, posting)| -posting.owed).sum()
+    }
+
+    /// What is left of each payment from bank credits after reversals, in minor units. A reversal names its credit and
+    /// not the payment, so it counts against the last payment of its amount, or else against the newest ones.
+    pub fn credit_payments(&self, order: OrderId) -> BTreeMap<PostingId, i64> {
+        let mut payments = BTreeMap::new();
+        for (id, posting) in self.credit_postings(order) {
+            if posting.owed < 0 {
+                payments.insert(id, -posting.owed);
+            } else if let Some(same) = payments.values_mut().rfind(|amount| **amount == posting.owed) {
+                *same = 0;
+            } else {
+                let mut left = posting.owed;
+                for amount in payments.values_mut().rev() {
+                    let taken = left.min(*amount);
+                    (*amount, left) = (*amount - taken, left - taken);
+                }
+            }
+        }
+        payments.retain(|_, amount| *amount > 0);
+        payments
     }
 
     /// What an assigned credit has paid for each of its orders, in minor units. Where that was not recorded, as before

@@ -7,8 +7,9 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::bank::booking_day;
 use crate::bank::questions::{self, Question};
-use crate::bank::statements::Source;
+use crate::bank::statements::{Doubt, Source};
 use crate::bank::transfers::{self, TransferMessage};
 use crate::books::ledger::{Posting, PostingId, PostingKind, post};
 use crate::books::require_organization;
@@ -108,6 +109,11 @@ impl Credit {
 
     pub fn open_question(&self) -> Option<&Question> {
         self.question().filter(|_| self.state == CreditState::Uncertain)
+    }
+
+    /// Whether staff recorded the credit, even if a statement has confirmed it since.
+    pub fn was_recorded_by_hand(&self) -> bool {
+        self.is_manual || self.details.as_ref().is_some_and(|details| details.is_confirmed)
     }
 
     /// Whether staff typed the amount and nobody has checked it.
@@ -370,6 +376,7 @@ pub(crate) fn decide(
     }
     let is_unassigned = matches!(credit.state, CreditState::Unmatched | CreditState::Ignored);
     match c.decision {
+        Decision::Assign(_) if credit.doubt() == Some(Doubt::Reversal) => return Err(Conflict::CreditIsReversal.into()),
         Decision::Assign(id) if is_unassigned || credit.remainder > 0 => {
             let order = payable(state, c.organization, id)?;
             if order.total.currency != credit.amount.currency {
@@ -419,7 +426,8 @@ pub(super) fn reply(state: &State, id: CreditId) -> Result<Arc<Credit>, Rejectio
 fn post_credit(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit, kind: PostingKind, amount: i64) {
     let posting = Posting::new(kind, actor, credit.amount.currency);
     let posting = Posting { tenders: Tender::only(Method::Transfer, amount), owed: amount, ..posting };
-    post(state, cx, credit.organization, cx.now_ms, posting);
+    let at_ms = if amount > 0 { booking_day::arrival_ms(state, credit, cx.now_ms) } else { cx.now_ms };
+    post(state, cx, credit.organization, at_ms, posting);
 }
 
 /// Assigns a credit, or its remainder, to an order, and pays the order if there is now enough.
@@ -451,8 +459,9 @@ pub(super) fn pay_from_credits(state: &mut State, cx: &mut Context, actor: Actor
         transfers::pay(state, cx, actor, &order);
     } else if available > 0 && state.still_to_pay(&order) > 0 {
         let amount = available.min(state.still_to_pay(&order));
+        let at_ms = booking_day::invoice_payment_ms(state, to, cx.now_ms);
         deduct(state, cx, to, id, amount);
-        pay_invoice(state, cx, actor, &order, amount);
+        pay_invoice(state, cx, actor, &order, amount, at_ms);
     } else {
         // An empty change still updates the order, which is needed because the order's page shows the amount received.
         change(state, cx, to, |_, _| {});
@@ -475,10 +484,10 @@ fn deduct(state: &mut State, cx: &mut Context, order: OrderId, newest: CreditId,
     }
 }
 
-fn pay_invoice(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, amount: i64) {
+fn pay_invoice(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, amount: i64, at_ms: u64) {
     let posting = Posting::new(PostingKind::InvoicePaid(order.id), actor, order.total.currency);
     let posting = Posting { tenders: Tender::only(Method::Invoice, -amount), owed: -amount, ..posting };
-    post(state, cx, order.organization, cx.now_ms, posting);
+    post(state, cx, order.organization, at_ms, posting);
     change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, OrderStep::InvoicePaid));
 }
 
@@ -556,7 +565,7 @@ impl State {
         ids.filter_map(|((_, id), ())| self.credit(*id))
     }
 
-    fn unused_credits(&self, order: OrderId) -> impl Iterator<Item = &Arc<Credit>> {
+    pub(super) fn unused_credits(&self, order: OrderId) -> impl Iterator<Item = &Arc<Credit>> {
         self.credits_of(order).filter(move |credit| credit.remainder > 0 && credit.orders.last() == Some(&order))
     }
 

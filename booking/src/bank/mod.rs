@@ -14,6 +14,7 @@
 //! - This file: an organization's bank account and its terms for transfers.
 //! - `transfers`: orders that await a transfer.
 //! - `credits`: money that arrived in the account, and the orders that it pays.
+//! - `booking_day`: when that money counts in the ledger.
 //! - `credit_index`: what credits are found by.
 //! - `statements`: importing a statement's lines, and column mappings for CSV files.
 //! - `questions`: transfers that were also recorded by hand, and asking staff whether two records are the same money.
@@ -22,6 +23,7 @@
 //!
 //! Statement files, IBANs and the format of payment references are handled in the `bank` crate.
 
+pub(crate) mod booking_day;
 pub(crate) mod corrections;
 mod credit_index;
 pub mod credits;
@@ -53,13 +55,15 @@ pub(crate) struct Bank {
     credits: credit_index::Credits,
     mappings: Table<statements::ColumnMapping>,
     reminders: Table<Reminder>,
+    statement_ends: Table<statements::StatementEnd>,
 }
 
 owner!(Bank {
     accounts: BankAccount,
     credits: credits::Credit,
     mappings: statements::ColumnMapping,
-    reminders: Reminder
+    reminders: Reminder,
+    statement_ends: statements::StatementEnd
 });
 
 /// An organization's bank account and its terms for payment by transfer.

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::bank::credits::{self, Credit, CreditState};
+use crate::bank::statements::Doubt;
 use crate::bank::transfers::{self, TransferMessage};
 use crate::bank::{corrections, statements};
 use crate::books::ledger::PostingId;
@@ -90,7 +91,8 @@ pub(super) fn book_or_ask(
     orders: &[OrderId],
 ) -> CreditId {
     let Some(credit) = state.credit(id).cloned() else { return id };
-    let mut records = records_of(state, orders);
+    // A refund that has come back is not the buyer's payment, so it confirms none.
+    let mut records = if credit.doubt() == Some(Doubt::Returned) { Vec::new() } else { records_of(state, orders) };
     if let Some(same) = records.iter().find(|record| record.matches(&credit)) {
         return book(state, cx, actor, id, orders, &[*same]);
     }

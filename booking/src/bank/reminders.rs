@@ -8,8 +8,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::bank::transfers::{self, TransferMessage};
 use crate::ids::OrderId;
-use crate::limits;
+use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
+use crate::orders::{Order, OrderStep};
+use crate::rules_version;
 use crate::state::{Context, State};
 
 /// A scheduled check of whether an order needs a reminder. The key holds the time and the order id.
@@ -18,6 +20,25 @@ pub struct Reminder;
 
 pub(crate) fn schedule(state: &mut State, cx: &mut Context, at_ms: u64, order: OrderId) {
     state.bank.reminders.insert(&mut cx.journal, (at_ms, order), Arc::new(Reminder));
+}
+
+/// Schedules the reminders for an order whose transfer was taken back. The first leaves staff a day to assign the right
+/// one.
+pub(super) fn after_reversal(state: &mut State, cx: &mut Context, order: OrderId) {
+    if state.follows(rules_version::RECONCILIATION) {
+        for days in [1, 8] {
+            schedule(state, cx, cx.now_ms + days * DAY_MS, order);
+        }
+    }
+}
+
+/// Whether an order is owed because a payment was taken back, and no reminder of its invoice is still to come.
+fn is_owed_again(state: &State, order: &Order, now_ms: u64) -> bool {
+    let invoice_reminder_ms = state.current_invoice(order.id).and_then(|invoice| invoice.remind_at_ms());
+    state.follows(rules_version::RECONCILIATION)
+        && state.still_to_pay(order) > 0
+        && order.history.iter().any(|(.., step)| *step == OrderStep::PaymentReversed)
+        && invoice_reminder_ms.is_none_or(|at_ms| at_ms < now_ms)
 }
 
 /// When the next reminder is due.
@@ -39,6 +60,8 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
             transfers::notify(state, cx, id, TransferMessage::DueSoon);
         } else if let Some(invoice) = invoice.filter(|_| state.still_to_pay(&order) > 0) {
             messages::orders::notify_buyer(state, cx, id, MessageKind::InvoiceDue(id, invoice.sequence));
+        } else if is_owed_again(state, &order, at_ms) {
+            transfers::notify(state, cx, id, TransferMessage::Outstanding);
         }
     }
 }

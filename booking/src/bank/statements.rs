@@ -11,11 +11,13 @@ use serde::{Deserialize, Serialize};
 use crate::bank::credits::{self, Credit, CreditState};
 use crate::bank::questions::{self, Counterpart, Question};
 use crate::books::require_organization;
-use crate::command::{Actor, Command, ImportStatement, Proposal, Request, SetColumnMapping, StatementLine, Verdict};
+use crate::command::{
+    Actor, Command, ImportStatement, Proposal, RecordStatementEnd, Request, SetColumnMapping, StatementLine, Verdict,
+};
 use crate::ids::{CreditId, OrderId, OrganizationId};
 use crate::rejection::{Conflict, Rejection, Resource};
 use crate::state::{Context, Position, State};
-use crate::{limits, text};
+use crate::{Added, limits, text};
 
 /// What a statement said about a credit, apart from its payer. It is kept to recognise the transfer in other files.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -28,6 +30,43 @@ pub struct Source {
     pub value_ms: Option<u64>,
     /// In minor units. The credit's own amount is smaller if staff had recorded part of it.
     pub amount: i64,
+    /// The last moment of the booking day in the time zone of the organization's months.
+    pub day_end_ms: Added<u64, 10>,
+    pub doubt: Added<Doubt, 10>,
+    /// The sum of the batch that the transfer is part of, in minor units.
+    pub batch_amount: Added<i64, 10>,
+}
+
+/// Why a line of a statement pays no order until staff decide. Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Doubt {
+    /// The bank took an earlier credit back. This is money going out, so it can never be assigned.
+    Reversal,
+    /// The same file has a reversal of this credit.
+    Reversed,
+    /// A payment by the organization, such as a refund, has come back.
+    Returned,
+    /// The transfers of this batch do not add up to its amount.
+    UnevenBatch,
+    /// Another file lists the transfers of a batch with this sum.
+    BatchSum,
+}
+
+impl Credit {
+    pub fn source(&self) -> Option<Source> {
+        self.details.as_ref()?.source
+    }
+
+    pub fn doubt(&self) -> Option<Doubt> {
+        *self.source()?.doubt
+    }
+}
+
+/// The last day that an organization's imported statements reach.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct StatementEnd {
+    /// The start of the day in UTC.
+    pub day_ms: u64,
 }
 
 /// What the columns of a bank's CSV files mean.
@@ -58,6 +97,11 @@ fn import_line(state: &mut State, cx: &mut Context, actor: Actor, organization: 
     let (id, orders) = (line.credit.id, credits::store(state, cx, organization, &line.credit));
     state.bank.credits.update(&mut cx.journal, id, |credit| credit.details_mut().source = Some(line.source));
     match line.verdict {
+        Verdict::New if line.source.doubt.is_some() => {}
+        Verdict::PartOf(sum) => {
+            credits::import_one(state, cx, actor, id, &orders);
+            ask_about_sum(state, cx, sum, id);
+        }
         Verdict::New => {
             credits::import_one(state, cx, actor, id, &orders);
         }
@@ -74,6 +118,28 @@ fn import_line(state: &mut State, cx: &mut Context, actor: Actor, organization: 
     }
 }
 
+/// Asks whether an unmatched credit is only the sum of the batch that `part` belongs to.
+fn ask_about_sum(state: &mut State, cx: &mut Context, sum: CreditId, part: CreditId) {
+    if state.credit(sum).is_none_or(|credit| credit.state != CreditState::Unmatched) {
+        return;
+    }
+    questions::ask(state, cx, sum, Question { other: Counterpart::Credit(part), orders: Vec::new() });
+    state.bank.credits.update(&mut cx.journal, sum, |credit| {
+        if let Some(source) = &mut credit.details_mut().source {
+            source.doubt = Added(Some(Doubt::BatchSum));
+        }
+    });
+}
+
+/// Notes how far a statement reaches. An older statement changes nothing.
+pub(crate) fn record_end(state: &mut State, cx: &mut Context, c: &RecordStatementEnd) -> Result<(), Rejection> {
+    require_organization(state, c.organization)?;
+    if state.statement_end_ms(c.organization) < Some(c.day_ms) {
+        state.bank.statement_ends.insert(&mut cx.journal, c.organization, Arc::new(StatementEnd { day_ms: c.day_ms }));
+    }
+    Ok(())
+}
+
 /// Uses a second listing of a transfer for what the first lacked: the payer's IBAN, or a text that names its orders.
 pub(super) fn complete(
     state: &mut State,
@@ -85,8 +151,9 @@ pub(super) fn complete(
 ) {
     let Some(listed) = state.credit(second).and_then(|credit| credit.payer.clone()) else { return };
     // A credit with postings is unmatched because staff undid its assignment.
-    let is_unmatched = state.credit(first).is_some_and(|credit| credit.state == CreditState::Unmatched)
-        && state.postings_of_credit(first).next().is_none();
+    let is_unmatched =
+        state.credit(first).is_some_and(|credit| credit.state == CreditState::Unmatched && credit.doubt().is_none())
+            && state.postings_of_credit(first).next().is_none();
     state.bank.credits.update(&mut cx.journal, first, |credit| {
         if let Some(payer) = credit.payer.as_mut().filter(|payer| payer.iban.is_empty()) {
             payer.iban = listed.iban;
@@ -118,6 +185,21 @@ pub(crate) fn set_mapping(state: &mut State, cx: &mut Context, c: &SetColumnMapp
 }
 
 impl State {
+    /// The day in an organization's [`StatementEnd`].
+    pub fn statement_end_ms(&self, organization: OrganizationId) -> Option<u64> {
+        self.bank.statement_ends.get(&organization).map(|end| end.day_ms)
+    }
+
+    /// The start in UTC of the last day that the imported statements reach. Older imports did not record it, so their
+    /// newest credit stands in.
+    pub fn statement_until_ms(&self, organization: OrganizationId) -> Option<u64> {
+        let is_older_import = |credit: &&Arc<Credit>| {
+            !credit.was_recorded_by_hand() && credit.source().is_none_or(|source| source.day_end_ms.is_none())
+        };
+        let older = self.credits_before(organization, CreditId(u128::MAX), false).find(is_older_import);
+        self.statement_end_ms(organization).max(older.map(|credit| credit.booked_ms()))
+    }
+
     /// The mapping that an organization saved for CSV files whose header has this fingerprint.
     pub fn column_mapping(&self, organization: OrganizationId, fingerprint: u64) -> Option<&Arc<ColumnMapping>> {
         self.bank.mappings.get(&(organization, fingerprint))

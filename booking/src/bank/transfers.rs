@@ -38,6 +38,8 @@ pub enum TransferMessage {
     Ended,
     /// Money has arrived that the order does not need, and will be returned.
     Returning,
+    /// The order had counted as paid, but its transfer was taken back.
+    Outstanding,
 }
 
 impl Order {

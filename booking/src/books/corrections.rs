@@ -1,17 +1,17 @@
-//! Correcting what staff recorded by hand: reversing a payment, payout or cash movement, and changing the payment
-//! method. The original posting stays; each correction is a new posting that names the one before it.
+//! Correcting what staff recorded by hand: reversing a payment, payout, float or cash movement, and changing the
+//! payment method. The original posting stays; each correction is a new posting that names the one before it.
 
 use crate::books::ledger::{Correction, Posting, PostingId, PostingKind, post};
 use crate::books::tenders::{Desk, DeskPayment, Method, Tender, TenderPurpose};
 use crate::books::tills::{Movement, Till};
-use crate::command::{Actor, ChangeMethod, DeskPaymentInput, ReversePosting};
+use crate::command::{Actor, ChangeMethod, DeskPaymentInput, ReversePosting, TenderInput};
 use crate::ids::{OrderId, TillId};
 use crate::money::Money;
 use crate::orders::{Order, OrderStep, Payment, add_step, change};
 use crate::refunds::RefundState;
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
-use crate::{Added, limits, text};
+use crate::{Added, limits, rules_version, text};
 
 /// A payment, payout or cash movement that staff recorded by hand, as it stands after its corrections.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -76,7 +76,7 @@ impl ManualPosting {
         if self.is_reversed {
             return Err(Conflict::PostingReversed.into());
         }
-        if self.original.kind == PostingKind::Movement || self.changeable_amount() == 0 {
+        if matches!(self.original.kind, PostingKind::Movement | PostingKind::Float) || self.changeable_amount() == 0 {
             return Err(Conflict::MethodNotChangeable.into());
         }
         self.check_unlisted(state)?;
@@ -143,10 +143,13 @@ pub(crate) fn reverse(state: &mut State, cx: &mut Context, actor: Actor, c: &Rev
         owed: -manual.original.owed,
         ..manual.correction(state, kind, actor, &c.reason)
     };
-    let postings: Vec<Posting> = [reversal].into_iter().chain(replacement).collect();
+    let postings: Vec<Posting> =
+        [reversal].into_iter().chain(replacement.filter(|new| !new.tenders.is_empty())).collect();
+    let cash: i64 = postings.iter().map(|posting| posting.by_method(Method::Cash)).sum();
+    let at_ms = reversal_ms(state, &manual, &postings, cx.now_ms);
     let differences = manual.closed_till(state).map(|till| differences(till, actor, &postings, &c.reason));
     for posting in postings.into_iter().chain(differences.into_iter().flatten()) {
-        post(state, cx, organization, cx.now_ms, posting);
+        post(state, cx, organization, at_ms, posting);
     }
     if let PostingKind::Payout(order, id) = kind {
         change(state, cx, order, |order, now_ms| {
@@ -162,11 +165,42 @@ pub(crate) fn reverse(state: &mut State, cx: &mut Context, actor: Actor, c: &Rev
                 add_step(order, now_ms, actor, OrderStep::InvoicePaid);
             }
         });
+    } else if let Some(till) = manual.open_till(state).filter(|_| kind == PostingKind::Float) {
+        state.books.tills.update(&mut cx.journal, till, |till| till.float += cash);
     } else if let Some(till) = manual.open_till(state) {
         let movement = Movement { at_ms: cx.now_ms, amount: -manual.payment.amount(), reason: c.reason.clone() };
         state.books.tills.update(&mut cx.journal, till, |till| till.movements.push(movement));
     }
     Ok(())
+}
+
+/// A mistyped transfer is corrected in its own month, so that this month agrees with the bank.
+fn reversal_ms(state: &State, manual: &ManualPosting, postings: &[Posting], now_ms: u64) -> u64 {
+    let mut tenders = postings.iter().flat_map(|posting| &posting.tenders);
+    let is_transfer = matches!(manual.original.kind, PostingKind::InvoicePaid(_))
+        && tenders.all(|tender| matches!(tender.method, Method::Transfer | Method::Invoice));
+    if is_transfer && state.follows(rules_version::RECONCILIATION) {
+        manual.corrections.last().unwrap_or(&manual.id).at_ms
+    } else {
+        now_ms
+    }
+}
+
+/// The posting for the float that a till really began with. `input` has that whole float as its only tender.
+fn right_float(
+    state: &State,
+    by: Actor,
+    manual: &ManualPosting,
+    input: &DeskPaymentInput,
+) -> Result<Posting, Rejection> {
+    let [TenderInput { method: Method::Cash, amount: Some(float), .. }] = *input.tenders else {
+        return Err(Violation::MethodNotAllowed.into());
+    };
+    text::between("float", float, 0, limits::TENDER_MAX)?;
+    let till = manual.original.till.and_then(|id| state.till(id)).ok_or(Rejection::NotFound(Resource::Till))?;
+    let left_in_drawer = till.float - manual.payment.amount();
+    let tenders = Tender::only(Method::Cash, float - left_in_drawer);
+    Ok(Posting { till: manual.open_till(state), tenders, ..Posting::new(PostingKind::Float, by, till.currency) })
 }
 
 /// The posting for the payment that was really made instead of a reversed one.
@@ -177,6 +211,9 @@ fn replacement(
     input: &DeskPaymentInput,
 ) -> Result<Posting, Rejection> {
     let Posting { kind, currency, .. } = manual.original;
+    if kind == PostingKind::Float {
+        return right_float(state, by, manual, input);
+    }
     let PostingKind::InvoicePaid(order) = kind else { return Err(Violation::ReplacementNotAllowed.into()) };
     let due = state.unpaid(manual.id.organization, order) + manual.payment.amount();
     let paid = manual.accept(state, input, due, TenderPurpose::Invoice)?;
@@ -274,7 +311,7 @@ impl State {
         id: PostingId,
         counts: impl Fn(PostingId) -> bool,
     ) -> Option<ManualPosting> {
-        let original = Posting::clone(self.posting(id).filter(|posting| self.is_manual(posting))?);
+        let original = Posting::clone(self.posting(id).filter(|posting| self.is_manual(id, posting))?);
         let tenders = original.tenders.iter().filter(|tender| is_entered(original.kind, tender)).cloned().collect();
         let payment = DeskPayment { tenders, rounding: original.rounding };
         let mut manual = ManualPosting { id, original, payment, corrections: Vec::new(), is_reversed: false };
@@ -286,13 +323,19 @@ impl State {
         Some(manual)
     }
 
-    fn is_manual(&self, posting: &Posting) -> bool {
+    fn is_manual(&self, id: PostingId, posting: &Posting) -> bool {
         let is_external = |tender: &Tender| matches!(tender.method, Method::Online | Method::Elsewhere);
         if posting.correction.is_some() || posting.tenders.is_empty() || posting.tenders.iter().any(is_external) {
             return false;
         }
         if let PostingKind::Sale(order) = posting.kind {
             return self.order(order).is_some_and(|order| order.payment.is_at_desk());
+        }
+        if posting.kind == PostingKind::Float {
+            // What goes back to the safe at the closing follows from the count.
+            let is_opening = |till: &Till| till.closing.as_ref().is_none_or(|closing| closing.index != id.index);
+            let till = posting.till.and_then(|id| self.till(id));
+            return self.follows(rules_version::FLOAT_CORRECTIONS) && till.is_some_and(|till| is_opening(till));
         }
         // A payment that reduces a debt was made from a bank credit, and is corrected there.
         matches!(posting.kind, PostingKind::Payout(..) | PostingKind::GiftSold(_) | PostingKind::Movement)

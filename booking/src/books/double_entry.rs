@@ -2,8 +2,10 @@
 //! these.
 
 use crate::books::items::{Item, TaxSum};
-use crate::books::ledger::{Posting, PostingKind};
+use crate::books::ledger::{Posting, PostingId, PostingKind};
 use crate::books::tenders::{Method, Tender};
+use crate::orders::{Order, Payment};
+use crate::rules_version;
 use crate::state::State;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,6 +23,10 @@ pub enum Account {
     Chargebacks,
     ProviderFees,
     ProviderPayouts,
+    /// Taxes other than VAT.
+    Levies,
+    /// Tickets whose revenue and VAT the previous ticket system has reported.
+    Imported,
 }
 
 impl Account {
@@ -51,8 +57,22 @@ pub struct EntryLine<'a> {
 }
 
 impl State {
+    /// Whether imported tickets and levies have accounts of their own in a posting. In a month that was closed under
+    /// older rules they have none, and its journal must not change.
+    fn has_separate_accounts(&self, id: PostingId) -> bool {
+        let reports = self.closed_months(id.organization).rev().map(|closed| &closed.report);
+        let mut since = reports.take_while(|report| id.at_ms < report.period.ends_at_ms);
+        self.follows(rules_version::RECONCILIATION) && since.all(|report| report.checks.reconciliation.is_some())
+    }
+
+    /// Whether an order's tickets entered the books as an opening balance instead of a sale.
+    pub(super) fn is_opening_balance(&self, order: &Order) -> bool {
+        matches!(order.payment, Payment::Imported(_))
+            && self.postings_of(order.id).next().is_some_and(|(id, _)| self.has_separate_accounts(id))
+    }
+
     /// The lines of a posting. They sum to zero.
-    pub fn entry_lines<'a>(&self, posting: &'a Posting) -> Vec<EntryLine<'a>> {
+    pub fn entry_lines<'a>(&self, id: PostingId, posting: &'a Posting) -> Vec<EntryLine<'a>> {
         let plain = |account, amount| EntryLine { account, amount, tender: None, item: None, taxed: None };
         let gift_taxes = self.gift_taxes(posting);
         let mut lines = Vec::new();
@@ -65,7 +85,17 @@ impl State {
                 lines.push(line);
             }
         }
-        for item in self.posting_items(posting.kind) {
+        let sold = if let PostingKind::Sale(order) = posting.kind { self.order(order) } else { None };
+        let is_imported = sold.is_some_and(|order| self.is_opening_balance(order));
+        for mut item in self.posting_items(posting.kind) {
+            if is_imported {
+                lines.push(EntryLine { item: Some(item), ..plain(Account::Imported, -item.gross) });
+                continue;
+            }
+            if item.rate != item.vat_rate && self.has_separate_accounts(id) {
+                lines.push(plain(Account::Levies, -item.levy));
+                item = item.without_levy();
+            }
             let account = if item.is_fee { Account::Fees } else { Account::Tickets };
             let taxed = Some(TaxSum { rate: item.rate, gross: item.gross, tax: item.tax });
             lines.push(EntryLine { item: Some(item), taxed, ..plain(account, -item.gross) });

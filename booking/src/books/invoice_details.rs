@@ -6,6 +6,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use crate::books::countries;
 use crate::books::invoices::{Invoice, InvoiceLine, Party};
 use crate::books::items::TaxSum;
 use crate::command::IssueInvoice;
@@ -94,11 +95,18 @@ pub enum RequiredDetail {
     SellerTaxId,
     BuyerAddress,
     ExemptionReason,
+    BuyerCountry,
 }
 
 impl RequiredDetail {
-    const ALL: [Self; 5] =
-        [Self::SellerAddress, Self::SellerCountry, Self::SellerTaxId, Self::BuyerAddress, Self::ExemptionReason];
+    const ALL: [Self; 6] = [
+        Self::SellerAddress,
+        Self::SellerCountry,
+        Self::SellerTaxId,
+        Self::BuyerAddress,
+        Self::ExemptionReason,
+        Self::BuyerCountry,
+    ];
 
     /// The name of the field in the API.
     pub fn field(self) -> &'static str {
@@ -108,6 +116,7 @@ impl RequiredDetail {
             Self::SellerTaxId => "seller.tax_id",
             Self::BuyerAddress => "buyer.address",
             Self::ExemptionReason => "exemption_reason",
+            Self::BuyerCountry => "buyer.country",
         }
     }
 
@@ -118,6 +127,7 @@ impl RequiredDetail {
             Self::SellerTaxId => "your VAT ID or tax number (in the invoice settings)",
             Self::BuyerAddress => "the buyer's address",
             Self::ExemptionReason => "the reason why no VAT is charged",
+            Self::BuyerCountry => "the buyer's country (the last line of the address was not recognised as one)",
         }
     }
 }
@@ -152,7 +162,7 @@ pub(super) fn is_country(code: &str) -> bool {
 }
 
 /// The code of the country that a line of an address names, for the most common ones.
-pub fn country_named(line: &str) -> Option<&'static str> {
+fn common_country_named(line: &str) -> Option<&'static str> {
     let is_named = |names: &[&str]| names.iter().any(|name| name.eq_ignore_ascii_case(line.trim_ascii()));
     COUNTRIES.iter().find(|(_, _, names)| is_named(names)).map(|(code, ..)| *code)
 }
@@ -169,8 +179,12 @@ impl Party {
     }
 
     /// The country that was entered, or else the one that ends the address, or else that of the VAT ID.
-    fn known_country(&self) -> Option<Box<str>> {
-        let of_address = || self.address.rsplit(['\n', ',']).next().and_then(country_named).map(Into::into);
+    fn known_country(&self, invoice: &Invoice) -> Option<Box<str>> {
+        let of_address = || {
+            let of_postcode = || countries::of_postcode(countries::lines_from_end(&self.address).next()?);
+            let named = invoice.country_at_end(&self.address);
+            named.or_else(|| of_postcode().filter(|_| invoice.has_line_details())).map(Into::into)
+        };
         let of_vat_id = || {
             Some(match self.vat_id()?.get(..2)? {
                 "EL" => "GR".into(),
@@ -217,9 +231,10 @@ pub(super) fn collect(
     c: &IssueInvoice,
 ) -> (InvoiceDetails, MissingDetails) {
     let (seller, buyer) = (&invoice.settings.seller, &invoice.buyer);
-    let seller_country = seller.known_country().or_else(|| venue_country(state, order)).unwrap_or_default();
+    let seller_country = seller.known_country(invoice).or_else(|| venue_country(state, order)).unwrap_or_default();
+    let buyer_country = buyer.known_country(invoice);
     let is_small = invoice.total() <= small_invoice_max(&seller_country, invoice.currency);
-    let is_exempt = invoice.lines.iter().any(|line| line.rate == 0 && line.gross != 0);
+    let is_exempt = invoice.lines.iter().any(|line| line.rate == 0 && line.gross != 0 && !line.is_levy());
     let reason = exemption_reason(invoice, c).filter(|_| is_exempt);
     let is_missing = |detail: &RequiredDetail| match detail {
         RequiredDetail::SellerAddress => seller.address.trim().is_empty(),
@@ -227,11 +242,14 @@ pub(super) fn collect(
         RequiredDetail::SellerTaxId => seller.tax_id.trim().is_empty(),
         RequiredDetail::BuyerAddress => !is_small && buyer.address.trim().is_empty(),
         RequiredDetail::ExemptionReason => is_exempt && reason.is_none(),
+        RequiredDetail::BuyerCountry => {
+            invoice.has_line_details() && buyer_country.is_none() && countries::has_country_line(&buyer.address)
+        }
     };
     let missing = RequiredDetail::ALL.into_iter().filter(is_missing).fold(0, |bits, detail| bits | (1 << detail as u8));
     let account = state.bank_account(c.organization).filter(|account| account.currency == invoice.currency);
     let details = InvoiceDetails {
-        buyer_country: buyer.known_country().unwrap_or_else(|| seller_country.clone()),
+        buyer_country: buyer_country.unwrap_or_else(|| seller_country.clone()),
         seller_country,
         exemption_reason: reason.unwrap_or_default(),
         purchase_order: c.purchase_order.0.clone().unwrap_or_default(),
@@ -264,14 +282,21 @@ fn gross_by_rate(lines: &[InvoiceLine]) -> BTreeMap<u32, i64> {
     by_rate
 }
 
+/// The net total of the lines at a rate. Net prices count as they are, and the rest is worked out from its gross total.
+fn net_total(lines: &[InvoiceLine], rate: u32) -> i64 {
+    let of_rate = || lines.iter().filter(|line| line.rate == rate);
+    let gross = of_rate().filter(|line| line.fixed_net().is_none()).map(|line| line.gross).sum();
+    of_rate().filter_map(InvoiceLine::fixed_net).sum::<i64>() + net_of(gross, rate)
+}
+
 /// The VAT of an invoice with `lines`.
 ///
-/// EN 16931 calculates the VAT of each rate from its net total, so net and VAT can miss the price by a minor unit:
-/// see [`Invoice::rounding`].
+/// EN 16931 calculates the VAT of each rate from its net total, so net and VAT can miss the price, in which VAT was
+/// rounded for each ticket: see [`Invoice::rounding`].
 pub(super) fn taxes(lines: &[InvoiceLine]) -> Vec<TaxSum> {
     let mut sums = Vec::new();
-    for (rate, gross) in gross_by_rate(lines) {
-        let net = net_of(gross, rate);
+    for rate in gross_by_rate(lines).into_keys() {
+        let net = net_total(lines, rate);
         let tax = tax_on(net, rate);
         TaxSum::add(&mut sums, rate, net + tax, tax);
     }
@@ -282,7 +307,8 @@ pub(super) fn taxes(lines: &[InvoiceLine]) -> Vec<TaxSum> {
 ///
 /// Net and VAT add up to the price, so a credit note has no rounding of its own. The last one for a rate takes back all
 /// that is left, including the invoice's rounding. The others move their VAT by a minor unit if the remainder would
-/// otherwise end up more than one unit off its rate.
+/// otherwise end up more than one unit off its rate. Net prices are the exception: they are credited as they were
+/// charged, with their share of the rounding.
 pub(super) fn credited_taxes(before: &Invoice, lines: &[InvoiceLine]) -> Vec<TaxSum> {
     let (mut sums, invoiced) = (Vec::new(), gross_by_rate(&before.lines));
     for (rate, gross) in gross_by_rate(lines) {
@@ -290,6 +316,12 @@ pub(super) fn credited_taxes(before: &Invoice, lines: &[InvoiceLine]) -> Vec<Tax
         let (charged_gross, charged_tax) = charged.map_or((0, 0), |sum| (sum.gross, sum.tax));
         if invoiced.get(&rate) == Some(&-gross) {
             TaxSum::add(&mut sums, rate, -charged_gross, -charged_tax);
+            continue;
+        }
+        if before.lines.iter().any(|line| line.rate == rate && line.fixed_net().is_some()) {
+            let net = net_total(lines, rate);
+            let tax = tax_on(charged_gross - charged_tax + net, rate) - charged_tax;
+            TaxSum::add(&mut sums, rate, net + tax, tax);
             continue;
         }
         let error = |gross: i64, tax: i64| (tax - tax_on(gross - tax, rate)).abs();
@@ -302,6 +334,18 @@ pub(super) fn credited_taxes(before: &Invoice, lines: &[InvoiceLine]) -> Vec<Tax
 }
 
 impl Invoice {
+    /// The code of the country that a line of an address names. Older invoices knew only the most common ones, and
+    /// must print as they did.
+    pub fn country_named(&self, line: &str) -> Option<&'static str> {
+        common_country_named(line).or_else(|| countries::named(line).filter(|_| self.has_line_details()))
+    }
+
+    /// The code of the country whose name ends an address.
+    pub fn country_at_end(&self, address: &str) -> Option<&'static str> {
+        let address = if self.has_line_details() { address.trim_ascii_end() } else { address };
+        self.country_named(address.rsplit(['\n', ',']).next()?)
+    }
+
     /// The total less the net amounts and the VAT, in minor units.
     pub fn rounding(&self) -> i64 {
         self.total() - self.taxes.iter().map(|sum| sum.gross).sum::<i64>()
@@ -318,13 +362,16 @@ impl Invoice {
     pub fn line_nets(&self) -> Vec<i64> {
         let mut running: BTreeMap<u32, i64> = BTreeMap::new();
         let line_net = |line: &InvoiceLine| {
+            if let Some(net) = line.fixed_net() {
+                return net;
+            }
             let gross = running.entry(line.rate).or_default();
             *gross += line.gross;
             net_of(*gross, line.rate) - net_of(*gross - line.gross, line.rate)
         };
         let mut nets: Vec<i64> = self.lines.iter().map(line_net).collect();
         for sum in self.tax_breakdown() {
-            let rest = sum.gross - sum.tax - net_of(running.get(&sum.rate).copied().unwrap_or(0), sum.rate);
+            let rest = sum.gross - sum.tax - net_total(&self.lines, sum.rate);
             let of_rate = self.lines.iter().zip(&mut nets).filter(|(line, _)| line.rate == sum.rate);
             if let Some((_, net)) = of_rate.max_by_key(|(line, _)| line.gross.abs()) {
                 *net += rest;

@@ -11,7 +11,7 @@ use crate::books::items::{Item, TaxSum};
 use crate::books::ledger::PostingKind;
 use crate::books::{order_postings, require_organization};
 use crate::command::{IssueInvoice, SetInvoicing};
-use crate::ids::{OrderId, OrganizationId};
+use crate::ids::{OrderId, OrganizationId, ShowtimeId};
 use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
 use crate::money::Currency;
@@ -93,6 +93,42 @@ pub struct InvoiceLine {
     pub gross: i64,
     /// The tax rate, in basis points.
     pub rate: u32,
+    /// Missing on invoices that were issued under older rules, and on their credit notes.
+    pub details: Added<LineDetails, 10>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct LineDetails {
+    pub showtime: ShowtimeId,
+    /// The price of one, if VAT was added on top of it.
+    pub net_price: Option<i64>,
+    /// Whether the line is for taxes other than VAT. `kind` then has their names.
+    pub is_levy: bool,
+}
+
+impl InvoiceLine {
+    pub fn is_levy(&self) -> bool {
+        self.details.is_some_and(|details| details.is_levy)
+    }
+
+    /// The net amount, if it follows from a net price.
+    pub(super) fn fixed_net(&self) -> Option<i64> {
+        Some((*self.details)?.net_price? * self.quantity)
+    }
+
+    fn has_price_of(&self, other: &Self) -> bool {
+        i128::from(self.gross) * i128::from(other.quantity) == i128::from(other.gross) * i128::from(self.quantity)
+    }
+
+    /// This line with the title and date that `invoice` gave it, since the performance may have changed.
+    fn named_like(self, invoice: &Invoice) -> Self {
+        let same = invoice.lines.iter().filter(|line| {
+            (&line.kind, line.is_fee, line.rate, line.details) == (&self.kind, self.is_fee, self.rate, self.details)
+                && line.has_price_of(&self)
+        });
+        let closest = same.max_by_key(|line| (line.starts_at_ms == self.starts_at_ms, line.title == self.title));
+        closest.map(|line| Self { quantity: self.quantity, gross: self.gross, ..line.clone() }).unwrap_or(self)
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -168,20 +204,29 @@ impl Invoice {
     /// reaches 0 are removed.
     fn add(&mut self, new: InvoiceLine) {
         let bare = |line: &InvoiceLine| InvoiceLine { quantity: 0, gross: 0, ..line.clone() };
-        let is_same_price = |line: &InvoiceLine| {
-            i128::from(line.gross) * i128::from(new.quantity) == i128::from(new.gross) * i128::from(line.quantity)
-        };
-        match self.lines.iter_mut().find(|line| is_same_price(line) && bare(line) == bare(&new)) {
+        match self.lines.iter_mut().find(|line| line.has_price_of(&new) && bare(line) == bare(&new)) {
             Some(line) => (line.quantity, line.gross) = (line.quantity + new.quantity, line.gross + new.gross),
             None => self.lines.push(new),
         }
         self.lines.retain(|line| line.quantity != 0);
     }
 
-    /// Adds the items of a sale or a refund.
-    fn add_items(&mut self, state: &State, order: &Order, kind: PostingKind) {
+    pub(super) fn has_line_details(&self) -> bool {
+        self.lines.iter().any(|line| line.details.is_some())
+    }
+
+    /// Adds the items of a sale or a refund. A credit note words them as its invoice, `credited`, does.
+    fn add_items(&mut self, state: &State, order: &Order, kind: PostingKind, credited: Option<&Self>) {
+        let is_current = state.follows(rules_version::INVOICE_LINES);
+        let has_details = credited.map_or(is_current, Self::has_line_details);
         for item in state.posting_items(kind) {
-            self.add(line(state, order, &item));
+            for line in if has_details { detailed_lines(state, order, &item) } else { vec![line(state, order, &item)] }
+            {
+                self.add(match credited.filter(|_| is_current) {
+                    Some(invoice) => line.named_like(invoice),
+                    None => line,
+                });
+            }
             TaxSum::add(&mut self.taxes, item.rate, item.gross, item.tax);
         }
     }
@@ -222,7 +267,27 @@ pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
         quantity: item.quantity,
         gross: item.gross,
         rate: item.rate,
+        details: Added(None),
     }
+}
+
+/// An item's line with VAT as its only tax, and a line without VAT for its levies.
+fn detailed_lines(state: &State, order: &Order, item: &Item) -> Vec<InvoiceLine> {
+    let Some(part) = order.parts.get(usize::from(item.part)) else { return vec![line(state, order, item)] };
+    let prices = state.prices_of(part.showtime, part.places.prices).unwrap_or_default();
+    let (vat, plain) = (prices.vat(item.is_fee).map(|(_, vat)| vat), line(state, order, &item.without_levy()));
+    let details = |net_price, is_levy| Added(Some(LineDetails { showtime: part.showtime, net_price, is_levy }));
+    let levies = prices.taxes.iter().filter(|tax| tax.applies_to(item.is_fee) && Some(*tax) != vat);
+    let levy = (item.levy != 0).then(|| InvoiceLine {
+        kind: levies.map(|tax| &*tax.name).collect::<Vec<_>>().join(", ").into(),
+        is_fee: true,
+        gross: item.levy,
+        rate: 0,
+        details: details(None, true),
+        ..plain.clone()
+    });
+    let net_price = (item.gross - item.tax).checked_div(item.quantity).filter(|_| vat.is_some_and(|vat| !vat.included));
+    [InvoiceLine { details: details(net_price, false), ..plain }].into_iter().chain(levy).collect()
 }
 
 pub(crate) type Invoices = Table<Invoice, InvoiceIndex>;
@@ -289,9 +354,9 @@ pub fn draft(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraf
         details: Added(None),
         series: series(state),
     };
-    invoice.add_items(state, &order, PostingKind::Sale(c.order));
+    invoice.add_items(state, &order, PostingKind::Sale(c.order), None);
     for refund in &order.refunds {
-        invoice.add_items(state, &order, PostingKind::Refund(c.order, refund.id));
+        invoice.add_items(state, &order, PostingKind::Refund(c.order, refund.id), None);
     }
     let mut missing = MissingDetails::default();
     if state.follows(rules_version::CORRECTIONS) {
@@ -326,7 +391,7 @@ pub(crate) fn issue(state: &mut State, cx: &mut Context, c: &IssueInvoice) -> Re
 pub(crate) fn issue_credit_note(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund) {
     let Some(current) = net_invoice(state, order.id).filter(|_| refund.amount != 0) else { return };
     let mut note = current.credit_note();
-    note.add_items(state, order, PostingKind::Refund(order.id, refund.id));
+    note.add_items(state, order, PostingKind::Refund(order.id, refund.id), Some(&current));
     note.round_taxes(Some(&current));
     file(state, cx, note);
 }

@@ -31,6 +31,10 @@ pub struct Item {
     pub rate: u32,
     /// The tax included in `gross`.
     pub tax: i64,
+    /// The part of `rate` that is VAT.
+    pub vat_rate: u32,
+    /// The part of `tax` that is not VAT.
+    pub levy: i64,
 }
 
 impl Item {
@@ -42,7 +46,13 @@ impl Item {
     /// An item for `quantity` fees, each of the amount `each`.
     fn fees(part: u16, line: Option<(u16, u16)>, quantity: i64, each: TaxedAmount) -> Self {
         let (gross, tax) = (each.gross * quantity, each.tax * quantity);
-        Self { part, line, is_fee: true, quantity, gross, discount: 0, rate: each.rate, tax }
+        let (rate, vat_rate, levy) = (each.rate, each.vat_rate, each.levy * quantity);
+        Self { part, line, is_fee: true, quantity, gross, discount: 0, rate, tax, vat_rate, levy }
+    }
+
+    /// The item with VAT as its only tax.
+    pub(super) const fn without_levy(self) -> Self {
+        Self { gross: self.gross - self.levy, tax: self.tax - self.levy, rate: self.vat_rate, levy: 0, ..self }
     }
 }
 
@@ -142,7 +152,7 @@ impl State {
         // Any amount left over is fees that an earlier refund kept. Such fees are refunded when example data is
         // removed.
         if unexplained(&items) != 0 {
-            items.push(Item::fees(0, None, -1, TaxedAmount { gross: unexplained(&items), rate: 0, tax: 0 }));
+            items.push(Item::fees(0, None, -1, TaxedAmount { gross: unexplained(&items), ..TaxedAmount::default() }));
         }
         items
     }

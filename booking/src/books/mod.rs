@@ -13,11 +13,12 @@
 //! - `gift_changes`: blocking, replacing and voiding gift vouchers.
 //! - `register`: the desk of an organization that takes payments at another cash register.
 //! - `receipts`: receipts, derived from the ledger.
-//! - `invoices`, `invoice_details`: invoices and credit notes; what makes them valid.
+//! - `invoices`, `invoice_details`, `countries`: invoices and credit notes; what makes them valid.
 //! - `items`, `report`: the line items of a posting; sums of postings.
 //! - `schedule`: reports by e-mail.
 //! - `double_entry`, `gift_tax`: a posting as debits and credits; the tax on single-purpose gift vouchers.
 //! - `accounting`, `month_report`, `months`: the accountant's settings; a month's figures; closing it.
+//! - `reconciliation`: comparing a month with the bank and the payment provider.
 //!
 //! The books always balance: money received − money paid out = takings + cash rounding + refunds still to be paid + the
 //! balance of gift vouchers − unpaid invoices.
@@ -26,6 +27,7 @@ pub mod accounting;
 pub(crate) mod balance;
 pub(crate) mod chargebacks;
 pub mod corrections;
+pub mod countries;
 pub mod double_entry;
 pub mod gift_changes;
 mod gift_tax;
@@ -39,6 +41,7 @@ pub mod months;
 pub(crate) mod order_postings;
 mod posting_ids;
 pub mod receipts;
+pub mod reconciliation;
 pub(crate) mod register;
 pub mod report;
 pub mod schedule;

@@ -1,23 +1,27 @@
 //! The figures of a month end. Amounts are in minor units.
 //!
 //! Tickets count as revenue when their performance begins, and until then as deferred revenue. Fees count at once.
+//! Tickets for a performance that is postponed or cancelled stay deferred until it is played or they are refunded.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
 use crate::bank::credits::CreditStatus;
-use crate::books::double_entry::EntryLine;
+use crate::books::double_entry::{Account, EntryLine};
 use crate::books::items::TaxSum;
 use crate::books::ledger::{Posting, PostingKind};
 use crate::books::months::{Month, MonthPeriod};
+use crate::books::reconciliation::{self, Reconciliation};
 use crate::books::report::Payments;
 use crate::books::tenders::Method;
 use crate::books::tills::{Flow, Till};
+use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::Actor;
 use crate::ids::{CreditId, EventId, OrganizationId, ShowtimeId};
 use crate::money::Currency;
 use crate::state::State;
+use crate::{Added, rules_version};
 
 /// How a balance moved during the month.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -84,6 +88,28 @@ pub struct MonthFigures {
     pub terminal_totals: u32,
     /// How many cash payments were made without a till, and so were never counted.
     pub cash_without_till: u32,
+    /// Missing in months that were closed under older rules.
+    pub details: Added<MonthDetails, 10>,
+}
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct MonthDetails {
+    /// The price of the tickets that were imported from another system. It is in no other figure.
+    pub imported: i64,
+    /// Taxes other than VAT.
+    pub levies: i64,
+    /// The transfers for orders that the bank booked in the month.
+    pub on_statements: i64,
+    /// The transfers that staff recorded in the month and that no statement has shown.
+    pub unconfirmed: i64,
+    /// How much more the balance grew in the ledger than at the provider; `None` if they were not compared.
+    pub provider_difference: Option<i64>,
+}
+
+/// When a performance's tickets become revenue.
+fn earned_at_ms(showtime: &Showtime) -> u64 {
+    let is_off = matches!(showtime.details.state, ShowtimeState::Cancelled | ShowtimeState::Postponed);
+    if is_off { u64::MAX } else { showtime.details.starts_at_ms }
 }
 
 fn net(sums: &[TaxSum]) -> i64 {
@@ -91,9 +117,16 @@ fn net(sums: &[TaxSum]) -> i64 {
 }
 
 impl MonthFigures {
-    /// Money received less money paid back.
+    /// Money received less money paid back or charged back. Months without `details` did not deduct chargebacks.
     pub fn takings(&self) -> i64 {
-        self.flows.iter().map(|flow| flow.received - flow.paid_out).sum()
+        let chargebacks = self.details.map_or(0, |_| self.chargebacks);
+        self.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>() + chargebacks
+    }
+
+    /// The transfers received in the ledger, less those on the month's statements and those that are unconfirmed.
+    pub fn bank_difference(&self) -> Option<i64> {
+        let received = self.flows.iter().find(|flow| flow.method == Method::Transfer).map_or(0, |flow| flow.received);
+        self.details.map(|details| received - details.on_statements - details.unconfirmed)
     }
 
     /// Without tax.
@@ -133,6 +166,11 @@ impl MonthFigures {
         }
         for line in lines {
             self.add_taxed(line);
+            if line.account == Account::Imported {
+                self.details.get_or_insert_default().imported -= line.amount;
+            } else if line.account == Account::Levies {
+                self.details.get_or_insert_default().levies -= line.amount;
+            }
         }
         let is_cash_payment = !posting.kind.has_own_account() && posting.by_method(Method::Cash) != 0;
         self.cash_without_till += u32::from(is_cash_payment && posting.till.is_none());
@@ -168,11 +206,13 @@ pub struct MonthChecks {
     pub corrections: u32,
     pub open_tills: u32,
     pub undecided_credits: u32,
-    /// The booking day of the newest credit on any imported statement.
+    /// The start in UTC of the last day that the imported statements reach.
     pub statement_until_ms: Option<u64>,
     pub invoices: u32,
     /// The sequence numbers of the month's first and last invoice.
     pub invoice_range: Option<(u32, u32)>,
+    /// Missing in months that were closed under older rules.
+    pub reconciliation: Added<Reconciliation, 10>,
 }
 
 /// A performance as the month's journal names it.
@@ -216,13 +256,18 @@ impl State {
         let mut sections: BTreeMap<Currency, MonthFigures> = BTreeMap::new();
         let mut deferred_at_end: BTreeMap<Currency, i64> = BTreeMap::new();
         let mut payments: BTreeMap<Currency, Payments> = BTreeMap::new();
+        let has_details = self.follows(rules_version::RECONCILIATION);
         let closed_until_ms = self.closed_until_ms(organization);
         for (id, posting) in self.postings(organization, 0..period.ends_at_ms, u64::MAX) {
-            let (figures, lines) = (sections.entry(posting.currency).or_default(), self.entry_lines(posting));
+            let (figures, lines) = (sections.entry(posting.currency).or_default(), self.entry_lines(id, posting));
             let is_within = id.at_ms >= period.starts_at_ms;
             if is_within {
                 figures.add(posting, &lines);
-                payments.entry(posting.currency).or_default().add(posting);
+                // Neither of these moves any money.
+                let is_set_off = has_details && matches!(posting.kind, PostingKind::ChargebackSetOff(..));
+                if !is_set_off && lines.iter().all(|line| line.account != Account::Imported) {
+                    payments.entry(posting.currency).or_default().add(posting);
+                }
                 checks.entries += 1;
                 checks.unbalanced += u32::from(lines.iter().map(|line| line.amount).sum::<i64>() != 0);
                 checks.corrections += u32::from(posting.correction.is_some());
@@ -232,10 +277,13 @@ impl State {
                 checks.earlier_entries += u64::from(id.at_ms >= closed_until_ms);
             }
             let order = posting.kind.order().and_then(|id| self.order(id));
+            if order.is_some_and(|order| self.is_opening_balance(order)) {
+                continue;
+            }
             for item in lines.iter().filter_map(|line| line.item).filter(|item| !item.is_fee) {
                 let part = order.and_then(|order| order.parts.get(usize::from(item.part)));
                 let showtime = part.and_then(|part| self.showtime(part.showtime));
-                let starts_at_ms = showtime.map_or(0, |showtime| showtime.details.starts_at_ms);
+                let starts_at_ms = showtime.map_or(0, |showtime| earned_at_ms(showtime));
                 if !is_within && starts_at_ms >= period.starts_at_ms {
                     figures.deferred.opening += item.gross - item.tax;
                 }
@@ -245,8 +293,11 @@ impl State {
             }
         }
         self.add_closings_and_payouts(organization, &period, &mut sections);
+        checks.reconciliation =
+            Added(has_details.then(|| reconciliation::compare(self, organization, &period, &mut sections)));
         let previous = self.closed_month(organization, Month(period.month.0.saturating_sub(1)));
         for (currency, figures) in &mut sections {
+            figures.details = Added(has_details.then(|| figures.details.unwrap_or_default()));
             figures.set_payments(payments.remove(currency).unwrap_or_default());
             // A performance may have moved since the month before was closed. The difference counts in this month.
             let carried = previous.and_then(|previous| previous.report.sections.get(currency));
@@ -272,9 +323,8 @@ impl State {
     }
 
     fn month_checks(&self, organization: OrganizationId, period: &MonthPeriod) -> MonthChecks {
-        let credits = |open| self.credits_before(organization, CreditId(u128::MAX), open);
-        let undecided = credits(true).filter(|credit| {
-            credit.booked_ms() < period.ends_at_ms
+        let undecided = self.credits_before(organization, CreditId(u128::MAX), true).filter(|credit| {
+            credit.source().map_or(credit.booked_ms(), |_| credit.local_booked_ms()) < period.ends_at_ms
                 && matches!(self.credit_status(credit), CreditStatus::Unmatched | CreditStatus::Uncertain)
         });
         let invoices = self.invoices_before(organization, u32::MAX);
@@ -283,7 +333,7 @@ impl State {
         MonthChecks {
             open_tills: self.tills_open_before(organization, period.ends_at_ms),
             undecided_credits: undecided.count() as u32,
-            statement_until_ms: credits(false).find(|credit| !credit.is_manual).map(|credit| credit.booked_ms()),
+            statement_until_ms: self.statement_until_ms(organization),
             invoices: sequences.len() as u32,
             invoice_range: sequences.first().copied().zip(sequences.last().copied()),
             ..MonthChecks::default()

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::bank::booking_day;
 use crate::books::ledger::{Posting, PostingKind, post};
 use crate::books::tenders::{Method, Tender};
 use crate::books::{balance, gift_changes, invoices, shop};
@@ -150,6 +151,7 @@ fn post_receipt(state: &mut State, cx: &mut Context, order: &Order, till: Option
         return post(state, cx, order.organization, at_ms, posting);
     }
     let at_ms = last_step(order, &OrderStep::Paid).map_or(placed_at_ms, |(at_ms, _)| at_ms);
+    let at_ms = order.transfer().map_or(at_ms, |_| booking_day::sale_ms(state, order, at_ms));
     let till = till.filter(|_| at_ms == cx.now_ms);
     let kind =
         if order.gift_purchase().is_some() { PostingKind::GiftOrdered(order.id) } else { PostingKind::Sale(order.id) };

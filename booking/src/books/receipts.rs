@@ -104,7 +104,12 @@ impl State {
         tenders.retain(|tender| Some(tender.method) != opposite_side);
         // What a bank transfer paid was posted when it arrived, and shows here only as a debt that was used up.
         let by_transfer = if last.kind.refund().is_some() { 0 } else { -all().map(|one| one.owed).sum::<i64>() };
-        tenders.extend(Tender::only(Method::Transfer, by_transfer));
+        let standing = last.kind.order().and_then(|order| self.credit_payments(order).remove(&id)).unwrap_or(0);
+        tenders.extend(Tender::only(Method::Transfer, standing));
+        if kind != ReceiptKind::InvoicePayment {
+            // The sale stands when its transfer is taken back, and is then owed like one on invoice.
+            tenders.extend(Tender::only(Method::Invoice, by_transfer - standing));
+        }
         let charged_back = all().filter(|posting| matches!(posting.kind, PostingKind::ChargebackSetOff(..)));
         tenders.extend(Tender::only(Method::Online, charged_back.map(|posting| posting.owed).sum()));
         let rounding = all().map(|posting| posting.rounding).sum();

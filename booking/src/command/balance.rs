@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::merchants::AccountId;
 use crate::money::Money;
 
@@ -14,6 +15,8 @@ pub struct ImportBalance {
     pub until_ms: u64,
     /// Oldest first.
     pub entries: Vec<BalanceEntry>,
+    /// By how much transactions of every kind changed the balance, for each quarter of an hour and currency.
+    pub changes: Added<Vec<(u64, Money)>, 10>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -63,13 +63,15 @@ pub enum Verdict {
     Same(CreditId),
     /// Staff have to decide.
     Perhaps(CreditId),
+    /// A new transfer from a batch whose sum an earlier file seems to have listed as this credit.
+    PartOf(CreditId),
 }
 
 impl Verdict {
     pub const fn other(self) -> Option<CreditId> {
         match self {
             Self::New => None,
-            Self::Same(id) | Self::Perhaps(id) => Some(id),
+            Self::Same(id) | Self::Perhaps(id) | Self::PartOf(id) => Some(id),
         }
     }
 }
@@ -136,4 +138,11 @@ pub struct SetColumnMapping {
     /// A hash of the header of the bank's CSV files.
     pub fingerprint: u64,
     pub mapping: ColumnMapping,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecordStatementEnd {
+    pub organization: OrganizationId,
+    /// The start of the statement's last day in UTC.
+    pub day_ms: u64,
 }

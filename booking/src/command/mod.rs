@@ -56,7 +56,7 @@ pub use backups::{BackupChange, ChangeBackup, MarkRestored, OpenSales, SendSetAs
 pub use balance::{BalanceEntry, BalanceEntryKind, ImportBalance};
 pub use bank::{
     Answer, AnswerCredit, CorrectCredit, CreditCorrection, DecideCredit, Decision, ImportCredits, ImportStatement,
-    RecordCredit, SetBankAccount, SetColumnMapping, StatementCredit, StatementLine, Verdict,
+    RecordCredit, RecordStatementEnd, SetBankAccount, SetColumnMapping, StatementCredit, StatementLine, Verdict,
 };
 pub use books::{
     CloseTill, DeskPaymentInput, IssueInvoice, MoveCash, NewGift, OpenTill, OrderGift, Overrides, PayInvoice, PayOut,

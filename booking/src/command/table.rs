@@ -40,8 +40,8 @@ use crate::queues::JoinOutcome;
 use crate::reply::{Erased, GrantStatus, ImportTotals, LinkOutcome, NewVouchers, Reserved, SendProgress, Ticked};
 use crate::rules_version::{
     BACKUPS, BOOKS, BRIEFINGS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES,
-    HOLDER_TRANSFERS, MAIL_SERVER, MERCHANTS, MESSAGES, QUEUES, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, WAITLISTS,
-    WITHDRAWALS,
+    HOLDER_TRANSFERS, MAIL_SERVER, MERCHANTS, MESSAGES, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES,
+    SET_TIME, WAITLISTS, WITHDRAWALS,
 };
 use crate::tasks::Task;
 use crate::tick;
@@ -948,6 +948,12 @@ commands! {
     158 SendWithdrawalLinks(SendWithdrawalLinks) -> () {
         rule: books::withdrawal::send_links(state, cx, c)?,
         since: WITHDRAWALS, priority: New, weight: 1,
+        audit: None,
+    }
+    /// Notes the last day of a bank statement that has been imported.
+    159 RecordStatementEnd(RecordStatementEnd) -> () {
+        rule: bank::statements::record_end(state, cx, c)?,
+        since: RECONCILIATION, priority: New, weight: 1,
         audit: None,
     }
 }

@@ -12,7 +12,11 @@ use crate::orders::Order;
 use crate::payments::OnlineState;
 use crate::refunds::{Refund, RefundState};
 use crate::state::{Context, State};
+use crate::tasks::{Operation, Task};
 use crate::{Added, limits, rules_version};
+
+/// How often a refund that failed for want of balance is repeated without staff. They have the remaining attempts.
+const BALANCE_RETRIES_MAX: u16 = 14;
 
 /// The payments that the provider has refused to start since it last started one.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -79,7 +83,36 @@ pub(crate) fn payment_reported(state: &mut State, cx: &mut Context, order: &Orde
     state.merchants.all.insert(&mut cx.journal, order.organization, Arc::new(merchant));
 }
 
+impl Task {
+    /// When the task's refund failed because the balance did not cover it. Stripe holds back only refunds to cards, and
+    /// fails the others with `insufficient_funds` or `balance_insufficient`.
+    fn failed_for_balance_ms(&self) -> Option<u64> {
+        let error = self.error.as_ref().filter(|error| error.is_permanent)?;
+        let is_for_balance = error.reason.to_ascii_lowercase().contains("insufficient");
+        (is_for_balance && matches!(self.operation, Operation::Refund(_))).then_some(error.since_ms)
+    }
+
+    /// Since when the task's refund has been held back or has failed, because the balance does not cover it.
+    pub fn lacks_balance_since_ms(&self) -> Option<u64> {
+        self.awaits_balance_since_ms.or_else(|| self.failed_for_balance_ms())
+    }
+}
+
 impl State {
+    /// Whether a refund that failed for want of balance is due for its daily retry. One that failed weeks ago is left
+    /// to staff, who may have paid it in another way.
+    pub fn is_due_for_balance_retry(&self, task: &Task, now_ms: u64) -> bool {
+        let Some(failed_ms) = task.failed_for_balance_ms() else { return false };
+        let days = now_ms.saturating_sub(failed_ms) / limits::DAY_MS;
+        let mut refunds = self.order(task.order).into_iter().flat_map(|order| &order.refunds);
+        (1..=BALANCE_RETRIES_MAX.into()).contains(&days)
+            && refunds.any(|refund| {
+                refund.task == Some(task.id)
+                    && refund.state == RefundState::Failed
+                    && refund.attempt < BALANCE_RETRIES_MAX
+            })
+    }
+
     /// The organizations whose online payments are refused, or whose account cannot charge.
     pub fn merchants_with_alerts(&self) -> impl Iterator<Item = (OrganizationId, &Arc<Merchant>)> {
         let all = self.merchants.all.iter().map(|(organization, merchant)| (*organization, merchant));

@@ -19,7 +19,7 @@ use crate::rejection::{Rejection, Resource};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
-use crate::{limits, text};
+use crate::{Added, limits, text};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// The longest time from the creation of a payout to its booking by the bank, or to its failure.
@@ -45,6 +45,7 @@ impl ProviderPayout {
         let texts = credit.payer.iter().flat_map(|payer| [&payer.name, &payer.text]);
         let names_provider = || texts.into_iter().any(|text| text.to_ascii_lowercase().contains("stripe"));
         self.credit.is_none()
+            && credit.doubt().is_none()
             && credit.amount == self.amount
             && self.booking_days().contains(&credit.booked_ms())
             && (credit.state == CreditState::Ignored || (credit.state == CreditState::Unmatched && names_provider()))
@@ -60,6 +61,14 @@ impl ProviderPayout {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct BalanceCursor {
     pub until_ms: u64,
+    /// Since when there are [`BalanceChange`] records; 0 if they go back to the first import.
+    pub changes_since_ms: Added<u64, 10>,
+}
+
+/// How an account's balance changed in a quarter of an hour, according to the provider.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct BalanceChange {
+    pub amounts: Vec<Money>,
 }
 
 /// Keyed like a posting, by the time at which the provider created the payout.
@@ -91,6 +100,11 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportBalance) -> 
         text::between("amount", entry.amount.amount, -limits::TENDER_MAX, limits::TENDER_MAX)?;
         text::at_most("reference", &entry.reference, limits::NAME_CHARS_MAX)?;
     }
+    let changes = c.changes.as_deref().unwrap_or_default();
+    text::count("changes", changes.len(), 0, limits::BALANCE_ENTRIES_MAX)?;
+    for (_, change) in changes {
+        text::between("amount", change.amount, -limits::TENDER_MAX, limits::TENDER_MAX)?;
+    }
     let is_next = state.balance_imported_until(c.account).is_none_or(|until_ms| until_ms == c.from_ms);
     if !is_next || c.until_ms <= c.from_ms {
         return Ok(());
@@ -98,7 +112,15 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportBalance) -> 
     for entry in &c.entries {
         import_entry(state, cx, c.account.organization, entry);
     }
-    let cursor = Arc::new(BalanceCursor { until_ms: c.until_ms });
+    for &(at_ms, amount) in changes {
+        let (table, key) = (&mut state.merchants.balance_changes, (c.account, at_ms));
+        let mut change = table.get(&key).map(|change| BalanceChange::clone(change)).unwrap_or_default();
+        change.amounts.push(amount);
+        table.insert(&mut cx.journal, key, Arc::new(change));
+    }
+    let since_ms = state.merchants.cursors.get(&c.account).map_or(0, |last| last.changes_since_ms.unwrap_or(c.from_ms));
+    let changes_since_ms = Added(c.changes.is_some().then_some(since_ms));
+    let cursor = Arc::new(BalanceCursor { until_ms: c.until_ms, changes_since_ms });
     state.merchants.cursors.insert(&mut cx.journal, c.account, cursor);
     Ok(())
 }
@@ -182,6 +204,15 @@ impl State {
         time_ms: Range<u64>,
     ) -> impl Iterator<Item = &ProviderPayout> {
         self.merchants.payouts.range(PostingId::within(organization, time_ms)).map(|(_, payout)| &**payout)
+    }
+
+    /// How an account's balance changed within a time range, according to the provider; `None` unless all of that
+    /// range has been imported.
+    pub fn balance_changes(&self, account: AccountId, time_ms: Range<u64>) -> Option<impl Iterator<Item = Money>> {
+        let cursor = self.merchants.cursors.get(&account)?;
+        let is_covered = (*cursor.changes_since_ms)? <= time_ms.start && time_ms.end <= cursor.until_ms;
+        let changes = self.merchants.balance_changes.range((account, time_ms.start)..(account, time_ms.end));
+        is_covered.then(|| changes.flat_map(|(_, change)| change.amounts.iter().copied()))
     }
 
     pub fn payout_of_credit(&self, credit: CreditId) -> Option<&Arc<ProviderPayout>> {

@@ -96,13 +96,15 @@ pub(crate) struct Merchants {
     disputes: Table<disputes::Disputes>,
     payouts: balance::Payouts,
     cursors: Table<balance::BalanceCursor>,
+    balance_changes: Table<balance::BalanceChange>,
 }
 
 owner!(Merchants {
     all: Merchant,
     disputes: disputes::Disputes,
     payouts: balance::ProviderPayout,
-    cursors: balance::BalanceCursor
+    cursors: balance::BalanceCursor,
+    balance_changes: balance::BalanceChange
 });
 
 impl State {

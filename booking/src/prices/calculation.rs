@@ -34,7 +34,7 @@ pub fn included_tax(gross: i64, rate: u32) -> i64 {
 }
 
 /// A price or a fee with its taxes.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct TaxedAmount {
     /// The amount including added taxes, in minor units.
     pub gross: i64,
@@ -42,6 +42,25 @@ pub struct TaxedAmount {
     pub rate: u32,
     /// The sum of all taxes, included or added, in minor units.
     pub tax: i64,
+    /// The part of `rate` that is VAT.
+    pub vat_rate: u32,
+    /// The part of `tax` that is not VAT, in minor units.
+    pub levy: i64,
+}
+
+/// The words by which the name of a tax says that it is VAT.
+const VAT_NAMES: [&str; 11] =
+    ["vat", "ust", "mwst", "umsatzsteuer", "mehrwertsteuer", "tva", "iva", "btw", "kdv", "moms", "gst"];
+
+impl Tax {
+    pub(crate) const fn applies_to(&self, is_fee: bool) -> bool {
+        if is_fee { self.on_fees } else { self.on_tickets }
+    }
+
+    fn is_named_vat(&self) -> bool {
+        let mut words = self.name.split(|c: char| c.is_ascii() && !c.is_ascii_alphabetic());
+        words.any(|word| VAT_NAMES.iter().any(|name| name.eq_ignore_ascii_case(word)))
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -141,11 +160,28 @@ impl Prices {
 
     /// Calculates the taxes on a ticket's discounted price or, if `is_fee` is set, on its fees.
     pub fn taxed(&self, amount: i64, is_fee: bool) -> TaxedAmount {
-        let applies = |tax: &Tax| if is_fee { tax.on_fees } else { tax.on_tickets };
-        let mut tax = 0_i64;
-        let on_top = self.taxes_on(amount, applies, &mut |_, due| tax = tax.saturating_add(due));
+        let (applies, vat) = (|tax: &Tax| tax.applies_to(is_fee), self.vat(is_fee));
+        let (mut tax, mut levy) = (0_i64, 0_i64);
+        let on_top = self.taxes_on(amount, applies, &mut |charge, due| {
+            tax = tax.saturating_add(due);
+            if vat.is_some_and(|(index, _)| charge != Charge::Tax(index)) {
+                levy = levy.saturating_add(due);
+            }
+        });
         let rate = self.taxes.iter().filter(|tax| applies(tax)).map(|tax| tax.rate).sum();
-        TaxedAmount { gross: amount.saturating_add(on_top), rate, tax }
+        TaxedAmount {
+            gross: amount.saturating_add(on_top),
+            rate,
+            tax,
+            vat_rate: vat.map_or(0, |(_, vat)| vat.rate),
+            levy,
+        }
+    }
+
+    /// The VAT on tickets or on fees, with its index: the tax that is named so, or else the first. Others are levies.
+    pub(crate) fn vat(&self, is_fee: bool) -> Option<(u16, &Tax)> {
+        let taxes = || (0_u16..).zip(&self.taxes).filter(|(_, tax)| tax.applies_to(is_fee));
+        taxes().find(|(_, tax)| tax.is_named_vat()).or_else(|| taxes().next())
     }
 
     /// The cost of one ticket of a tier at a price, including per-ticket fees and taxes, in minor units.

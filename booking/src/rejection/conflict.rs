@@ -226,4 +226,5 @@ reasons! {
     NoRightOfWithdrawal => "only the purchase of a gift voucher can be withdrawn from, not that of tickets for a date",
     NothingToWithdraw => "this order has already been cancelled or refunded",
     WithdrawalTooLate => "the period for withdrawing from this purchase is over",
+    CreditIsReversal => "the bank took this money back, so it cannot pay an order: undo the assignment of the credit",
 }

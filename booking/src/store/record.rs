@@ -277,4 +277,6 @@ records! {
     Certificates(only: ()) => certificates: certificates::DomainCertificates,
     /// The saved mail server. There is at most one such record.
     MailSettings(only: ()) => messages: messages::mail_server::MailSettings,
+    StatementEnd(id: OrganizationId) => bank: bank::statements::StatementEnd,
+    BalanceChange(account: merchants::AccountId, at_ms: u64) => merchants: merchants::balance::BalanceChange,
 }

@@ -2,6 +2,7 @@
 //! code is valid at the door until the ticket is transferred or refunded.
 
 use booking::admission::{Direction, Holder, Verdict};
+use booking::books::months::{Month, MonthPeriod};
 use booking::command::{
     ImportOrder, ImportOrders, ImportShowtime, ImportTicket, RefundOrder, ScanTicket, SendImported, TransferTicket,
     UpdateShowtime,
@@ -213,4 +214,23 @@ fn whole_season_is_imported_by_one_command() {
     let reply = fixture.must(command).reply;
     assert_eq!(reply, Ok(Reply::Imported { orders: 10_000, tickets: 20_000 }));
     assert!(bytes < 4 << 20, "{bytes} bytes");
+}
+
+#[test]
+fn imported_tickets_are_an_opening_balance_without_vat_or_revenue() {
+    let mut fixture = setup();
+    let showtime = fixture.state.showtime(SHOW).unwrap();
+    let (expected, mut details) = (showtime.version, showtime.details.clone());
+    let vat = Tax { name: "VAT".into(), rate: 700, included: true, on_tickets: true, on_fees: true };
+    std::sync::Arc::make_mut(&mut details.prices).taxes.push(vat);
+    fixture.must(Command::UpdateShowtime(UpdateShowtime { organization: SHOP, id: SHOW, expected, details }.into()));
+    run_import(&mut fixture, 100, vec![old_order("1", &[seat(1, 0), seat(2, 1)])]);
+    for ends_at_ms in [SHOW_START_MS, SHOW_START_MS + 1] {
+        let report = fixture
+            .state
+            .month_report(SHOP, MonthPeriod { month: Month(1), zone: "UTC".into(), starts_at_ms: 0, ends_at_ms });
+        let figures = report.sections.values().next().unwrap();
+        assert_eq!([figures.tax(), figures.earned(), figures.takings(), figures.deferred.closing()], [0; 4]);
+        assert_eq!((figures.details.unwrap().imported, report.checks.unbalanced), (8_000, 0));
+    }
 }

@@ -6,11 +6,13 @@ use std::time::Duration;
 
 use futures_util::StreamExt;
 
+use booking::command::RetryTask;
 use booking::ids::{OrderId, OrganizationId, TaskId};
 use booking::merchants::AccountId;
 use booking::orders::Order;
 use booking::payments::{OnlinePayment, OnlineState};
-use booking::tasks::Operation;
+use booking::tasks::{Operation, Task};
+use booking::{Command, Request};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -197,11 +199,14 @@ async fn reconcile_account(
 }
 
 /// Polls the intents of tasks that are waiting for staff. Such an intent may have ended by itself, since an uncaptured
-/// authorisation expires.
+/// authorisation expires. Refunds that failed for want of balance are tried again.
 async fn poll_stuck_tasks<P: Provider>(cluster: &Cluster, payees: &Payees<P>) {
     let mut from = TaskId(0);
     loop {
         let page: Vec<_> = cluster.state().tasks(from).take(READ_BATCH_SIZE).cloned().collect();
+        for task in &page {
+            retry_for_balance(cluster, task).await;
+        }
         let stuck = page.iter().filter(|task| task.error.as_ref().is_some_and(|error| error.is_permanent));
         for task in stuck.filter(|task| !matches!(task.operation, Operation::Refund(_))) {
             let Some(order) = find_order(cluster, task.order) else { continue };
@@ -219,6 +224,17 @@ async fn poll_stuck_tasks<P: Provider>(cluster: &Cluster, payees: &Payees<P>) {
             Some(last) if page.len() == READ_BATCH_SIZE => from = TaskId(last.id.0.saturating_add(1)),
             _ => return,
         }
+    }
+}
+
+async fn retry_for_balance(cluster: &Cluster, task: &Task) {
+    let now_ms = cluster.now_ms();
+    if !cluster.state().is_due_for_balance_retry(task, now_ms) {
+        return;
+    }
+    let retry = Command::RetryTask(RetryTask { organization: task.organization, id: task.id });
+    if let Err(error) = cluster.propose(task.organization, Request::from_node(retry)).await {
+        tracing::debug!(order = %task.order, %error, "cannot retry a refund; the next pass will");
     }
 }
 

@@ -1,5 +1,5 @@
-//! Interprets the entries of camt.052, camt.053 and camt.054 documents of any version. Balances are ignored. `xml` does
-//! the parsing.
+//! Interprets the entries of camt.052, camt.053 and camt.054 documents of any version. Of balances, only the day is
+//! used. `xml` does the parsing.
 
 mod xml;
 
@@ -9,7 +9,7 @@ use self::xml::Element;
 use crate::amounts::{self, Millionths};
 use crate::dates::{self, DateOrder};
 use crate::statement_builder::{Entry, RawPayment, StatementBuilder, Supplement, quoted, too_many_entries};
-use crate::{Date, ENTRIES_MAX, Error};
+use crate::{Date, Doubt, ENTRIES_MAX, Error};
 
 const DATE_PATHS: [&str; 4] = ["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"];
 /// From version 07 of the CAMT formats on, a party's name is nested in a `Pty` element.
@@ -86,7 +86,14 @@ fn is_booked(entry: &Element) -> bool {
     matches!(entry.first_text(&["Sts/Cd", "Sts/Prtry", "Sts"]), "BOOK" | "")
 }
 
-/// A credit that is a reversal only undoes a debit, so it is not a payment.
+/// The day of a booked entry or of a closing balance.
+fn booked_day(element: &Element) -> Option<Date> {
+    let is_closing = element.first_text(&["Tp/CdOrPrtry/Cd", "Tp/Cd"]) == "CLBD";
+    let paths: &[&str] = if is_closing { &["Dt/Dt", "Dt/DtTm"] } else { &DATE_PATHS };
+    dates::parse(element.first_text(paths), DateOrder::DayFirst).filter(|_| is_booked(element))
+}
+
+/// A reversal undoes an entry in the other direction.
 fn is_reversal(entry: &Element) -> bool {
     matches!(entry.first_text(&["RvslInd"]), "true" | "1")
 }
@@ -107,6 +114,11 @@ pub(crate) fn read(
 ) -> Result<(), Error> {
     let mut used: HashMap<Total, usize> = HashMap::new();
     xml::for_each_entry(text, |line, entry| {
+        builder.add_account(entry.first_text(&["Id/IBAN"]));
+        builder.add_day(booked_day(entry));
+        if &*entry.name != "Ntry" {
+            return Ok(());
+        }
         let transfers = transfers(entry);
         if transfers.len() > ENTRIES_MAX {
             return Err(too_many_entries());
@@ -155,6 +167,7 @@ struct BookedEntry {
     sign: i128,
     amount: Millionths,
     currency: String,
+    doubt: Option<Doubt>,
 }
 
 impl BookedEntry {
@@ -173,7 +186,7 @@ impl BookedEntry {
             amounts::currency(code, default_currency).ok_or_else(|| format!("{} is not a currency.", quoted(code)))?;
         let value_date = dates::parse(entry.first_text(&["ValDt/Dt", "ValDt/DtTm"]), DateOrder::DayFirst);
         let bank_reference = entry.first_text(&["AcctSvcrRef"]).to_owned();
-        Ok(Self { date, value_date, bank_reference, sign, amount: sign * amount, currency })
+        Ok(Self { date, value_date, bank_reference, sign, amount: sign * amount, currency, doubt: None })
     }
 
     /// The amount of one transfer in a batch, negative for a debit. `None` if the transfer has no valid amount in the
@@ -186,10 +199,7 @@ impl BookedEntry {
 
     /// Combines `transfers` and the bank's `remark` on them into one payment.
     fn payment(&self, amount: Millionths, transfers: &[&Element], remark: &str) -> Entry {
-        // A refund that bounces often carries its order's reference, but must not count as a payment.
-        if !transfers.is_empty() && transfers.iter().all(|transfer| !transfer.find_all("RtrInf").is_empty()) {
-            return Entry::Debit;
-        }
+        let is_returned = !transfers.is_empty() && transfers.iter().all(|one| !one.find_all("RtrInf").is_empty());
         let all = |paths| transfers.iter().flat_map(move |transfer| transfer.texts(paths));
         let only =
             |paths: &'static [&'static str]| if let [transfer] = transfers { transfer.first_text(paths) } else { "" };
@@ -214,6 +224,8 @@ impl BookedEntry {
                 bank_reference,
                 payer: only(&ADDRESS_PATHS).to_owned(),
                 text: String::new(),
+                doubt: self.doubt.or(is_returned.then_some(Doubt::Returned)),
+                batch_amount: (amount < self.amount).then_some(self.amount),
             },
         }))
     }
@@ -228,18 +240,29 @@ fn interpret_entry(entry: &Element, transfers: &[&Element], default_currency: &s
         return for_each_transfer(|| Entry::Pending);
     }
     let sign = sign(entry).ok_or("This entry does not say whether it is a credit or a debit.")?;
-    if is_reversal(entry) || sign < 0 && transfers.iter().all(|transfer| self::sign(transfer) != Some(1)) {
+    let remark = entry.first_text(&["AddtlNtryInf"]);
+    let doubtful = |doubt| {
+        let booking = BookedEntry { doubt: Some(doubt), ..BookedEntry::parse(entry, 1, default_currency)? };
+        Ok(vec![booking.payment(booking.amount, transfers, remark)])
+    };
+    if is_reversal(entry) {
+        return doubtful(if sign < 0 { Doubt::Reversal } else { Doubt::Returned });
+    }
+    if sign < 0 && transfers.iter().all(|transfer| self::sign(transfer) != Some(1)) {
         return for_each_transfer(|| Entry::Debit);
     }
     let booking = BookedEntry::parse(entry, sign, default_currency)?;
     let transfer_amounts: Option<Vec<Millionths>> =
         transfers.iter().map(|transfer| booking.transfer_amount(transfer)).collect();
     let Some(transfer_amounts) = transfer_amounts.filter(|transfer_amounts| transfer_amounts.len() > 1) else {
-        return Ok(vec![booking.payment(booking.amount, transfers, entry.first_text(&["AddtlNtryInf"]))]);
+        return Ok(vec![booking.payment(booking.amount, transfers, remark)]);
     };
     // The bank may have deducted charges, which it lists for the entry or for each transfer.
     let deducted = transfer_amounts.iter().sum::<Millionths>() - booking.amount;
     if ![0, charges(entry), transfers.iter().map(|transfer| charges(transfer)).sum()].contains(&deducted) {
+        if sign > 0 {
+            return doubtful(Doubt::UnevenBatch);
+        }
         return Err(format!("The {} transfers of this batch do not add up to its amount.", transfer_amounts.len()));
     }
     Ok(transfer_amounts

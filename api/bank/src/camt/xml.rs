@@ -17,7 +17,7 @@ const MESSAGES: [&str; 3] = ["BkToCstmrAcctRpt", "BkToCstmrStmt", "BkToCstmrDbtC
 
 #[derive(Default)]
 pub(super) struct Element {
-    name: Box<str>,
+    pub(super) name: Box<str>,
     text: String,
     /// The `Ccy` attribute of an amount.
     pub(super) currency: Option<Box<str>>,
@@ -82,7 +82,7 @@ fn reject_other_document(name: &str) -> Result<(), Error> {
     }))
 }
 
-/// Calls `on_entry` with every `Ntry` element and the line on which it begins.
+/// Calls `on_entry` with every `Ntry`, `Acct` and `Bal` element and the line on which it begins.
 pub(super) fn for_each_entry(
     text: &str,
     mut on_entry: impl FnMut(usize, &Element) -> Result<(), Error>,
@@ -104,7 +104,7 @@ pub(super) fn for_each_entry(
                 if parent.is_some() {
                     elements += 1;
                     open.push(Element::new(&tag));
-                } else if is_camt && name == "Ntry" {
+                } else if is_camt && matches!(name, "Ntry" | "Acct" | "Bal") {
                     (line, elements) = (lines.line_at(position), 0);
                     open.push(Element::new(&tag));
                 } else if !is_camt {

@@ -1,10 +1,14 @@
 //! Detects the conventions that only a whole table reveals: the order of day and month, and the decimal separator.
 
+use std::collections::HashSet;
+
+use super::guessing;
 use super::header::Header;
 use super::records::Record;
 use crate::amounts::RawAmount;
 use crate::dates::{self, DateOrder};
-use crate::{Error, Role};
+use crate::statement_builder::excerpt;
+use crate::{Error, Notice, Role};
 
 pub(super) struct Conventions {
     pub(super) date_order: DateOrder,
@@ -13,6 +17,10 @@ pub(super) struct Conventions {
     /// The expected number of cells in an entry: the header's `named_width` or, if no entry has that many cells, the
     /// median over all entries.
     pub(super) width: usize,
+    /// A notice if nothing revealed `date_order`.
+    pub(super) date_notice: Option<Notice>,
+    /// The lines that only a falling balance marks as debits; `None` if the balance was not used for that.
+    pub(super) debit_lines: Option<HashSet<usize>>,
 }
 
 impl Conventions {
@@ -32,13 +40,45 @@ impl Conventions {
             Some(median) if !widths.contains(&header.named_width) => *median,
             _ => header.named_width,
         };
-        Ok(Self { date_order: detect_date_order(header, &entries, currency)?, decimal_separator: separator, width })
+        let (date_order, date_notice) = detect_date_order(header, &entries, currency)?;
+        let mut found = Self { date_order, decimal_separator: separator, width, date_notice, debit_lines: None };
+        if !header.has(Role::Direction) && !guessing::is_signed(header, records, currency) {
+            found.debit_lines = found.debits_by_balance(header, &entries, currency).filter(|lines| !lines.is_empty());
+        }
+        Ok(found)
+    }
+
+    /// The lines at which the balance falls, if every amount is the step from the balance before it.
+    fn debits_by_balance(&self, header: &Header, entries: &[&Record], currency: &str) -> Option<HashSet<usize>> {
+        let row = |record: &&Record| {
+            let value = |role| RawAmount::parse(header.cell(record, role), currency)?.value(self.decimal_separator);
+            Some((header.booked(record, self.date_order), record.line, value(Role::Amount)?, value(Role::Balance)?))
+        };
+        let in_file: Vec<_> = entries.iter().filter_map(row).collect();
+        let reversed: Vec<_> = in_file.iter().rev().copied().collect();
+        let chronological = [in_file, reversed].into_iter().filter(|rows| rows.is_sorted_by_key(|(day, ..)| *day));
+        let readings = chronological.filter_map(|rows| {
+            let mut debits = HashSet::new();
+            for ((.., before), (_, line, amount, after)) in rows.iter().zip(rows.iter().skip(1)) {
+                if (after - before).abs() != *amount {
+                    return None;
+                }
+                debits.extend((after < before).then_some(*line));
+            }
+            Some(debits)
+        });
+        // Equal amounts on one day fit in either order, and are more likely to be tickets than bills.
+        readings.min_by_key(HashSet::len)
     }
 }
 
 /// Detects the order of day and month. If no date reveals the order, the day comes first, as at European banks. For an
 /// account in US dollars, an ambiguous date is an error instead.
-fn detect_date_order(header: &Header, entries: &[&Record], currency: &str) -> Result<DateOrder, Error> {
+fn detect_date_order(
+    header: &Header,
+    entries: &[&Record],
+    currency: &str,
+) -> Result<(DateOrder, Option<Notice>), Error> {
     let (mut day_first, mut month_first, mut ambiguous) = (None, None, None);
     for record in entries {
         for cell in header.dates(record) {
@@ -49,19 +89,22 @@ fn detect_date_order(header: &Header, entries: &[&Record], currency: &str) -> Re
                 (one, other) if one != other && !cell.contains('.') => &mut ambiguous,
                 _ => continue,
             };
-            first_line.get_or_insert(record.line);
+            first_line.get_or_insert((record.line, cell));
         }
     }
     match (day_first, month_first, ambiguous) {
-        (Some(day), Some(month), _) => Err(Error::new(format!(
+        (Some((day, _)), Some((month, _)), _) => Err(Error::new(format!(
             "Line {day} has the day before the month, but line {month} has the month first: upload the file as your bank \
              exported it, without saving it in a spreadsheet."
         ))),
-        (None, Some(_), _) => Ok(DateOrder::MonthFirst),
-        (None, None, Some(line)) if currency == "USD" => Err(Error::new(format!(
+        (None, Some(_), _) => Ok((DateOrder::MonthFirst, None)),
+        (None, None, Some((line, _))) if currency == "USD" => Err(Error::new(format!(
             "The date in line {line} could have the day or the month first: export a period that includes a payment after the \
              12th of a month."
         ))),
-        _ => Ok(DateOrder::DayFirst),
+        (None, None, Some((line, cell))) => {
+            Ok((DateOrder::DayFirst, Some(Notice::AmbiguousDates { line, text: excerpt(cell) })))
+        }
+        _ => Ok((DateOrder::DayFirst, None)),
     }
 }

@@ -88,7 +88,12 @@ impl Header {
         let filled = names.iter().enumerate().filter(|(_, name)| !name.is_empty());
         let columns = filled.filter_map(|(index, name)| Column::from_name(index, name, default_currency)).collect();
         let named_width = (0..record.width()).rfind(|index| !record.cell(*index).is_empty()).map_or(0, |at| at + 1);
-        let all = Self { columns, names, width: record.width(), named_width };
+        let mut all = Self { columns, names, width: record.width(), named_width };
+        // "Valuta" means the currency in Dutch, but in a table without another date it is the German value date.
+        let valuta = all.names.iter().position(|name| name.eq_ignore_ascii_case("valuta"));
+        if let Some(index) = valuta.filter(|_| all.date_column().is_none()) {
+            all.assign(index, Some(Role::ValueDate));
+        }
         let is_established = all.is_established();
         let has_amount = |column: &Column| column.role == Role::Amount && column.is_identifying;
         let is_used = |column: &&Column| {

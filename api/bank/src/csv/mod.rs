@@ -16,7 +16,7 @@ pub(crate) use self::vocabulary::is_return;
 use crate::amounts::{self, Millionths, RawAmount};
 use crate::decoding::{ADVICE, LineCounter};
 use crate::statement_builder::{Entry, ParsedEntry, RawPayment, StatementBuilder, Supplement, excerpt, quoted};
-use crate::{ColumnMapping, Columns, Date, Error, Notice, Role, SkipCause, dates};
+use crate::{ColumnMapping, Columns, Date, Doubt, Error, Notice, Role, SkipCause, dates};
 
 struct Table<'a> {
     header: Header,
@@ -42,7 +42,7 @@ pub(crate) fn read(
     let start = header::find(text, default_currency).or_else(|| preview::find_by_values(text, default_currency));
     let TableStart { mut header, mut splitter, position, currency } =
         start.ok_or_else(|| Error::new(format!("No line of this file has both a date and an amount: {ADVICE}.")))?;
-    let mut records = splitter.read_all(text, position)?;
+    let mut records = splitter.read_all(text, position, header.named_width)?;
     let recognised = header.clone();
     if let Some(mapping) = mapping {
         header.apply(mapping, default_currency);
@@ -60,13 +60,14 @@ pub(crate) fn read(
     join_unquoted_text(&header, splitter.separator, &mut records);
     let guesses = if mapping.is_none() { guessing::refine(&mut header, &records, &currency) } else { Vec::new() };
     let columns = preview::describe(&header, splitter.separator, &records);
-    for notice in guesses.into_iter().chain(column_notices(&header, &records, &currency)) {
+    let conventions = Conventions::detect(&header, &records, &currency)?;
+    for notice in guesses.into_iter().chain(column_notices(&header, &conventions, &records, &currency)) {
         builder.notice(notice);
     }
     skip_titles(text.get(..position).unwrap_or_default(), columns.has_header, builder);
     builder.set_columns(columns);
     let table = Table {
-        conventions: Conventions::detect(&header, &records, &currency)?,
+        conventions,
         separator: splitter.separator,
         currency: &currency,
         last_dated_line: records.iter().rfind(|record| header.is_dated(record)).map_or(0, |record| record.line),
@@ -98,7 +99,7 @@ fn unknown_columns(header: &Header, columns: Columns) -> Error {
     Error { sentence: format!("{cause}: say which column holds {missing}, or {ADVICE}."), columns: Some(columns) }
 }
 
-fn column_notices(header: &Header, records: &[Record], currency: &str) -> Vec<Notice> {
+fn column_notices(header: &Header, conventions: &Conventions, records: &[Record], currency: &str) -> Vec<Notice> {
     let entries = || records.iter().filter(|record| header.is_dated(record));
     let is_unused = |index: &usize| {
         let mut cells = records.iter().map(|record| record.cell(*index));
@@ -108,7 +109,8 @@ fn column_notices(header: &Header, records: &[Record], currency: &str) -> Vec<No
     let is_unsigned =
         entries().nth(1).is_some() && !header.has(Role::Direction) && !guessing::is_signed(header, records, currency);
     let unused = unused.map(|index| Notice::UnusedColumn { index, name: excerpt(header.name(index)) });
-    is_unsigned.then_some(Notice::UnsignedAmounts).into_iter().chain(unused).collect()
+    let signs = if conventions.debit_lines.is_some() { Notice::DebitsByBalance } else { Notice::UnsignedAmounts };
+    is_unsigned.then_some(signs).into_iter().chain(conventions.date_notice.clone()).chain(unused).collect()
 }
 
 /// Reports the lines of `preamble`, except for the header at its end.
@@ -162,7 +164,8 @@ impl Table<'_> {
         if header.amounts(record).next().is_some()
             || !is_blank(header.cell(record, Role::Balance))
             || self.is_batch_item(record)
-            || record.cells().any(|cell| vocabulary::is_balance(cell) || self.has_swallowed_lines(cell))
+            || record.cells().any(vocabulary::is_balance)
+            || record.has_swallowed_lines(self.separator, header.named_width)
         {
             return false;
         }
@@ -177,6 +180,11 @@ impl Table<'_> {
         }
         // Some banks add a column to their entries but not to the lines below, whose text then stands under the date.
         !header.starts_with_date() && record.cells().filter(|cell| !is_blank(cell)).count() == 1
+    }
+
+    fn unknown_status(&self, record: &Record) -> Option<String> {
+        let index = self.header.column_index(Role::Status)?;
+        vocabulary::is_unknown_status(self.header.name(index), record.cell(index)).then(|| excerpt(record.cell(index)))
     }
 
     /// Adds the entry that begins with `record`, and returns the lines after those that belong to it.
@@ -196,16 +204,24 @@ impl Table<'_> {
         let is_detail = |next: &&Record| self.is_batch_item(next) || self.is_continuation(record, next);
         let count = following.iter().take_while(is_detail).count();
         let (details, rest) = following.split_at(count);
+        let unknown_status = self.unknown_status(record);
+        if matches!(parsed, Ok(Entry::Credit(_) | Entry::Debit)) && unknown_status.is_none() {
+            builder.add_day(self.header.booked(record, self.conventions.date_order));
+        }
         let Ok(Entry::Credit(mut payment)) = parsed else {
             return builder.add(record.line, parsed).map(|()| rest);
         };
+        if let Some(status) = unknown_status {
+            builder.notice(Notice::UnknownStatus { line: record.line, status });
+            return builder.add(record.line, Ok(Entry::Pending)).map(|()| rest);
+        }
         let items: Vec<&[Record]> = details.chunk_by(|_, next| !self.is_batch_item(next)).collect();
         let items: Vec<_> = items
             .into_iter()
             .filter_map(<[Record]>::split_first)
             .filter(|(item, _)| self.is_batch_item(item))
             .collect();
-        if items.len() > 1 {
+        if items.len() > 1 && payment.supplement.doubt.is_none() {
             return self.add_batch(record, &payment, &items, builder).map(|()| rest);
         }
         let is_identifying =
@@ -235,11 +251,14 @@ impl Table<'_> {
         let amounts: Result<Vec<_>, _> =
             items.iter().map(|(item, _)| self.parse_amount(item, Role::BatchItemAmount)).collect();
         let Some(amounts) = amounts.ok().filter(|amounts| amounts.iter().sum::<Millionths>() == batch.amount) else {
-            let reason = format!("The {} transfers of this batch do not add up to its amount.", items.len());
-            return builder.add(record.line, Err(reason));
+            let mut whole = batch.clone();
+            whole.supplement.doubt = Some(Doubt::UnevenBatch);
+            whole.supplement.text.extend(items.iter().map(|(item, _)| continued_text(record, item)));
+            return builder.add(record.line, Ok(Entry::Credit(whole.into())));
         };
         items.iter().zip(amounts).try_for_each(|((item, continuation), amount)| {
             let mut payment = self.payment(item, batch.booked, amount, batch.currency.clone());
+            payment.supplement.batch_amount = Some(batch.amount);
             payment.supplement.value_date = payment.supplement.value_date.or(batch.supplement.value_date);
             payment.supplement.text.extend(continuation.iter().map(|more| continued_text(record, more)));
             builder.add(item.line, Ok(Entry::Credit(payment.into())))
@@ -247,7 +266,7 @@ impl Table<'_> {
     }
 
     fn parse_record(&self, record: &Record) -> ParsedLine {
-        if record.cells().any(|cell| self.has_swallowed_lines(cell)) {
+        if record.has_swallowed_lines(self.separator, self.header.named_width) {
             return Ok(Err("A quotation mark is not closed, so this line and some after it were not read.".to_owned()));
         }
         let Some(booked) = self.header.booked(record, self.conventions.date_order) else {
@@ -257,7 +276,10 @@ impl Table<'_> {
             return Err(SkipCause::Balance);
         }
         // An unquoted separator in a text could shift a debit into the credit column.
-        let is_wide = record.width() > self.header.named_width.max(self.conventions.width);
+        let is_padded = record.width() == self.header.width
+            && self.header.width > self.header.named_width + 1
+            && record.cells().skip(self.header.named_width).all(str::is_empty);
+        let is_wide = !is_padded && record.width() > self.header.named_width.max(self.conventions.width);
         if is_wide || record.cells().skip(self.header.width).any(|cell| !cell.is_empty()) {
             return Ok(Err("This line has more cells than the table has columns.".to_owned()));
         }
@@ -277,13 +299,6 @@ impl Table<'_> {
             };
         }
         Ok(self.entry(record, booked))
-    }
-
-    /// Whether a multi-line cell contains another entry's separators and date, which indicates an unclosed quote.
-    fn has_swallowed_lines(&self, cell: &str) -> bool {
-        let Some((_, later)) = cell.split_once(['\r', '\n']) else { return false };
-        cell.matches(self.separator).count() + 1 >= self.header.named_width
-            && later.split([self.separator, '\r', '\n']).any(dates::is_date)
     }
 
     fn parse_undated(&self, record: &Record, date_cell: &str) -> ParsedLine {
@@ -346,6 +361,9 @@ impl Table<'_> {
             };
         }
         let amount = self.parse_amount(record, Role::Amount)?;
+        if self.conventions.debit_lines.as_ref().is_some_and(|lines| lines.contains(&record.line)) {
+            return Ok(-amount);
+        }
         let Some(direction) = self.header.column_index(Role::Direction).filter(|_| amount > 0) else {
             return Ok(amount);
         };
@@ -379,10 +397,13 @@ impl Table<'_> {
     fn entry(&self, record: &Record, booked: Date) -> ParsedEntry {
         let amount = self.amount(record)?;
         let is_return = self.has_identifying_text() && is_return(self.header.cell(record, Role::TransactionType));
-        if amount <= 0 || is_return {
+        if amount <= 0 && !is_return {
             return Ok(Entry::Debit);
         }
-        Ok(Entry::Credit(self.payment(record, booked, amount, self.currency(record)?).into()))
+        let unsigned = if amount == 0 { self.parse_amount(record, Role::Debit)? } else { amount }.abs();
+        let mut payment = self.payment(record, booked, unsigned, self.currency(record)?);
+        payment.supplement.doubt = is_return.then_some(if amount > 0 { Doubt::Returned } else { Doubt::Reversal });
+        Ok(Entry::Credit(payment.into()))
     }
 
     fn has_identifying_text(&self) -> bool {
@@ -428,6 +449,7 @@ impl Table<'_> {
                 bank_reference: cell(Role::BankReference),
                 payer: cell(Role::Payer),
                 text: more,
+                ..Supplement::default()
             },
         }
     }

@@ -5,13 +5,15 @@ use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
 
 use crate::decoding::LineCounter;
 use crate::statement_builder::too_many_entries;
-use crate::{ENTRIES_MAX, Error};
+use crate::{ENTRIES_MAX, Error, dates};
 
 const RECORD_BYTES_MAX: usize = 64 << 10;
 /// The most cells in a record. This is the column limit of Excel.
 const CELLS_MAX: usize = 16_384;
 /// The entry limit, plus room for titles and balances.
 const RECORDS_MAX: usize = ENTRIES_MAX + 1_000;
+/// The most unclosed quotation marks in a file. Finding one can take as long as reading the longest record.
+const REPAIRS_MAX: usize = 1_000;
 
 /// Some banks write a dash in empty cells.
 pub(super) fn is_blank(cell: &str) -> bool {
@@ -51,6 +53,14 @@ impl Record {
         self.ends.push(self.text.len() as u32);
     }
 
+    /// Whether a multi-line cell contains the separators and the date of another entry with `width` columns.
+    pub(super) fn has_swallowed_lines(&self, separator: char, width: usize) -> bool {
+        self.cells().any(|cell| {
+            let Some((_, later)) = cell.split_once(['\r', '\n']) else { return false };
+            cell.matches(separator).count() + 1 >= width && later.split([separator, '\r', '\n']).any(dates::is_date)
+        })
+    }
+
     /// The start of the line, for a notice.
     pub(super) fn summary(&self) -> String {
         self.cells().filter(|cell| !cell.is_empty()).take(8).collect::<Vec<_>>().join(" ")
@@ -66,12 +76,19 @@ pub(super) struct RecordSplitter {
     reader: Reader,
     text: Vec<u8>,
     ends: Vec<usize>,
+    repairs: usize,
 }
 
 impl RecordSplitter {
     pub(super) fn new(separator: u8) -> Self {
         let reader = ReaderBuilder::new().delimiter(separator).build();
-        Self { separator: separator.into(), reader, text: vec![0; RECORD_BYTES_MAX], ends: vec![0; CELLS_MAX + 1] }
+        Self {
+            separator: separator.into(),
+            reader,
+            text: vec![0; RECORD_BYTES_MAX],
+            ends: vec![0; CELLS_MAX + 1],
+            repairs: 0,
+        }
     }
 
     /// Parses the first record of a text, and returns the record and the number of bytes consumed. Returns `None` if
@@ -94,8 +111,25 @@ impl RecordSplitter {
         Some((Record { line, text, ends: self.ends.iter().take(cells).map(|end| *end as u32).collect() }, read))
     }
 
-    /// Parses all records from `position` on, skipping blank ones.
-    pub(super) fn read_all(&mut self, text: &str, mut position: usize) -> Result<Vec<Record>, Error> {
+    /// Like `read_first`, but if an unclosed quotation mark would swallow later entries of a table with `width`
+    /// columns, the record ends with its line and is read without its last quotation mark.
+    fn read_entry(&mut self, text: &str, line: usize, width: usize) -> Option<(Record, usize)> {
+        let separator = self.separator;
+        let whole = self.read_first(text, line).filter(|(record, read)| {
+            // A text that is properly quoted is never taken apart, or its payer could make up entries.
+            let is_closed = text.bytes().take(*read).filter(|byte| *byte == b'"').count().is_multiple_of(2);
+            is_closed || !record.has_swallowed_lines(separator, width)
+        });
+        whole.or_else(|| {
+            self.repairs += 1;
+            let own = text.split(['\r', '\n']).next().filter(|_| self.repairs <= REPAIRS_MAX)?;
+            let (before, after) = own.rsplit_once('"')?;
+            Some((self.read_first(&format!("{before}{after}"), line)?.0, own.len()))
+        })
+    }
+
+    /// Parses all records of a table with `width` columns from `position` on, skipping blank ones.
+    pub(super) fn read_all(&mut self, text: &str, mut position: usize, width: usize) -> Result<Vec<Record>, Error> {
         let (mut records, mut lines) = (Vec::new(), LineCounter::new(text));
         loop {
             let rest = text.get(position..).unwrap_or_default().trim_start_matches(['\r', '\n']);
@@ -104,7 +138,7 @@ impl RecordSplitter {
             }
             position = text.len() - rest.len();
             let line = lines.line_at(position);
-            let (record, read) = self.read_first(rest, line).ok_or_else(|| {
+            let (record, read) = self.read_entry(rest, line, width).ok_or_else(|| {
                 Error::new(format!(
                     "Line {line} is too long, or has a quotation mark that is never closed: download the statement again."
                 ))

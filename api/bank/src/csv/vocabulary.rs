@@ -168,6 +168,12 @@ const MORE_COLUMN_NAMES: [(Role, &str); 14] = [
 const NOT_BOOKED: &str = "vorgemerkt|ausstehend|offen|nichtgebucht|storniert|abgelehnt|pending|processing|scheduled|reverted|\
                           reversed|declined|failed|cancel|refunded|rejected|enattente|encours|avenir|annule|refuse|inbehandeling|\
                           geweigerd|insospeso|bekle|iptal|vormerk|reserv|pendent|prenotat";
+/// Substrings of a status that mean that the money has arrived, unless they are negated.
+const BOOKED: &str = "book|complet|clear|post|settle|execut|process|success|succeed|paid|receiv|done|confirm|approv|final|\
+                      reconcil|credit|bucht|abgeschlossen|ausgefu|erledigt|erfolgreich|abgerechnet|bezahlt|termin|\
+                      effectu|comptabilis|valid|eseguit|contabiliz|boekt|voltooid|verwerkt|uitgevoerd|tamamlan|basarili|\
+                      gerceklesti|onaylan|realizad";
+const NEGATIONS: &str = "not|non|un|incomplet|nicht|niet";
 /// Cell texts that mark a line with a date and an amount as a balance.
 const BALANCE_LABELS: &str = "anfangssaldo|endsaldo|schlusssaldo|alterkontostand|neuerkontostand|altersaldo|neuersaldo|kontostand|\
                         openingbalance|closingbalance|balancebroughtforward|balancecarriedforward|soldeinitial|soldefinal|\
@@ -276,6 +282,15 @@ pub(super) fn is_turkish_direction(name: &str) -> bool {
 pub(super) fn is_not_booked(status: &str) -> bool {
     let status = fold_accents(status);
     !status.is_empty() && NOT_BOOKED.split('|').any(|word| status.contains(word))
+}
+
+/// Whether a cell in the status column `name` leaves open whether the money has arrived. A column "Info" holds remarks
+/// of any kind, and a code of one or two characters cannot be told from a bank's own mark for booked entries.
+pub(super) fn is_unknown_status(name: &str, status: &str) -> bool {
+    let status = fold_accents(status);
+    let is_booked = BOOKED.split('|').any(|word| status.contains(word))
+        && !NEGATIONS.split('|').any(|word| status.starts_with(word));
+    status.len() > 2 && !is_booked && !name.eq_ignore_ascii_case("info")
 }
 
 pub(super) fn is_balance(cell: &str) -> bool {

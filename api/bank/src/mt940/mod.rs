@@ -7,7 +7,7 @@ use self::details::Details;
 use crate::amounts::{self, Millionths};
 use crate::dates::{self, DateOrder};
 use crate::statement_builder::{Entry, ParsedEntry, RawPayment, StatementBuilder, Supplement, quoted};
-use crate::{Date, Error};
+use crate::{Date, Doubt, Error};
 
 /// Only these start a field, since a wrapped text can also begin a line with something like `:12:`.
 const TAGS: &str = "13 13D 20 21 25 25P 28 28C 28D 34F 60 60F 60M 61 62 62F 62M 64 65 86 90C 90D NS";
@@ -79,7 +79,16 @@ pub(crate) fn read(text: &str, default_currency: &str, builder: &mut StatementBu
                 let code = field.first_line().get(7..10).and_then(|code| amounts::currency(code, default_currency));
                 currency = code.unwrap_or(currency);
             }
-            "62" | "62F" | "62M" => unclosed = None,
+            "62" | "62F" | "62M" => {
+                unclosed = None;
+                let day = field.first_line().get(1..7);
+                builder.add_day(day.and_then(|day| dates::parse(&format!("20{day}"), DateOrder::DayFirst)));
+            }
+            "25" | "25P" => {
+                // The IBAN can follow a BIC, and be followed by the currency.
+                let account = field.first_line().rsplit('/').next().unwrap_or_default();
+                builder.add_account(account.trim_end_matches(default_currency));
+            }
             "61" => {
                 let mut details = Vec::new();
                 while let Some(more) = fields.next_if(|next| matches!(next.tag, "86" | "NS")) {
@@ -98,8 +107,8 @@ pub(crate) fn read(text: &str, default_currency: &str, builder: &mut StatementBu
 struct StatementLine<'a> {
     value_date: Date,
     booked: Date,
-    /// Neither a debit nor the reversal of one.
-    is_payment: bool,
+    /// It starts with `C` for a credit, `D` for a debit, and `RC` or `RD` for their reversals.
+    mark: &'a str,
     amount: Millionths,
     /// The transaction type, the customer's reference and, after `//`, the bank's.
     rest: &'a str,
@@ -123,7 +132,7 @@ impl<'a> StatementLine<'a> {
         let amount =
             amounts::parse_number(&amount.replace('.', ","), ',').filter(|_| amount.matches([',', '.']).count() < 2)?;
         let is_mark = ["C", "D", "RC", "RD"].iter().any(|known| mark.starts_with(known)) && !mark.contains('-');
-        is_mark.then_some(Self { value_date, booked, is_payment: mark.starts_with('C'), amount, rest })
+        is_mark.then_some(Self { value_date, booked, mark, amount, rest })
     }
 }
 
@@ -135,10 +144,13 @@ fn entry(field: &Field, details: &[&str], currency: &str) -> ParsedEntry {
         .or_else(|| StatementLine::parse(&unwrapped))
         .ok_or_else(|| format!("{} does not have a date, a credit or debit mark and an amount.", quoted(first)))?;
     let Details { payer, iban, mut text, mut other_fields, is_return } = Details::parse(details);
-    // RTI is SWIFT's transaction type for a returned item.
-    if !line.is_payment || is_return || line.rest.get(1..4) == Some("RTI") {
+    if line.mark.starts_with('D') {
         return Ok(Entry::Debit);
     }
+    // RTI is SWIFT's transaction type for a returned item.
+    let is_returned = line.mark.starts_with("RD") || is_return || line.rest.get(1..4) == Some("RTI");
+    let doubt =
+        if line.mark.starts_with("RC") { Some(Doubt::Reversal) } else { is_returned.then_some(Doubt::Returned) };
     let references = line.rest.get(4..).unwrap_or_default();
     let (customer_reference, bank_reference) = references.split_once("//").unwrap_or((references, ""));
     let remark = field.lines.get(1..).unwrap_or_default().join(" ");
@@ -157,6 +169,7 @@ fn entry(field: &Field, details: &[&str], currency: &str) -> ParsedEntry {
         supplement: Supplement {
             value_date: Some(line.value_date),
             bank_reference: bank_reference.to_owned(),
+            doubt,
             ..Supplement::default()
         },
     })))

@@ -26,7 +26,7 @@ fn a_batch_is_split_if_its_transfers_add_up() {
     let charged = format!("<Chrgs><Rcrd><Amt Ccy='EUR'>1</Amt></Rcrd></Chrgs>{batch}");
     let statement = read(document(&[entry("15", &batch), entry("14", &charged), entry("14", &batch)]));
     assert_eq!(amounts(&statement), [1_000, 500, 1_000, 500]);
-    assert_eq!(unreadable(&statement), ["4: The 2 transfers of this batch do not add up to its amount."]);
+    assert_eq!(crate::doubtful(&statement), [(bank::Doubt::UnevenBatch, 1_400)]);
 }
 
 #[test]
@@ -65,7 +65,8 @@ fn entry_amount_is_used_for_single_transfers_and_those_without_amounts() {
 fn reversals_returns_and_zero_amounts_are_not_credits() {
     let returned = details(&["<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>"]);
     let statement = read(document(&[entry("5", "<RvslInd>true</RvslInd>"), entry("5", &returned), entry("0", "")]));
-    assert_eq!((statement.credits.len(), statement.debits), (0, 3));
+    assert_eq!((statement.credits.len(), statement.debits), (0, 1));
+    assert_eq!(crate::doubtful(&statement), [(bank::Doubt::Returned, 500); 2]);
 }
 
 #[test]

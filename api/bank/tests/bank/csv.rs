@@ -61,8 +61,10 @@ fn payer_text_cannot_inject_an_amount() {
 }
 
 #[test]
-fn an_unclosed_quote_is_reported() {
+fn an_unclosed_quote_ends_with_its_line_and_a_pair_of_them_is_reported() {
     let statement = read(table("1.3.26;\"a;1\n2.3.26;\"b\";2\n3.3.26;c;3"));
+    assert_eq!(amounts(&statement), [100, 200, 300]);
+    let statement = read(table("1.3.26;\"a;1\n2.3.26;\"b;2\n3.3.26;c;3"));
     assert_eq!(amounts(&statement), [300]);
     assert!(unreadable(&statement)[0].starts_with("2: A quotation mark is not closed"));
 }
@@ -84,11 +86,11 @@ fn a_batch_is_split_if_its_transfers_add_up() {
     let batch = |sum| format!("Datum;Belastung;Gutschrift;Einzelbetrag;Text\n1.3.26;;{sum};;Sum\n;;;10;a\n;;;5;b\n");
     let statement = read(batch(15));
     assert_eq!((amounts(&statement), &*statement.credits[1].text), (vec![1_000, 500], "b"));
-    assert_eq!(unreadable(&read(batch(16))), ["2: The 2 transfers of this batch do not add up to its amount."]);
+    assert_eq!(crate::doubtful(&read(batch(16))), [(bank::Doubt::UnevenBatch, 1_600)]);
 }
 
 #[test]
 fn a_returned_transfer_is_not_a_credit() {
     let statement = read("Buchungstag;Buchungstext;Verwendungszweck;Betrag\n1.3.26;RÜCKÜBERWEISUNG;Erstattung;45,00");
-    assert_eq!((statement.credits.len(), statement.debits), (0, 1));
+    assert_eq!((statement.credits.len(), statement.doubtful.len()), (0, 1));
 }

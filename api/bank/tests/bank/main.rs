@@ -7,12 +7,13 @@ mod archive;
 mod camt;
 mod columns;
 mod csv;
+mod doubts;
 mod limits;
 mod mt940;
 mod payment_details;
 mod samples;
 
-use bank::{Error, Statement};
+use bank::{Doubt, Error, Statement};
 
 /// The code that the samples' payment reference, `REFERENCE`, encodes.
 const CODE: u64 = 0x0a_1b2c_3d4e;
@@ -38,6 +39,10 @@ fn error_message(file: impl AsRef<[u8]>) -> String {
 
 fn amounts(statement: &Statement) -> Vec<u64> {
     statement.credits.iter().map(|credit| credit.amount).collect()
+}
+
+fn doubtful(statement: &Statement) -> Vec<(Doubt, u64)> {
+    statement.doubtful.iter().map(|(doubt, credit)| (*doubt, credit.amount)).collect()
 }
 
 fn unreadable(statement: &Statement) -> Vec<String> {

@@ -31,7 +31,7 @@ fn reversals_and_returns_are_not_credits() {
         ":61:261230RC1,NTRFa\n:61:261230RDR2,NTRFa\n:61:261230C3,NTRFa\n:86:159?00RETOURE\n\
          :61:261230C4,NTRFa\n:86:/RTRN/AC04/REMI/Refund\n:61:261230CR5,NTRFa",
     ));
-    assert_eq!((amounts(&statement), statement.debits), (vec![500], 4));
+    assert_eq!((amounts(&statement), statement.doubtful.len()), (vec![500], 4));
 }
 
 #[test]

@@ -90,6 +90,12 @@ impl OrderContext<'_> {
                 let text = if is_called_off { texts.performance_cancelled } else { texts.cancelled };
                 return Some(EmailContent { cards, ..self.base_content(text, &[]) });
             }
+            (TransferMessage::Outstanding, _) => {
+                let transfer = BankTransfer::for_order(self.state, order)?;
+                let amount = self.format_money(transfer.amount.amount);
+                let content = self.base_content(self.texts.bank_transfer.outstanding, &[("amount", &amount)]);
+                return Some(self.with_bank_details(EmailContent { cards, ..content }, transfer));
+            }
             (TransferMessage::Returning, _) if unused > 0 => {
                 return Some(self.base_content(self.texts.bank_transfer.returned, &[("received", &received)]));
             }

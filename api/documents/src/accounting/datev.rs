@@ -16,17 +16,18 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use super::journal::{Journal, entry_number};
-use crate::money::format_decimal;
+use crate::money::decimal_places;
 use crate::spreadsheet::Locale;
 use crate::{labels, time};
 
 /// The name of each account in the settings, with its number in SKR03 and in SKR04.
-pub const ACCOUNTS: [(&str, u32, u32); 24] = [
+pub const ACCOUNTS: [(&str, u32, u32); 25] = [
     ("revenue_19", 8400, 4400),
     ("revenue_7", 8300, 4300),
     ("revenue_0", 8100, 4100),
     ("revenue_other", 8200, 4200),
     ("tax_other", 1770, 3800),
+    ("levies", 1736, 3700),
     ("deferred_revenue", 990, 3900),
     ("gifts", 1796, 3786),
     ("gifts_19", 1718, 3272),
@@ -49,6 +50,9 @@ pub const ACCOUNTS: [(&str, u32, u32); 24] = [
 ];
 
 const COLUMNS_LEN: usize = 125;
+/// The number of the column "Festschreibung". If it is empty, DATEV locks the batch on import.
+const LOCK_COLUMN: usize = 114;
+const DECIMALS: u32 = 2;
 
 /// The accounts of the chart, with as many digits as the settings ask for.
 pub fn standard_accounts(settings: &DatevSettings) -> impl Iterator<Item = (&'static str, u32)> {
@@ -101,6 +105,9 @@ fn parts(line: &EntryLine<'_>) -> Vec<(&'static str, i64)> {
         Account::Method(Method::Invoice) => "receivables",
         Account::Method(method) => labels::method_name(method),
         Account::Rounding | Account::CashDifferences | Account::CardDifferences => "differences",
+        Account::Levies => "levies",
+        // The previous system has booked these tickets. Both sides get one account, so there is no row.
+        Account::Imported => labels::method_name(Method::Elsewhere),
         Account::RefundsDue => "refunds_due",
         Account::Movements => "movements",
         Account::Floats => "safe",
@@ -153,6 +160,15 @@ struct Voucher {
 }
 
 impl Batch<'_> {
+    /// Why DATEV would refuse the batch, in the journal's language.
+    pub fn obstacle(&self) -> Option<&'static str> {
+        let texts = &self.journal.locale.texts.month;
+        if decimal_places(self.currency) > DECIMALS {
+            return Some(texts.datev_decimals);
+        }
+        (self.settings.adviser.is_none() || self.settings.client.is_none()).then_some(texts.datev_numbers)
+    }
+
     pub fn write(&self, out: &mut impl Write) -> io::Result<()> {
         let period = &self.report.period;
         let zone = time::real_time_zone(&period.zone).unwrap_or(TimeZone::UTC);
@@ -170,18 +186,20 @@ impl Batch<'_> {
             if account == contra || amount == 0 {
                 return Ok(());
             }
-            let unsigned = format_decimal(amount.abs(), self.currency).replace('.', ",");
+            let hundredths = amount.abs() * 10_i64.pow(DECIMALS.saturating_sub(decimal_places(self.currency)));
+            let unsigned = format!("{},{:02}", hundredths / 100, hundredths % 100);
             let (side, date) = (if amount > 0 { 'S' } else { 'H' }, voucher.date.strftime("%d%m"));
-            let (number, text, rest) = (quoted(&voucher.number, 36), quoted(&voucher.text, 60), COLUMNS_LEN - 14);
+            let (number, text) = (quoted(&voucher.number, 36), quoted(&voucher.text, 60));
+            let [before, after] = [LOCK_COLUMN - 14, COLUMNS_LEN - LOCK_COLUMN].map(|count| ";".repeat(count));
             let row = format!("{unsigned};\"{side}\";\"\";;;\"\";{account};{contra};\"\";{date};{number};\"\";;{text}");
-            write_line(out, &(row + &";".repeat(rest)))
+            write_line(out, &format!("{row}{before}0{after}"))
         };
         let Journal { state, organization, index, .. } = self.journal;
         for (id, posting) in state.postings(organization, period.time_ms(), index) {
             if posting.currency == self.currency {
                 // After a change of time zone, a month can begin some hours before its first day.
                 let voucher = self.voucher(id, posting, time::date_of(id.at_ms, &zone).clamp(first, last));
-                pairs(&state.entry_lines(posting)).into_iter().try_for_each(|pair| book(&voucher, pair))?;
+                pairs(&state.entry_lines(id, posting)).into_iter().try_for_each(|pair| book(&voucher, pair))?;
             }
         }
         let deferred = self.report.sections.get(&self.currency).map(|figures| figures.deferred).unwrap_or_default();

@@ -112,6 +112,8 @@ impl<'a> Journal<'a> {
             Account::Method(method) => labels::method_label(method, self.locale),
             Account::Tickets => texts.tickets,
             Account::Fees => texts.fees,
+            Account::Levies => self.locale.texts.month.levies,
+            Account::Imported => self.locale.texts.month.imported,
             Account::Rounding => texts.cash_rounding,
             Account::RefundsDue => texts.refunds_due,
             Account::Movements
@@ -172,6 +174,6 @@ impl<'a> Journal<'a> {
                 text(booking_reference.as_deref()),
             ]
         };
-        state.entry_lines(posting).into_iter().map(row).collect()
+        state.entry_lines(id, posting).into_iter().map(row).collect()
     }
 }

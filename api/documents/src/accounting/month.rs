@@ -87,6 +87,12 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
         let day: String = time::format_local(payout.at_ms, zone).chars().take(10).collect();
         add(month.payouts, &[(&format!("{day} {}: {status}", payout.reference), payout.amount)]);
     }
+    let details = figures.details.unwrap_or_default();
+    for (heading, amount) in [(month.levies, details.levies), (month.imported, details.imported)] {
+        if amount != 0 {
+            add(heading, &[(texts.total, amount)]);
+        }
+    }
     rows
 }
 
@@ -203,8 +209,13 @@ impl MonthArchive<'_> {
         archive.add_table(&format!("summary-{name}"), &summary(report, locale))?;
         self.add_journal(&mut archive)?;
         for &currency in report.sections.keys() {
-            archive.start(&format!("EXTF_Buchungsstapel_{name}_{currency}.csv"))?;
-            Batch { journal, report, settings: self.datev, currency, created_at_ms }.write(&mut archive.0)?;
+            let batch = Batch { journal, report, settings: self.datev, currency, created_at_ms };
+            if let Some(obstacle) = batch.obstacle() {
+                archive.add(&format!("no-DATEV-file-{name}-{currency}.txt"), obstacle.as_bytes())?;
+            } else {
+                archive.start(&format!("EXTF_Buchungsstapel_{name}_{currency}.csv"))?;
+                batch.write(&mut archive.0)?;
+            }
         }
         let mut tills: Vec<&Till> = state.tills_of_month(organization, &report.period).collect();
         tills.reverse();

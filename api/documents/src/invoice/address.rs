@@ -1,24 +1,11 @@
 //! Finds the postcode and the town in an address that was typed as free text. Whatever is not recognised stays a line
 //! of the address, so nothing is lost.
 
-use booking::books::invoice_details::country_named;
-
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Address<'a> {
     pub(super) lines: Vec<&'a str>,
     pub(super) postcode: &'a str,
     pub(super) town: &'a str,
-}
-
-pub(super) fn ends_with_country(text: &str) -> bool {
-    text.rsplit(['\n', ',']).next().and_then(country_named).is_some()
-}
-
-/// A country's name in `language`, or in English if the table lacks that language.
-pub(super) fn country_name<'a>(code: &'a str, language: &str) -> &'a str {
-    let row = |key: &str| include_str!("countries.tsv").lines().find(|row| row.split('\t').next() == Some(key));
-    let column = row("code").and_then(|header| header.split('\t').position(|name| name == language));
-    row(code).and_then(|row| row.split('\t').nth(column.unwrap_or(1))).unwrap_or(code)
 }
 
 /// Splits `10115 Berlin` or `Leeds LS1 4AB` into the postcode and the town, which may be empty.
@@ -36,10 +23,10 @@ fn postcode_and_town(line: &str) -> Option<(&str, &str)> {
     is_british.then(|| (line.get(town.len()..).unwrap_or_default().trim(), town.trim_end_matches(',')))
 }
 
-pub(super) fn parse(text: &str) -> Address<'_> {
+pub(super) fn parse(text: &str, is_country: impl Fn(&str) -> bool) -> Address<'_> {
     let separator = if text.contains('\n') { '\n' } else { ',' };
     let mut lines: Vec<&str> = text.split(separator).map(str::trim).filter(|line| !line.is_empty()).collect();
-    lines.pop_if(|line| country_named(line).is_some());
+    lines.pop_if(|line| is_country(line));
     // The first line is the street, even if it starts with a long house number.
     let Some((postcode, mut town)) = lines.last().filter(|_| lines.len() > 1).and_then(|line| postcode_and_town(line))
     else {
@@ -54,6 +41,8 @@ pub(super) fn parse(text: &str) -> Address<'_> {
 
 #[cfg(test)]
 mod tests {
+    use booking::books::countries::country_name;
+
     use super::*;
 
     #[test]
@@ -73,7 +62,7 @@ mod tests {
             ("1600 Main Street", vec!["1600 Main Street"], "", ""),
             ("", vec![], "", ""),
         ] {
-            assert_eq!(parse(text), Address { lines, postcode, town });
+            assert_eq!(parse(text, |line| line == "Österreich"), Address { lines, postcode, town });
         }
     }
 }

@@ -47,8 +47,8 @@ fn percent(rate: u32) -> String {
     text("RateApplicablePercent", &format!("{}.{:02}", rate / 100, rate % 100))
 }
 
-fn party(name: &str, party: &Party, country: &str, is_seller: bool) -> String {
-    let address = address::parse(&party.address);
+fn party(invoice: &Invoice, name: &str, party: &Party, country: &str, is_seller: bool) -> String {
+    let address = address::parse(&party.address, |line| invoice.country_named(line).is_some());
     let line = |n: usize| address.lines.get(n).copied().unwrap_or_default();
     let postal = [
         text("PostcodeCode", address.postcode),
@@ -111,8 +111,8 @@ impl Writer<'_> {
         let (invoice, details) = (self.invoice, self.details);
         let order = details.booking_reference.map_or_else(|| invoice.order.to_string(), |it| it.to_string());
         let content = [
-            party("SellerTradeParty", &invoice.settings.seller, &details.seller_country, true),
-            party("BuyerTradeParty", &invoice.buyer, &details.buyer_country, false),
+            party(invoice, "SellerTradeParty", &invoice.settings.seller, &details.seller_country, true),
+            party(invoice, "BuyerTradeParty", &invoice.buyer, &details.buyer_country, false),
             group("SellerOrderReferencedDocument", &[text("IssuerAssignedID", &order)]),
             group("BuyerOrderReferencedDocument", &[text("IssuerAssignedID", &details.purchase_order)]),
         ];

@@ -1,10 +1,10 @@
 //! What is printed on an invoice or a credit note. It says the same as the XML in `cii`.
 
+use booking::books::countries::country_name;
 use booking::books::invoice_details::InvoiceDetails;
 use booking::books::invoices::{Invoice, Party};
 use translations::{TablesFinance, TablesInvoice, fill};
 
-use super::address::{country_name, ends_with_country};
 use super::sheet::{AddressBlock, BUYER_TOP, FONT_SIZE, PARTY_WIDTH, Row, SELLER_TOP, Sheet, TITLE_TOP, height, wrap};
 use super::{format_time, locale, payment_reference, title, zone};
 use crate::fonts::Fonts;
@@ -45,8 +45,8 @@ impl Content<'_> {
 
     fn address(&self, party: &Party, country: &str) -> AddressBlock {
         let is_abroad = self.details.seller_country != self.details.buyer_country;
-        let country =
-            (is_abroad && !ends_with_country(&party.address)).then(|| country_name(country, self.locale.language()));
+        let country = (is_abroad && self.invoice.country_at_end(&party.address).is_none())
+            .then(|| country_name(country, self.locale.language()));
         let label = if party.vat_id().is_some() { self.texts.vat_id } else { self.texts.tax_number };
         let tax_id = (!party.tax_id.is_empty()).then(|| format!("{label} {}", party.tax_id));
         let lines = party.address.lines().chain(country).chain(tax_id.as_deref());

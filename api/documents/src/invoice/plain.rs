@@ -96,6 +96,7 @@ mod tests {
             quantity: 90,
             gross: 387_000,
             rate: 1_300,
+            details: Added(None),
         };
         let settings = InvoiceSettings {
             seller: party.clone(),

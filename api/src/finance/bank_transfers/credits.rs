@@ -13,6 +13,7 @@ use std::sync::Arc;
 use utoipa::ToSchema;
 
 use super::corrections::{self, CorrectionJson, QuestionJson};
+use super::doubts::{self, DoubtJson};
 use super::suggestions::{self, SuggestionJson};
 use crate::app::App;
 use crate::finance::books::authorize_list;
@@ -61,6 +62,15 @@ pub(super) struct OrderNameJson {
     buyer: String,
 }
 
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = BankCreditReversed)]
+struct ReversedJson {
+    #[schema(value_type = String)]
+    id: CreditId,
+    booked: String,
+    orders: Vec<OrderNameJson>,
+}
+
 /// The payout of the payment provider that a credit is.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = BankCreditPayout)]
@@ -96,6 +106,11 @@ pub(crate) struct CreditJson {
     why: Option<ReturnReasonJson>,
     /// Whether staff typed the amount and nobody has checked it. Until then, the buyer is not told about an excess.
     unconfirmed: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    doubt: Option<DoubtJson>,
+    /// For an `unmatched` reversal: the credit that it seems to take back, while that still counts for an order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reverses: Option<ReversedJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     question: Option<QuestionJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -156,6 +171,12 @@ fn view(state: &State, credit: &Credit) -> CreditJson {
         orders: order_names(state, &credit.orders),
         why: return_reason,
         unconfirmed: credit.is_unconfirmed(),
+        doubt: credit.doubt().map(Into::into),
+        reverses: doubts::reversed_credit(state, credit).map(|other| ReversedJson {
+            id: other.id,
+            booked: day(other.booked_ms()),
+            orders: order_names(state, &other.orders),
+        }),
         question: corrections::question(state, credit),
         correction: corrections::correction(state, credit),
         payout: state.payout_of_credit(credit.id).map(|payout| PayoutJson {

@@ -6,16 +6,18 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use bank::{Likeness, Listing, Origin};
 use booking::bank::credits::{Credit, CreditState, Payer};
 use booking::bank::questions::Counterpart;
-use booking::bank::statements::Source;
+use booking::bank::statements::{Doubt, Source};
 use booking::bank::transfers;
 use booking::command::{ImportCredits, ImportStatement, StatementCredit, StatementLine, Verdict};
 use booking::ids::{CreditId, OrderId, OrganizationId};
 use booking::limits::{self, DAY_MS};
 use booking::money::{Currency, Money};
-use booking::{Command, State, rules_version};
+use booking::{Added, Command, State, rules_version};
+use documents::time;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
+use super::doubts;
 use super::invoice_numbers::InvoiceMatcher;
 use crate::http::idempotency::hash_parts;
 
@@ -30,18 +32,20 @@ pub(super) struct Line {
     pub(super) credit: StatementCredit,
     /// The id that the credit has if it was imported under rules before version 9.
     pub(super) legacy_id: CreditId,
-    source: Source,
+    pub(super) source: Source,
 }
 
 /// Converts the credits of one file.
 pub(super) struct LineBuilder {
     organization: OrganizationId,
     layout: u64,
+    /// The time zone of the months; `None` while some nodes cannot store what newer rules add to a line.
+    zone: Option<TimeZone>,
     /// How often each content has occurred, so that identical transfers in one file get different ids.
     occurrences: HashMap<u128, u32>,
 }
 
-fn day_ms(date: bank::Date) -> Option<u64> {
+pub(super) fn day_ms(date: bank::Date) -> Option<u64> {
     let day = Date::new(date.year, date.month.cast_signed(), date.day.cast_signed()).ok()?;
     u64::try_from(day.to_zoned(TimeZone::UTC).ok()?.timestamp().as_millisecond()).ok()
 }
@@ -55,18 +59,31 @@ pub(super) fn layout(description: &str, has_stable_references: bool) -> u64 {
 }
 
 impl LineBuilder {
-    pub(super) fn new(organization: OrganizationId, layout: u64) -> Self {
-        Self { organization, layout, occurrences: HashMap::new() }
+    pub(super) fn new(organization: OrganizationId, layout: u64, zone: Option<TimeZone>) -> Self {
+        Self { organization, layout, zone, occurrences: HashMap::new() }
     }
 
     /// Returns `None` if the amount exceeds what any order can cost, or the date or currency is invalid.
-    pub(super) fn line(&mut self, credit: bank::Credit) -> Option<Line> {
-        let bank::Credit { booked, value_date, bank_reference, line, amount, currency, payer, iban, text, identity } =
-            credit;
+    pub(super) fn line(&mut self, credit: bank::Credit, doubt: Option<Doubt>) -> Option<Line> {
+        let bank::Credit {
+            booked,
+            value_date,
+            bank_reference,
+            line,
+            amount,
+            currency,
+            payer,
+            iban,
+            text,
+            identity,
+            batch_amount,
+        } = credit;
         let (booked_ms, organization) = (day_ms(booked)?, self.organization.0.to_be_bytes());
         let fields = [&currency, &payer, &iban, &text, &bank_reference].map(String::as_bytes);
         let content =
             hash_parts(&[&booked_ms.to_be_bytes(), &amount.to_be_bytes(), &hash_parts(&fields).to_be_bytes()]);
+        // A reversal can repeat every word of its credit.
+        let content = doubt.map_or(content, |doubt| hash_parts(&[&content.to_be_bytes(), &[doubt as u8]]));
         let occurrence = self.occurrences.entry(content).or_default();
         *occurrence += 1;
         let id =
@@ -76,11 +93,21 @@ impl LineBuilder {
         codes.truncate(limits::ORDERS_PER_CREDIT_MAX);
         let payer = Payer { name: payer.into(), iban: iban.into(), text: text.into() };
         let bank_reference = (!bank_reference.is_empty()).then(|| hash_parts(&[bank_reference.as_bytes()]) as u64);
+        let next_day = time::date_of(booked_ms + DAY_MS, &TimeZone::UTC);
+        let source = Source {
+            layout: self.layout,
+            bank_reference,
+            value_ms: value_date.and_then(day_ms),
+            amount,
+            day_end_ms: Added(self.zone.as_ref().map(|zone| time::day_start_ms(next_day, zone).saturating_sub(1))),
+            doubt: Added(doubt),
+            batch_amount: Added(batch_amount.and_then(|sum| sum.try_into().ok()).filter(|_| self.zone.is_some())),
+        };
         Some(Line {
             number: line,
             credit: StatementCredit { id, amount: Money { amount, currency: currency.parse().ok()? }, payer, codes },
             legacy_id: CreditId::mint(booked_ms, hash_parts(&[&organization, identity.as_bytes()])),
-            source: Source { layout: self.layout, bank_reference, value_ms: value_date.and_then(day_ms), amount },
+            source,
         })
     }
 }
@@ -135,14 +162,15 @@ fn earlier_transfers(
     lines: &[&Line],
     taken: &HashSet<CreditId>,
 ) -> Transfers {
-    let mut transfers: Transfers = lines.iter().map(|line| (key(line.credit.amount), BTreeMap::new())).collect();
+    let mut transfers: Transfers =
+        lines.iter().map(|line| (key(line.credit.amount, Some(line.source)), BTreeMap::new())).collect();
     let days = || lines.iter().map(|line| line.booked_ms());
     let (Some(first_ms), Some(last_ms)) = (days().min(), days().max()) else { return transfers };
     for credit in state.credits_booked(organization, first_ms.saturating_sub(MARGIN_MS), last_ms + MARGIN_MS) {
-        let (source, transfer) = (credit.details.as_ref().and_then(|details| details.source), transfer_of(credit));
+        let (source, transfer) = (credit.source(), transfer_of(credit));
         // The rules compare lines with records by hand. Once confirmed, such a record is listed by its duplicate.
-        let is_by_hand = credit.is_manual || credit.details.as_ref().is_some_and(|details| details.is_confirmed);
-        let amount = (credit.amount.currency, source.map_or(credit.amount.amount, |source| source.amount));
+        let is_by_hand = credit.was_recorded_by_hand();
+        let amount = key(credit.amount, source);
         if let Some(same_amount) = transfers.get_mut(&amount).filter(|_| !is_by_hand && !taken.contains(&transfer)) {
             let payer = credit.payer.clone().or_else(|| state.credit(transfer)?.payer.clone()).unwrap_or_default();
             same_amount.entry(transfer).or_default().push(listing(credit.id, source, &payer));
@@ -151,8 +179,10 @@ fn earlier_transfers(
     transfers
 }
 
-const fn key(amount: Money) -> (Currency, i64) {
-    (amount.currency, amount.amount)
+/// The amount as the bank listed it, which is negative for a reversal.
+fn key(amount: Money, source: Option<Source>) -> (Currency, i64) {
+    let listed = |source: Source| if *source.doubt == Some(Doubt::Reversal) { -source.amount } else { source.amount };
+    (amount.currency, source.map_or(amount.amount, listed))
 }
 
 /// Compares a line with a transfer. A listing from the same kind of export says the most, so it decides if there is
@@ -180,7 +210,8 @@ fn verdicts<'a>(state: &State, organization: OrganizationId, lines: &'a [Line]) 
     // The strongest matches come first, so that a weak one cannot take their transfers.
     for wanted in [Likeness::Identical, Likeness::Same, Likeness::Likely, Likeness::Possible] {
         for ((line, verdict), listing) in verdicts.iter_mut().zip(&listings) {
-            let same_amount = transfers.get_mut(&key(line.credit.amount)).filter(|_| *verdict == Verdict::New);
+            let same_amount =
+                transfers.get_mut(&key(line.credit.amount, Some(line.source))).filter(|_| *verdict == Verdict::New);
             let Some(same_amount) = same_amount else { continue };
             if let Some((&id, _)) = same_amount.iter().find(|(_, others)| likeness(listing, others) >= wanted) {
                 *verdict = if wanted >= Likeness::Same { Verdict::Same(id) } else { Verdict::Perhaps(id) };
@@ -235,7 +266,9 @@ pub(super) fn plan(state: &State, organization: OrganizationId, lines: &[Line]) 
         let mut credit = line.credit.clone();
         let referenced = credit.codes.iter().filter_map(|code| state.order_by_transfer_code(organization, *code));
         let mut orders: Vec<OrderId> = referenced.map(|order| order.id).collect();
-        if orders.is_empty() {
+        if line.source.doubt.is_some() {
+            (orders, credit.codes) = (Vec::new(), Vec::new());
+        } else if orders.is_empty() {
             orders = invoices.orders(&credit.payer.text, credit.amount);
             credit.codes = orders.iter().copied().map(transfers::code).collect();
         }
@@ -244,6 +277,7 @@ pub(super) fn plan(state: &State, organization: OrganizationId, lines: &[Line]) 
         }
         planned.push(StatementLine { credit, source: line.source, verdict });
     }
+    doubts::link_batches(state, organization, &mut planned);
     let counts = (state.credit_count(organization)..).step_by(limits::CREDITS_PER_IMPORT_MAX);
     let batches = planned.chunks(limits::CREDITS_PER_IMPORT_MAX).zip(counts);
     batches

@@ -1,15 +1,20 @@
 //! Reads a bank's export with the organization's column mapping, and reports what was left out.
 
 use bank::{Notice, SkipCause};
-use booking::State;
+use booking::bank::statements::Doubt;
 use booking::ids::OrganizationId;
 use booking::money::Currency;
+use booking::{State, rules_version};
 use documents::money::decimal_places;
+use documents::time;
+use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::columns::{self, ColumnsJson, RoleJson};
+use super::doubts;
 use super::planning::{self, Line, LineBuilder};
+use crate::finance::books::accounting::settings_of;
 
 /// Keeps the response small when a file has many unreadable entries.
 const LISTED_UNREADABLE_MAX: usize = 100;
@@ -49,6 +54,13 @@ enum WarningKind {
     GuessedColumn,
     UnsignedAmounts,
     SkippedFile,
+    DebitsByBalance,
+    AmbiguousDates,
+    UnknownStatus,
+    /// The statement is for the IBAN in `text`, which is not that of the organization's account.
+    OtherAccount,
+    /// The line waits for a decision: see its credit's `doubt`.
+    DoubtfulLine,
 }
 
 /// Something in the file that was left out or assumed.
@@ -61,8 +73,26 @@ struct WarningJson {
     /// The number of the line or column, counted from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     number: Option<usize>,
-    /// The start of the line, or the name of the column or file.
+    /// The start of the line, the name of the column or file, or the value in question.
     text: String,
+}
+
+impl WarningJson {
+    fn other_account(iban: &str) -> Self {
+        let text = bank::grouped(iban);
+        let message = format!("This statement is for the account {text}, which is not the one that buyers pay into.");
+        Self { kind: WarningKind::OtherAccount, message, number: None, text }
+    }
+
+    fn doubtful_line((doubt, credit): &(bank::Doubt, bank::Credit)) -> Self {
+        let what = match doubt {
+            bank::Doubt::Reversal => "reverses a credit",
+            bank::Doubt::Returned => "is a payment of yours that was returned",
+            bank::Doubt::UnevenBatch => "is a batch whose transfers do not add up to its amount",
+        };
+        let message = format!("Line {} {what}, and needs your decision.", credit.line);
+        Self { kind: WarningKind::DoubtfulLine, message, number: Some(credit.line), text: credit.text.clone() }
+    }
 }
 
 impl From<&Notice> for WarningJson {
@@ -81,6 +111,9 @@ impl From<&Notice> for WarningJson {
             Notice::UnusedColumn { index, name } => (WarningKind::UnusedColumn, Some(index + 1), name.as_str()),
             Notice::GuessedColumn { index, name, .. } => (WarningKind::GuessedColumn, Some(index + 1), name.as_str()),
             Notice::UnsignedAmounts => (WarningKind::UnsignedAmounts, None, ""),
+            Notice::DebitsByBalance => (WarningKind::DebitsByBalance, None, ""),
+            Notice::AmbiguousDates { line, text } => (WarningKind::AmbiguousDates, Some(*line), text.as_str()),
+            Notice::UnknownStatus { line, status } => (WarningKind::UnknownStatus, Some(*line), status.as_str()),
             Notice::SkippedFile { name, .. } => (WarningKind::SkippedFile, None, name.as_str()),
         };
         Self { kind, message: notice.to_string(), number, text: text.to_owned() }
@@ -109,9 +142,12 @@ pub(crate) struct ImportJson {
     /// The first 100 entries that could not be read.
     unreadable: Vec<UnreadableJson>,
     unreadable_count: usize,
-    /// The first 1,000 other things that were left out or assumed, those about columns first.
+    /// The first 1,000 other things that were left out or assumed, skipped lines last.
     warnings: Vec<WarningJson>,
     warning_count: usize,
+    /// The starts in UTC of the days that the file has for the organization's account, oldest first.
+    #[serde(skip)]
+    pub(super) days_ms: Vec<u64>,
 }
 
 pub(super) struct Reading {
@@ -139,7 +175,7 @@ pub(super) fn read(
     let fallback = columns_of(&recognised).cloned();
     let result = mapping.map_or(recognised, |mapping| bank::read_mapped(file, &currency, decimals, &mapping));
     let columns = columns_of(&result).or(fallback.as_ref()).map(|columns| ColumnsJson::new(columns, saved.is_some()));
-    let result = result.map(|statement| convert(organization, layout(&statement, file), statement));
+    let result = result.map(|statement| convert(state, organization, layout(&statement, file), statement));
     Reading { result: result.map_err(|error| error.to_string()), columns }
 }
 
@@ -157,22 +193,50 @@ fn layout(statement: &bank::Statement, file: &[u8]) -> u64 {
     planning::layout(kind.unwrap_or("camt"), kind.is_some())
 }
 
-fn convert(organization: OrganizationId, layout: u64, statement: bank::Statement) -> (Vec<Line>, ImportJson) {
-    let bank::Statement { format, mut credits, debits, pending, unreadable, mut notices, columns: _ } = statement;
+const fn stored_doubt(doubt: bank::Doubt) -> Doubt {
+    match doubt {
+        bank::Doubt::Reversal => Doubt::Reversal,
+        bank::Doubt::Returned => Doubt::Returned,
+        bank::Doubt::UnevenBatch => Doubt::UnevenBatch,
+    }
+}
+
+fn convert(
+    state: &State,
+    organization: OrganizationId,
+    layout: u64,
+    statement: bank::Statement,
+) -> (Vec<Line>, ImportJson) {
+    let bank::Statement { format, credits, doubtful, accounts, days, debits, pending, unreadable, mut notices, .. } =
+        statement;
+    let is_current = state.follows(rules_version::RECONCILIATION);
+    let zone =
+        is_current.then(|| time::real_time_zone(&settings_of(state, organization).zone).unwrap_or(TimeZone::UTC));
+    let is_own = |iban: &String| state.bank_account(organization).is_none_or(|account| *account.iban == **iban);
+    let has_own_days = is_current && (accounts.is_empty() || accounts.iter().any(is_own));
+    notices.sort_by_key(|notice| matches!(notice, Notice::SkippedLine { .. }));
+    let others = accounts.iter().filter(|iban| !is_own(iban));
+    let warning_count = others.clone().count() + doubtful.len() + notices.len();
+    let warnings =
+        others.map(|iban| WarningJson::other_account(iban)).chain(doubtful.iter().map(WarningJson::doubtful_line));
+    let warnings = warnings.chain(notices.iter().map(WarningJson::from)).take(LISTED_WARNINGS_MAX).collect();
+    let doubtful =
+        doubtful.into_iter().filter(|_| is_current).map(|(doubt, credit)| (credit, Some(stored_doubt(doubt))));
+    let mut credits: Vec<_> = credits.into_iter().map(|credit| (credit, None)).chain(doubtful).collect();
     // Oldest first, so that if two late transfers compete for the same seats, the earlier one wins.
-    credits.sort_by_key(|credit| credit.booked);
+    credits.sort_by_key(|(credit, _)| credit.booked);
     let mut unreadable: Vec<UnreadableJson> =
         unreadable.into_iter().map(|entry| UnreadableJson { line: entry.line, why: entry.reason }).collect();
-    let (mut builder, mut lines) = (LineBuilder::new(organization, layout), Vec::new());
-    for credit in credits {
+    let (mut builder, mut lines) = (LineBuilder::new(organization, layout, zone), Vec::new());
+    for (credit, doubt) in credits {
         let number = credit.line;
-        match builder.line(credit) {
+        match builder.line(credit, doubt) {
             Some(line) => lines.push(line),
             None => unreadable
                 .push(UnreadableJson { line: number, why: "The amount is more than any order can cost.".into() }),
         }
     }
-    notices.sort_by_key(|notice| matches!(notice, Notice::SkippedLine { .. }));
+    doubts::mark_reversed(&mut lines);
     let unreadable_count = unreadable.len();
     unreadable.truncate(LISTED_UNREADABLE_MAX);
     let summary = ImportJson {
@@ -186,8 +250,9 @@ fn convert(organization: OrganizationId, layout: u64, statement: bank::Statement
         pending,
         unreadable,
         unreadable_count,
-        warnings: notices.iter().take(LISTED_WARNINGS_MAX).map(WarningJson::from).collect(),
-        warning_count: notices.len(),
+        warnings,
+        warning_count,
+        days_ms: days.into_iter().filter_map(planning::day_ms).filter(|_| has_own_days).collect(),
         ..ImportJson::default()
     };
     (lines, summary)

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::bank::credits::{Credit, CreditState, CreditStatus};
+use booking::command::RecordStatementEnd;
 use booking::ids::{CreditId, OrganizationId};
 use booking::rejection::Conflict;
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,7 @@ use utoipa::ToSchema;
 
 use super::columns::{self, ColumnsJson};
 use super::credits::{self, OrderNameJson};
+use super::doubts::DoubtJson;
 use super::planning::{Batch, Line, plan};
 use super::reading::{ImportJson, Reading, read};
 use super::suggestions::{self, SuggestionJson};
@@ -139,6 +141,24 @@ async fn import_lines(
     }
 }
 
+/// Records how far a statement reaches, if no other has reached as far, and returns the log index. A day in the future
+/// is a mistake, which must not vouch for the months up to it.
+async fn record_end(
+    app: &App,
+    request: &WriteRequest,
+    organization: OrganizationId,
+    listed_ms: &[u64],
+) -> Result<Option<u64>, Problem> {
+    let now_ms = app.now_ms();
+    let known_ms = app.cluster.state().statement_end_ms(organization);
+    let last_ms = listed_ms.iter().copied().rfind(|day_ms| *day_ms <= now_ms);
+    let Some(day_ms) = last_ms.filter(|_| last_ms > known_ms) else { return Ok(None) };
+    let command = request.command_request(idempotency::minted(), RecordStatementEnd { organization, day_ms });
+    let result = app.cluster.propose(organization, command).await?;
+    result.accepted()?;
+    Ok(Some(result.index))
+}
+
 #[utoipa::path(post, path = "/api/v1/bank-statements", tag = "Desk and books", summary = "Import a bank statement",
     description = "CAMT, MT940 or CSV, or a ZIP archive of such files, up to 10 MB. Credits pay the orders whose \
         references or invoice numbers they have. Those that were imported before change nothing.",
@@ -155,6 +175,7 @@ pub(crate) async fn import(
     let (lines, mut summary) = reading.result.map_err(|sentence| Kind::RuleViolated.detail(sentence))?;
     let lines = Arc::new(lines);
     let (imported, index) = Box::pin(import_lines(&app, &request, organization, &lines)).await?;
+    let index = Box::pin(record_end(&app, &request, organization, &summary.days_ms)).await?.unwrap_or(index);
     app.catch_up(index).await?;
     let state = State::clone(&app.cluster.state());
     count(&mut summary, &state, &lines, &imported);
@@ -170,6 +191,8 @@ struct LineJson {
     payer: String,
     text: String,
     outcome: Outcome,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    doubt: Option<DoubtJson>,
     orders: Vec<OrderNameJson>,
     /// Orders that an `unmatched` line may be meant for.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -208,6 +231,7 @@ fn preview_lines(state: &State, lines: &[Line], imported: &Imported) -> Vec<Line
         payer: line.credit.payer.name.to_string(),
         text: line.credit.payer.text.to_string(),
         outcome,
+        doubt: credit.and_then(Credit::doubt).map(Into::into),
         orders: credit.map(|credit| credits::order_names(state, &credit.orders)).unwrap_or_default(),
         suggestions: credit.map(|credit| suggestions::for_credit(state, credit)).unwrap_or_default(),
     });

@@ -2,6 +2,7 @@
 
 use booking::State;
 use booking::bank::credits::{Credit, CreditState};
+use booking::bank::statements::Doubt;
 use booking::ids::OrderId;
 use booking::limits;
 use booking::orders::{BookingReference, Order};
@@ -28,6 +29,9 @@ pub(super) struct SuggestionJson {
     /// Whether staff recorded a transfer of this amount for the order. Assigning the credit then confirms that record,
     /// and the money counts once.
     recorded: bool,
+    /// Whether the order is paid or cancelled, so that the money would have to be sent back.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    nothing_due: bool,
 }
 
 fn shared_words(name: &str, other: &str) -> usize {
@@ -49,10 +53,10 @@ fn may_be_paid_by(state: &State, order: &Order, credit: &Credit) -> bool {
         && (state.awaited_amount(order) > 0 || state.manual_records(order.id).any(|record| record.matches(credit)))
 }
 
-/// The orders that a credit names by an open invoice or a booking reference, then those for which staff recorded its
+/// The orders that a credit names by an invoice or a reference, then those for which staff recorded its
 /// amount at about that time.
 pub(super) fn for_credit(state: &State, credit: &Credit) -> Vec<SuggestionJson> {
-    if credit.state != CreditState::Unmatched {
+    if credit.state != CreditState::Unmatched || matches!(credit.doubt(), Some(Doubt::Reversal | Doubt::Reversed)) {
         return Vec::new();
     }
     let (payer, booked_ms) = (credit.payer.clone().unwrap_or_default(), credit.booked_ms());
@@ -62,10 +66,17 @@ pub(super) fn for_credit(state: &State, credit: &Credit) -> Vec<SuggestionJson> 
         buyer: order.buyer.name.to_string(),
         invoice,
         recorded: state.manual_records(order.id).any(|record| record.matches(credit)),
+        nothing_due: state.awaited_amount(order) == 0 && state.manual_records(order.id).next().is_none(),
     };
-    let invoices = InvoiceMatcher::new(state, credit.organization).open_invoices(&payer.text, credit.amount);
+    let invoices = InvoiceMatcher::new(state, credit.organization).named_invoices(&payer.text, credit.amount);
     let mut suggestions: Vec<SuggestionJson> =
         invoices.filter_map(|invoice| Some(suggest(state.order(invoice.order)?, Some(invoice.number())))).collect();
+    // A payment reference has paid its order by itself, unless there was a doubt.
+    for code in bank::references_in(&payer.text).into_iter().filter(|_| credit.doubt().is_some()) {
+        let order = state.order_by_transfer_code(credit.organization, code);
+        let order = order.filter(|order| suggestions.iter().all(|other| other.order != order.id));
+        suggestions.extend(order.map(|order| suggest(order, None)));
+    }
     for reference in booking_references(&payer.text) {
         for order in state.orders_by_reference(credit.organization, reference) {
             if may_be_paid_by(state, order, credit) && suggestions.iter().all(|other| other.order != order.id) {

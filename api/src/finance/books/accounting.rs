@@ -89,7 +89,7 @@ impl AccountingJson {
 }
 
 /// An organization's settings, or the defaults if it has saved none.
-pub(super) fn settings_of(state: &State, organization: OrganizationId) -> AccountingSettings {
+pub(crate) fn settings_of(state: &State, organization: OrganizationId) -> AccountingSettings {
     if let Some(saved) = state.accounting_settings(organization) {
         return AccountingSettings::clone(saved);
     }

@@ -29,7 +29,8 @@ use crate::selling::orders::view::OrderViewer;
 pub(crate) struct ReversalBody {
     #[schema(max_length = 200)]
     reason: String,
-    /// For a payment of an invoice: the payment that was really made. It is recorded in the same step.
+    /// For a payment of an invoice: the payment that was really made. It is recorded in the same step. For a float: one
+    /// `cash` tender with the whole float that the till really began with.
     tenders: Option<Vec<TenderBody>>,
 }
 
@@ -51,6 +52,8 @@ enum KindJson {
     Payout,
     GiftVoucherSale,
     CashMovement,
+    /// The cash that came from the safe when a till was opened.
+    Float,
 }
 
 impl From<PostingKind> for KindJson {
@@ -63,6 +66,8 @@ impl From<PostingKind> for KindJson {
             Self::Payout
         } else if matches!(kind, PostingKind::GiftSold(_)) {
             Self::GiftVoucherSale
+        } else if kind == PostingKind::Float {
+            Self::Float
         } else {
             Self::CashMovement
         }

@@ -5,11 +5,15 @@ use booking::books::invoices::{Invoice, InvoiceId};
 use booking::books::items::TaxSum;
 use booking::books::month_report::{MonthFigures, MonthReport, RollForward};
 use booking::ids::OrganizationId;
+use booking::limits::DAY_MS;
 use booking::money::Currency;
+use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::months::month_start_ms;
 use super::tills::{FlowJson, TaxJson};
+use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
@@ -31,6 +35,17 @@ pub(super) enum MonthCheckKind {
     Invoices,
     /// `count` entries do not balance.
     Journal,
+    /// The bank statements end `count` days before the month does. Only for organizations that use a bank account.
+    Statements,
+    /// `count` transfers that staff recorded are on no bank statement: see `unconfirmed_transfers`.
+    RecordedTransfers,
+    /// In `count` currencies, the transfers received differ from the statements: see `bank.difference`.
+    Bank,
+    /// The last `count` days have not been read from Stripe. Only for organizations with their own account.
+    ProviderRead,
+    /// In `count` currencies, the balance moved differently at Stripe: see `provider.difference`. Only once all of the
+    /// month has been read.
+    ProviderBalance,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
@@ -61,6 +76,13 @@ impl MonthCheckKind {
             Self::Payouts => "import the bank statement with the provider's payouts",
             Self::Invoices => "ask your operator why invoice numbers are missing",
             Self::Journal => "ask your operator why the journal does not balance",
+            Self::Statements => "import a bank statement that reaches the month's last day",
+            Self::RecordedTransfers => {
+                "import the statement with the transfers that were recorded by hand, or reverse them"
+            }
+            Self::Bank => "check why the transfers received differ from the bank statements",
+            Self::ProviderRead => "wait until Stripe has been read to the month's last day",
+            Self::ProviderBalance => "check why the balance differs from Stripe's",
         }
     }
 }
@@ -86,7 +108,7 @@ pub(super) fn checks(
     };
     let payouts = report.sections.values().flat_map(|figures| &figures.payouts);
     let numbers = found.invoice_range.map_or(0, |(first, last)| last - first + 1);
-    vec![
+    let own = [
         check(Kind::Over, (is_open && now_ms < period.ends_at_ms).into(), Failed),
         order,
         check(Kind::Example, (is_open && state.example(organization).is_some()).into(), Failed),
@@ -95,7 +117,56 @@ pub(super) fn checks(
         check(Kind::Payouts, payouts.filter(|payout| payout.received_at_ms.is_none()).count() as u64, Warning),
         check(Kind::Invoices, numbers.saturating_sub(found.invoices).into(), Failed),
         check(Kind::Journal, found.unbalanced.into(), Failed),
-    ]
+    ];
+    own.into_iter().chain(comparisons(report).into_iter().map(|(kind, count)| check(kind, count, Warning))).collect()
+}
+
+/// The comparisons with the bank and the provider that were made, each with its count.
+fn comparisons(report: &MonthReport) -> Vec<(MonthCheckKind, u64)> {
+    use MonthCheckKind as Kind;
+    let (period, mut counts) = (&report.period, Vec::new());
+    let Some(found) = &*report.checks.reconciliation else { return counts };
+    let differing = |amounts: &[i64]| amounts.iter().filter(|amount| **amount != 0).count() as u64;
+    if found.uses_bank {
+        let [start_ms, end_ms] = [period.month, period.month.next()].map(|month| month_start_ms(month, &TimeZone::UTC));
+        let covered_ms = report.checks.statement_until_ms.map_or(0, |day_ms| day_ms + DAY_MS).max(start_ms);
+        let differences: Vec<i64> = report.sections.values().filter_map(MonthFigures::bank_difference).collect();
+        counts.push((Kind::Statements, end_ms.saturating_sub(covered_ms).div_ceil(DAY_MS)));
+        counts.push((Kind::RecordedTransfers, found.unconfirmed_count.into()));
+        counts.push((Kind::Bank, differing(&differences)));
+    }
+    if let Some(until_ms) = found.provider_until_ms {
+        let unread_ms = period.ends_at_ms.saturating_sub(until_ms.max(period.starts_at_ms));
+        counts.push((Kind::ProviderRead, unread_ms.div_ceil(DAY_MS)));
+    }
+    let differences: Vec<i64> = report.sections.values().filter_map(provider_difference).collect();
+    if !differences.is_empty() {
+        counts.push((Kind::ProviderBalance, differing(&differences)));
+    }
+    counts
+}
+
+fn provider_difference(figures: &MonthFigures) -> Option<i64> {
+    figures.details.and_then(|details| details.provider_difference)
+}
+
+/// The transfers received, beside the bank's statements.
+#[derive(Debug, Serialize, ToSchema)]
+struct MonthBank {
+    /// The transfers for orders that the bank booked in the month.
+    on_statements: i64,
+    /// The transfers that staff recorded and that no statement has shown.
+    unconfirmed: i64,
+    /// The transfers received, minus the other two amounts.
+    difference: i64,
+}
+
+/// A transfer that staff recorded and that no statement has shown.
+#[derive(Debug, Serialize, ToSchema)]
+struct MonthTransfer {
+    order: String,
+    booking_reference: Option<String>,
+    amount: MoneyJson,
 }
 
 /// `opening` + `added` − `released` = `closing`.
@@ -131,13 +202,16 @@ struct MonthProvider {
     paid_out: i64,
     closing: i64,
     payouts: Vec<MonthPayout>,
+    /// How much more the balance grew here than at Stripe. It is missing unless they were compared.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    difference: Option<i64>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
 struct MonthSection {
     #[schema(value_type = String)]
     currency: Currency,
-    /// Money received minus money paid back, with tax.
+    /// Money received minus money paid back or charged back, with tax.
     takings: i64,
     /// Without tax: tickets for the performances that have begun, and fees.
     earned: i64,
@@ -164,6 +238,15 @@ struct MonthSection {
     /// How many cash payments were made without a till.
     cash_without_till: u32,
     provider: MonthProvider,
+    /// This and the next two are missing in months that version 0.3 closed. Their `takings` include chargebacks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    bank: Option<MonthBank>,
+    /// Taxes other than VAT.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    levies: Option<i64>,
+    /// The price of tickets that were imported from another system. It is in no other figure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    imported: Option<i64>,
 }
 
 impl MonthSection {
@@ -203,7 +286,15 @@ impl MonthSection {
                 paid_out: figures.provider_payouts,
                 closing: figures.provider_closing(),
                 payouts: payouts.collect(),
+                difference: provider_difference(figures),
             },
+            bank: figures.details.zip(figures.bank_difference()).map(|(details, difference)| MonthBank {
+                on_statements: details.on_statements,
+                unconfirmed: details.unconfirmed,
+                difference,
+            }),
+            levies: figures.details.map(|details| details.levies),
+            imported: figures.details.map(|details| details.imported),
         }
     }
 }
@@ -227,8 +318,14 @@ pub(super) struct MonthJson {
     corrections: u32,
     first_invoice: Option<String>,
     last_invoice: Option<String>,
-    /// The booking day of the newest credit on any imported bank statement.
+    /// The start in UTC of the last day that the imported bank statements reach.
     statement_until: Option<Time>,
+    /// How far Stripe has been read. It is missing if it never has been.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    provider_until: Option<Time>,
+    /// The first 100.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unconfirmed_transfers: Vec<MonthTransfer>,
     checks: Vec<MonthCheck>,
     /// One for each currency.
     sections: Vec<MonthSection>,
@@ -240,6 +337,12 @@ impl MonthJson {
         let closed = state.closed_month(organization, period.month);
         let last = state.last_closed_month(organization).filter(|_| closed.is_none());
         let number = |sequence| state.invoice(InvoiceId { organization, sequence }).map(|found| Invoice::number(found));
+        let compared = found.reconciliation.0.clone().unwrap_or_default();
+        let unconfirmed = compared.unconfirmed.iter().map(|&(order, amount)| MonthTransfer {
+            order: order.to_string(),
+            booking_reference: state.booking_reference(order).map(|reference| reference.to_string()),
+            amount: amount.into(),
+        });
         Self {
             month: period.month.to_string(),
             time_zone: period.zone.to_string(),
@@ -253,6 +356,8 @@ impl MonthJson {
             first_invoice: found.invoice_range.and_then(|(first, _)| number(first)),
             last_invoice: found.invoice_range.and_then(|(_, last)| number(last)),
             statement_until: found.statement_until_ms.map(Time),
+            provider_until: compared.provider_until_ms.filter(|until_ms| *until_ms > 0).map(Time),
+            unconfirmed_transfers: unconfirmed.collect(),
             checks: checks(state, organization, report, now_ms),
             sections: report.sections.iter().map(|(currency, sums)| MonthSection::new(*currency, sums)).collect(),
         }

@@ -48,14 +48,16 @@ struct DownloadQuery {
     consistency: Option<Consistency>,
 }
 
+pub(super) fn month_start_ms(month: Month, zone: &TimeZone) -> u64 {
+    let first = Date::new(month.year().try_into().unwrap_or(0), month.number().try_into().unwrap_or(1), 1);
+    first.map_or(0, |first| time::day_start_ms(first, zone))
+}
+
 /// The bounds of a month that is not closed. It meets the closed months even if the time zone has been changed.
 fn period(state: &State, organization: OrganizationId, month: Month) -> MonthPeriod {
     let zone = settings_of(state, organization).zone;
     let time_zone = time::real_time_zone(&zone).unwrap_or(TimeZone::UTC);
-    let start_ms = |month: Month| {
-        let first = Date::new(month.year().try_into().unwrap_or(0), month.number().try_into().unwrap_or(1), 1);
-        first.map_or(0, |first| time::day_start_ms(first, &time_zone))
-    };
+    let start_ms = |month| month_start_ms(month, &time_zone);
     let closed = |month| state.closed_month(organization, month).map(|closed| &closed.report.period);
     let starts_at_ms = closed(Month(month.0 - 1)).map_or_else(|| start_ms(month), |before| before.ends_at_ms);
     let ends_at_ms = closed(month.next()).map_or_else(|| start_ms(month.next()), |after| after.starts_at_ms);
@@ -137,7 +139,7 @@ pub(crate) async fn close(
 
 #[utoipa::path(get, path = "/api/v1/months/{month}/download", tag = "Desk and books", summary = "Download a month",
     description = "A ZIP file with the summary, the journal as CSV, Excel and DATEV, the invoices and the till closings. \
-        For an open month, the names of the files end in `draft`.",
+        For an open month, the names of the files end in `draft`. The DATEV file needs the adviser and client numbers.",
     params(("language" = Option<String>, Query, description = "`en`, `de`, `fr` or `tr`")),
     responses((status = 200, description = "The file", content((String = "application/zip")))))]
 pub(crate) async fn download(

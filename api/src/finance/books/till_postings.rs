@@ -33,6 +33,8 @@ pub(crate) struct TillPostingJson<'a> {
     reversal: bool,
     /// Whether a later posting takes it back.
     reversed: bool,
+    /// Whether it is the till's float, and reversing it can correct that.
+    correctable_float: bool,
     /// The reason for a correction.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<&'a str>,
@@ -56,7 +58,7 @@ pub(crate) struct TillPostingJson<'a> {
 fn label(posting: &Posting, locale: Locale) -> &'static str {
     if posting.kind != PostingKind::Float {
         labels::posting_label(posting.kind, locale)
-    } else if posting.by_method(Method::Cash) > 0 {
+    } else if (posting.by_method(Method::Cash) > 0) == posting.correction.is_none() {
         locale.labels().float_from_safe
     } else {
         locale.labels().taken_to_safe
@@ -66,12 +68,14 @@ fn label(posting: &Posting, locale: Locale) -> &'static str {
 fn posting_json<'a>(state: &'a State, id: PostingId, posting: &'a Posting, locale: Locale) -> TillPostingJson<'a> {
     let order = posting.kind.order();
     let buyer = order.and_then(|id| state.order(id)).map(|order| &*order.buyer.name);
+    let manual = state.manual_posting(id);
     TillPostingJson {
         id: id.to_string(),
         at: Time(id.at_ms),
         label: label(posting, locale),
         reversal: posting.correction.is_some() && !matches!(posting.kind, PostingKind::MethodChanged(_)),
-        reversed: state.manual_posting(id).is_some_and(|manual| manual.is_reversed),
+        reversed: manual.as_ref().is_some_and(|manual| manual.is_reversed),
+        correctable_float: posting.kind == PostingKind::Float && manual.is_some_and(|manual| !manual.is_reversed),
         reason: posting.correction.as_ref().map(|correction| &*correction.reason),
         order,
         buyer: buyer.filter(|name| !name.is_empty()),

@@ -70,7 +70,7 @@ fn waiting_refunds(state: &State, organization: OrganizationId) -> Option<Waitin
     let (mut count, mut since_ms, mut at_cluster_account) = (0, u64::MAX, false);
     let (mut sums, mut orders) = (BTreeMap::<_, i64>::new(), Vec::new());
     for task in state.tasks(TaskId(0)).filter(|task| task.organization == organization) {
-        let Some(task_since_ms) = *task.awaits_balance_since_ms else { continue };
+        let Some(task_since_ms) = task.lacks_balance_since_ms() else { continue };
         let Some(order) = state.order(task.order) else { continue };
         let Some(refund) = order.refunds.iter().find(|refund| refund.task == Some(task.id)) else { continue };
         (count, since_ms) = (count + 1, since_ms.min(task_since_ms));

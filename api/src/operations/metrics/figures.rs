@@ -149,7 +149,7 @@ impl PaymentFigures {
         in_steps(app, TaskId(0), |state, from| {
             let mut tasks = state.tasks(from);
             for task in tasks.by_ref().take(CHUNK_LEN) {
-                payments.refunds_awaiting_balance += u64::from(task.awaits_balance_since_ms.is_some());
+                payments.refunds_awaiting_balance += u64::from(task.lacks_balance_since_ms().is_some());
                 match &task.error {
                     None => payments.pending += 1,
                     Some(error) if error.is_permanent => payments.stuck += 1,

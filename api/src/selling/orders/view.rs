@@ -418,10 +418,10 @@ fn corrected_tenders(state: &State, id: PostingId, viewer: OrderViewer) -> Optio
 
 fn invoice_payments(state: &State, order: &Order, viewer: OrderViewer) -> Vec<TenderJson> {
     let paid = state.postings_of(order.id).filter(|(_, posting)| posting.kind == PostingKind::InvoicePaid(order.id));
-    let tenders = paid.flat_map(|(id, posting)| {
+    let from_credits = state.credit_payments(order.id);
+    let tenders = paid.flat_map(|(id, _)| {
         // A payment from a bank credit has no tender here, because the money was posted when it arrived.
-        let is_by_credit = posting.owed < 0 && state.correction_of(id).is_none();
-        let by_credit = is_by_credit.then(|| TenderJson::without_reference(Method::Transfer, -posting.owed));
+        let by_credit = from_credits.get(&id).map(|amount| TenderJson::without_reference(Method::Transfer, *amount));
         corrected_tenders(state, id, viewer).into_iter().flatten().chain(by_credit)
     });
     tenders.collect()

@@ -312,3 +312,24 @@ fn floats_and_card_differences_are_posted_so_that_the_accounts_match_drawer_and_
     assert_eq!((office.account(Cash), payments.card_differences), (9_000, -1_850));
     assert_eq!((payments.floats, office.in_and_out(Cash)), (9_000 - TICKET_PRICE, (TICKET_PRICE, 0)));
 }
+
+#[test]
+fn a_mistyped_float_is_corrected_before_or_after_cashing_up() {
+    for is_closed_first in [false, true] {
+        let mut office = BoxOffice::new();
+        let till = office.open_till("Foyer", 200_000, 1).unwrap().id;
+        let float = office.last_posting();
+        if is_closed_first {
+            office.close_till(till, 20_000, None, "Float").unwrap();
+            assert_eq!(office.reverse_posting(office.last_posting(), None), Err(Conflict::NotRecordedByHand.into()));
+        }
+        assert_eq!(office.change_method(float, all_by(Card)), Err(Conflict::MethodNotChangeable.into()));
+        office.reverse_posting(float, Some(paying(&[(Cash, Some(20_000), "")]))).unwrap();
+        if !is_closed_first {
+            assert_eq!(office.cash_in(till), 20_000);
+            office.close_till(till, 20_000, None, "").unwrap();
+        }
+        let figures = office.month_figures(office.this_month());
+        assert_eq!((figures.floats, figures.cash_differences, office.account(Cash)), (0, 0, 0));
+    }
+}

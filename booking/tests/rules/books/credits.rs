@@ -13,7 +13,7 @@ use booking::ids::{CreditId, OrderId};
 use booking::messages::MessageKind;
 use booking::orders::OrderState;
 use booking::rejection::Conflict;
-use booking::{Command, Rejection};
+use booking::{Added, Command, Rejection};
 
 use super::transfers::bank_credit;
 use super::{BoxOffice, TICKET_PRICE, all_by, paying};
@@ -36,7 +36,15 @@ impl BoxOffice {
     }
 
     fn import_line(&mut self, credit: StatementCredit, verdict: Verdict, credit_count: u32) -> Result<(), Rejection> {
-        let source = Source { layout: 1, bank_reference: None, value_ms: None, amount: credit.amount.amount };
+        let source = Source {
+            layout: 1,
+            bank_reference: None,
+            value_ms: None,
+            amount: credit.amount.amount,
+            day_end_ms: Added(None),
+            doubt: Added(None),
+            batch_amount: Added(None),
+        };
         let lines = vec![StatementLine { credit, source, verdict }];
         self.apply(Command::ImportStatement(ImportStatement { organization: SHOP, credit_count, lines })).map(drop)
     }

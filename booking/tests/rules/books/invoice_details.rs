@@ -6,6 +6,7 @@ use booking::books::invoices::{self, Invoice, InvoiceSettings, Party, TaxRoundin
 use booking::books::tenders::Method;
 use booking::command::{IssueInvoice, SetInvoicing};
 use booking::ids::OrderId;
+use booking::prices::Tax;
 use booking::rejection::{Conflict, Violation};
 use booking::{Added, Command, Rejection, Reply};
 
@@ -146,4 +147,50 @@ fn a_credit_note_is_issued_whatever_became_of_the_settings() {
     let note = office.fixture.state.invoices_of(order.id).nth(1).unwrap();
     assert_eq!(note.settings, invoice.settings);
     assert_eq!(note.details.as_ref().unwrap().corrected_issued_at_ms, Some(invoice.issued_at_ms));
+}
+
+#[test]
+fn a_foreign_address_never_gets_the_sellers_country() {
+    let mut office = BoxOffice::with_invoicing();
+    for (address, expected) in [
+        ("Storgatan 1\n111 22 Stockholm\nSweden\n", Ok("SE")),
+        ("Storgatan 1, 111 22 Stockholm, Sverige", Ok("SE")),
+        ("Rue 1\nL-1234 Esch", Ok("LU")),
+        ("Weg 1\n10115 Berlin", Ok("DE")),
+        ("Weg 1\n10115\nBerlin", Ok("DE")),
+        ("Storgatan 1\n111 22 Stockholm\nSwedn", Err(vec!["buyer.country"])),
+    ] {
+        let order = office.sell_at(1, 1_000, 700);
+        let invoice = office.issue(to(order, Party { address: address.into(), ..name_only() }));
+        let country = invoice.map(|invoice| invoice.details.as_ref().unwrap().buyer_country.clone());
+        assert_eq!(country, expected.map(Into::into), "{address}");
+    }
+}
+
+#[test]
+fn a_levy_has_a_line_of_its_own() {
+    let mut office = BoxOffice::with_invoicing();
+    office.reprice(SHOW, |prices| prices.taxes.push(Tax { name: "City".into(), rate: 500, ..prices.taxes[0].clone() }));
+    let order = office.sell_at(2, 11_200, 700);
+    let invoice = office.issue(to(order, party("Firm"))).unwrap();
+    let taxes: Vec<_> = invoice.taxes.iter().map(|sum| (sum.rate, sum.gross, sum.tax)).collect();
+    assert_eq!((taxes, &*invoice.lines[1].kind), (vec![(0, 1_000, 0), (700, 21_400, 1_400)], "City"));
+}
+
+#[test]
+fn net_prices_and_dates_stay_as_they_were_invoiced() {
+    let mut office = BoxOffice::with_invoicing();
+    office.update_showtime(SHOW, |details| details.max_places_per_order = 100);
+    office.reprice(SHOW, |prices| prices.taxes[0].included = false);
+    let id = office.sell_at(100, 1_050, 1_900);
+    let invoice = office.issue(to(id, party("Firm"))).unwrap();
+    assert_eq!((invoice.line_nets(), invoice.taxes[0].tax, invoice.rounding()), (vec![105_000], 19_950, 50));
+
+    office.update_showtime(SHOW, |details| details.starts_at_ms += 3_600_000);
+    let order = office.fixture.state.order(id).unwrap().clone();
+    office.refund(&order, &[0], false).unwrap();
+    office.issue(to(id, party("Other firm"))).unwrap();
+    let notes = office.fixture.state.invoices_of(id).filter(|note| note.corrects.is_some());
+    let notes: Vec<_> = notes.map(|note| (note.line_nets(), note.lines[0].starts_at_ms)).collect();
+    assert_eq!(notes, [-1_050, -103_950].map(|net| (vec![net], invoice.lines[0].starts_at_ms)));
 }

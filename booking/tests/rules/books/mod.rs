@@ -11,6 +11,7 @@ mod invoices;
 mod months;
 mod random;
 mod receipts;
+mod reconciliation;
 mod register;
 mod reservations;
 mod restores;

@@ -1,22 +1,25 @@
 //! Month ends, gift vouchers that are taxed when sold, and orders that count with several payment methods.
 
 use booking::books::accounting::{AccountingSettings, DatevSettings};
+use booking::books::double_entry::Account;
 use booking::books::month_report::{MonthFigures, MonthReport, RollForward};
 use booking::books::months::{Month, MonthPeriod};
 use booking::books::report::{GroupBy, RowKey};
 use booking::books::tenders::Method::{Card, Cash, Gift, Invoice, Transfer};
+use booking::catalogue::ShowtimeState;
 use booking::command::{CloseMonth, SetAccounting};
 use booking::limits::DAY_MS;
 use booking::money::Currency;
+use booking::prices::Tax;
 use booking::rejection::Conflict;
-use booking::{Command, Rejection};
+use booking::{Command, RULES_VERSION, Rejection};
 
 use super::transfers::bank_credit;
 use super::{BoxOffice, SHOW, TICKET_PRICE, all_by, paying};
 use crate::fixture::SHOP;
 
 /// These tests have months of 30 days, counted from 1970.
-const MONTH_MS: u64 = 30 * DAY_MS;
+pub(super) const MONTH_MS: u64 = 30 * DAY_MS;
 const TICKET_NET: i64 = 4_500 - 294;
 const FEE_NET: i64 = 253 - 17;
 
@@ -31,7 +34,7 @@ impl BoxOffice {
         self.fixture.state.month_report(SHOP, period)
     }
 
-    fn month_figures(&self, month: Month) -> MonthFigures {
+    pub(super) fn month_figures(&self, month: Month) -> MonthFigures {
         self.month_report(month).sections.remove(&Currency::EUR).unwrap_or_default()
     }
 
@@ -39,7 +42,7 @@ impl BoxOffice {
         self.apply(Command::CloseMonth(CloseMonth { organization: SHOP, report }.into())).map(drop)
     }
 
-    fn play_in(&mut self, month: Month) {
+    pub(super) fn play_in(&mut self, month: Month) {
         self.update_showtime(SHOW, |details| details.starts_at_ms = u64::from(month.next().0) * MONTH_MS - 1);
     }
 
@@ -147,4 +150,41 @@ fn a_credit_with_an_open_question_is_not_dealt_with() {
     office.pay_invoice(order, paying(&[(Transfer, Some(3_000), "")])).unwrap();
     office.import(vec![bank_credit(1, 300, &[order]), bank_credit(2, 500, &[])]);
     assert_eq!(office.month_report(office.this_month()).checks.undecided_credits, 2);
+}
+
+#[test]
+fn a_performance_that_was_not_played_earns_only_its_fees() {
+    for state in [ShowtimeState::Postponed, ShowtimeState::Cancelled] {
+        let mut office = BoxOffice::new();
+        let month = office.this_month();
+        office.play_in(month);
+        office.sell(2, all_by(Card)).unwrap();
+        office.update_showtime(SHOW, |details| details.state = state);
+        let figures = office.month_figures(month);
+        assert_eq!((figures.earned(), figures.deferred.closing()), (2 * FEE_NET, 2 * TICKET_NET));
+    }
+}
+
+#[test]
+fn a_levy_is_not_vat_except_in_a_month_that_was_closed_so() {
+    let mut office = BoxOffice::with_rules(9);
+    let (first, second) = (office.this_month(), office.this_month().next());
+    office.play_in(second.next());
+    office.reprice(SHOW, |prices| {
+        (prices.tiers[0].types[0].price, prices.tiers[0].fees) = (11_200, 0);
+        prices.taxes.insert(0, Tax { name: "City levy".into(), rate: 500, ..prices.taxes[0].clone() });
+    });
+    office.sell(1, all_by(Card)).unwrap();
+    office.advance(MONTH_MS);
+    office.sell(1, all_by(Card)).unwrap();
+    office.close_month(office.month_report(first)).unwrap();
+    office.fixture.must(Command::RaiseRulesVersion(RULES_VERSION));
+
+    let figures = office.month_figures(second);
+    assert_eq!((figures.tickets[0].rate, figures.tax(), figures.details.unwrap().levies), (700, 700, 500));
+    assert_eq!(figures.deferred.closing(), 20_000);
+    let state = &office.fixture.state;
+    let entries = state.postings(SHOP, 0..u64::MAX, u64::MAX).map(|(id, posting)| state.entry_lines(id, posting));
+    let has_levy: Vec<bool> = entries.map(|lines| lines.iter().any(|line| line.account == Account::Levies)).collect();
+    assert_eq!(has_levy, [false, true]);
 }

@@ -129,7 +129,7 @@ pub(super) fn gift() -> Arc<Gift> {
     })
 }
 
-fn invoice() -> Arc<Invoice> {
+pub(super) fn invoice() -> Arc<Invoice> {
     let (title, kind, zone) = ("t".into(), "k".into(), "UTC".into());
     Arc::new(Invoice {
         id: InvoiceId { organization: ORG, sequence: 2 },
@@ -141,7 +141,17 @@ fn invoice() -> Arc<Invoice> {
         buyer: party(),
         language: Some("de".into()),
         currency: money().currency,
-        lines: vec![InvoiceLine { title, kind, is_fee: true, starts_at_ms: 1, zone, quantity: 2, gross: 3, rate: 4 }],
+        lines: vec![InvoiceLine {
+            title,
+            kind,
+            is_fee: true,
+            starts_at_ms: 1,
+            zone,
+            quantity: 2,
+            gross: 3,
+            rate: 4,
+            details: Added(None),
+        }],
         taxes: vec![TaxSum { rate: 4, gross: 5, tax: 6 }],
         details: Added(None),
         series: Added(None),

@@ -20,7 +20,15 @@ use super::bank::{credit, payer};
 use super::{ORDER, ORG};
 
 const CREDIT: CreditId = CreditId(0x71);
-const SOURCE: Source = Source { layout: 1, bank_reference: Some(2), value_ms: Some(3), amount: 4 };
+pub(super) const SOURCE: Source = Source {
+    layout: 1,
+    bank_reference: Some(2),
+    value_ms: Some(3),
+    amount: 4,
+    day_end_ms: Added(None),
+    doubt: Added(None),
+    batch_amount: Added(None),
+};
 
 fn mapping() -> ColumnMapping {
     ColumnMapping { roles: vec!["date".into()] }

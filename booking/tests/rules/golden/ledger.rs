@@ -13,9 +13,9 @@ use booking::{Added, Command, Record, RecordKey};
 
 use super::{ORDER, ORG};
 
-const ACCOUNT: AccountId = AccountId { organization: ORG, number: 1 };
+pub(super) const ACCOUNT: AccountId = AccountId { organization: ORG, number: 1 };
 
-fn money() -> Money {
+pub(super) fn money() -> Money {
     Money { amount: 1, currency: "EUR".parse().unwrap() }
 }
 
@@ -46,12 +46,21 @@ pub(super) fn records() -> Vec<(RecordKey, Record)> {
         arrives_at_ms: 3,
         credit: Some(CreditId(4)),
     };
-    let cursor = (RecordKey::BalanceCursor(ACCOUNT), Record::BalanceCursor(Arc::new(BalanceCursor { until_ms: 1 })));
+    let cursor = (
+        RecordKey::BalanceCursor(ACCOUNT),
+        Record::BalanceCursor(Arc::new(BalanceCursor { until_ms: 1, changes_since_ms: Added(None) })),
+    );
     postings.chain([(RecordKey::ProviderPayout(id(0)), Record::ProviderPayout(Arc::new(payout))), cursor]).collect()
 }
 
 pub(super) fn commands() -> Vec<Command> {
     let kinds = [BalanceEntryKind::Fee, BalanceEntryKind::Payout { arrives_at_ms: 1 }, BalanceEntryKind::PayoutFailed];
     let entries = kinds.map(|kind| BalanceEntry { kind, reference: "p".into(), amount: money(), at_ms: 2 }).into();
-    vec![Command::ImportBalance(Box::new(ImportBalance { account: ACCOUNT, from_ms: 1, until_ms: 3, entries }))]
+    vec![Command::ImportBalance(Box::new(ImportBalance {
+        account: ACCOUNT,
+        from_ms: 1,
+        until_ms: 3,
+        entries,
+        changes: Added(None),
+    }))]
 }

@@ -12,7 +12,7 @@ use booking::books::tenders::Method;
 use booking::books::tills::Flow;
 use booking::command::{CloseMonth, SetAccounting};
 use booking::money::Currency;
-use booking::{Actor, Command, Record, RecordKey};
+use booking::{Actor, Added, Command, Record, RecordKey};
 
 use super::{EVENT, KEY, ORG, SHOW};
 
@@ -49,10 +49,11 @@ fn figures() -> MonthFigures {
         till_closings: 10,
         terminal_totals: 11,
         cash_without_till: 12,
+        details: Added(None),
     }
 }
 
-fn report() -> MonthReport {
+pub(super) fn report() -> MonthReport {
     MonthReport {
         period: MonthPeriod { month: MONTH, zone: "z".into(), starts_at_ms: 1, ends_at_ms: 2 },
         sections: [(Currency::EUR, figures())].into(),
@@ -66,6 +67,7 @@ fn report() -> MonthReport {
             statement_until_ms: Some(7),
             invoices: 8,
             invoice_range: Some((9, 10)),
+            reconciliation: Added(None),
         },
         names: MonthNames {
             performances: [(SHOW, Performance { event: EVENT, starts_at_ms: 1, zone: "z".into() })].into(),

@@ -1,20 +1,23 @@
 //! What leaves the provider's balance: chargebacks, fees, and payouts with their bank credits.
 
 use booking::bank::credits::{CreditStatus, Payer};
+use booking::books::month_report::MonthReport;
+use booking::books::months::{Month, MonthPeriod};
 use booking::books::report::{GroupBy, Payments, ReportSpec, Section};
 use booking::command::{
     BalanceEntry, BalanceEntryKind, ChangeMerchant, DecideCredit, Decision, ImportBalance, ImportCredits,
-    MerchantChange, RefundEvent, ReportDispute, ReportRefund, StatementCredit,
+    MerchantChange, RefundEvent, ReportDispute, ReportRefund, RetryTask, StatementCredit,
 };
 use booking::ids::{self, CreditId, OrderId, TaskId};
 use booking::merchants::disputes::{Dispute, DisputeState};
 use booking::merchants::{AccountId, Mode, Sealed};
 use booking::money::Money;
 use booking::refunds::RefundState;
-use booking::{Command, RULES_VERSION, invariants};
+use booking::{Added, Command, RULES_VERSION, invariants};
 
 use super::super::fixture::SHOP;
 use super::refunds::Shop;
+use crate::random::Rng;
 
 const ACCOUNT: AccountId = AccountId { organization: SHOP, number: 0 };
 const DAY_MS: u64 = 86_400_000;
@@ -161,6 +164,7 @@ fn import(shop: &mut Shop, number: u64, kind: BalanceEntryKind, amount: i64) {
             from_ms: number,
             until_ms: number + 1,
             entries,
+            changes: Added(None),
         })),
     );
 }
@@ -222,4 +226,87 @@ fn credit_that_does_not_name_the_provider_is_matched_once_staff_ignore_it() {
         Command::DecideCredit(DecideCredit { organization: SHOP, credit, decision: Decision::Ignore }.into()),
     );
     assert_eq!(payout_credits(&shop), [Some(credit)]);
+}
+
+fn month_until(shop: &Shop, ends_at_ms: u64) -> MonthReport {
+    shop.fixture
+        .state
+        .month_report(SHOP, MonthPeriod { month: Month(1), zone: "UTC".into(), starts_at_ms: 0, ends_at_ms })
+}
+
+#[test]
+fn lost_dispute_leaves_the_months_takings_and_is_no_refund() {
+    let (mut shop, order, total) = with_order(RULES_VERSION);
+    dispute(&mut shop, order, total, 1, DisputeState::Lost);
+    for is_voided in [false, true] {
+        if is_voided {
+            shop.refund(order, Some(SHOP), &[], false).unwrap();
+        }
+        let (_, figures) = month_until(&shop, shop.fixture.now_ms + 1).sections.pop_first().unwrap();
+        assert_eq!((figures.takings(), figures.chargebacks), (0, -total));
+        assert_eq!((figures.flows[0].paid_out, figures.provider_closing()), (0, 0));
+    }
+}
+
+#[test]
+fn refund_that_failed_for_want_of_balance_is_retried_daily_for_a_fortnight() {
+    for (reason, expected) in [("insufficient_funds", 14), ("expired_or_canceled_card", 0)] {
+        let (mut shop, order, _) = with_order(RULES_VERSION);
+        let refund = shop.refund(order, Some(SHOP), &[], false).unwrap().refunds[0].id;
+        for attempt in 0..=expected {
+            let event = RefundEvent::Failed { reason: reason.into() };
+            let report = ReportRefund { organization: SHOP, order, refund, attempt, reference: None, event };
+            apply(&mut shop, Command::ReportRefund(report.into()));
+            shop.fixture.now_ms += DAY_MS;
+            let (state, now_ms) = (&shop.fixture.state, shop.fixture.now_ms);
+            let task = state.tasks(TaskId(0)).next().unwrap().clone();
+            assert_eq!(task.lacks_balance_since_ms().is_some(), expected > 0);
+            assert_eq!(
+                [now_ms - 1, now_ms].map(|ms| state.is_due_for_balance_retry(&task, ms)),
+                [false, attempt < expected]
+            );
+            apply(&mut shop, Command::RetryTask(RetryTask { organization: SHOP, id: task.id }));
+        }
+    }
+}
+
+#[test]
+fn the_balance_equals_the_providers_or_the_month_names_the_difference() {
+    for seed in 1..=20 {
+        let (mut shop, mut rng) = (with_account(), Rng(seed));
+        let change = MerchantChange::SetMode(Some(Mode::Live));
+        apply(&mut shop, Command::ChangeMerchant(ChangeMerchant { organization: SHOP, change }.into()));
+        let (mut balance, mut outside, mut from_ms) = (0, 0, 0);
+        for seat in 0..6 {
+            let order = shop.paid_order(&[(1, &[seat])]);
+            let (at_ms, mut kept) = (shop.fixture.now_ms, shop.get(order).total.amount);
+            if rng.one_in(4) {
+                dispute(&mut shop, order, std::mem::take(&mut kept), 1, DisputeState::Lost);
+            } else if rng.one_in(3) {
+                shop.refund(order, Some(SHOP), &[], false).unwrap();
+                report_refund(&mut shop, order, RefundEvent::Done);
+                kept = 0;
+            }
+            let (kind, amount) = rng.choose(&[(BalanceEntryKind::Fee, -90), (PAYOUT, -2_000), (PAYOUT, 5_000)]);
+            let unknown = if rng.one_in(8) { 777 } else { 0 };
+            (balance, outside) = (balance + kept + amount + unknown, outside + unknown);
+            shop.fixture.now_ms += 60_000;
+            let until_ms = shop.fixture.now_ms;
+            let unread = month_until(&shop, until_ms);
+            assert_eq!(unread.checks.reconciliation.0.unwrap().provider_until_ms, Some(from_ms));
+            assert!(unread.sections.values().all(|figures| figures.details.unwrap().provider_difference.is_none()));
+
+            let entries = vec![BalanceEntry { kind, reference: "po_1".into(), amount: euros(amount), at_ms }];
+            let changes = Added(Some(vec![(at_ms, euros(kept + amount + unknown))]));
+            let import =
+                Command::ImportBalance(ImportBalance { account: ACCOUNT, from_ms, until_ms, entries, changes }.into());
+            for _ in 0..=rng.below(2) {
+                apply(&mut shop, import.clone());
+            }
+            from_ms = until_ms;
+            let (_, figures) = month_until(&shop, until_ms).sections.pop_first().unwrap();
+            let found = (figures.provider_closing(), figures.details.unwrap().provider_difference);
+            assert_eq!(found, (balance - outside, Some(-outside)), "seed {seed}");
+        }
+    }
 }

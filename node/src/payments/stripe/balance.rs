@@ -9,7 +9,7 @@ use booking::command::{BalanceEntry, BalanceEntryKind, ImportBalance};
 use booking::ids::OrderId;
 use booking::merchants::AccountId;
 use booking::money::{Currency, Money};
-use booking::{Command, Request, State, rules_version};
+use booking::{Added, Command, Request, State, rules_version};
 use effects::{CallError, OpenAccountError};
 use raft::Cluster;
 use serde::Deserialize;
@@ -91,10 +91,11 @@ async fn catch_up(
     // A period that is not over at Stripe would be imported as empty, so cluster time alone must not decide.
     while let Some(period) = next_period(from_ms, cluster.now_ms().min(raft::Clock::wall_ms(&raft::SystemClock))) {
         let until_ms = period.end;
-        let entries = fetch(|path| async move { stripe.calls.get(&path).await }, period)
+        let Period { entries, changes } = fetch(|path| async move { stripe.calls.get(&path).await }, period)
             .await
             .map_err(|error| error.to_string())?;
-        let import = Command::ImportBalance(Box::new(ImportBalance { account, from_ms, until_ms, entries }));
+        let changes = Added(cluster.state().follows(rules_version::RECONCILIATION).then_some(changes));
+        let import = Command::ImportBalance(Box::new(ImportBalance { account, from_ms, until_ms, entries, changes }));
         let result = cluster.propose(account.organization, Request::from_node(import)).await?;
         result.outcome.map_err(|rejection| format!("{rejection:?}"))?;
         from_ms = until_ms;
@@ -102,14 +103,21 @@ async fn catch_up(
     Ok(())
 }
 
-/// The fees and payouts of a period, oldest first.
+struct Period {
+    /// The fees, payouts and top-ups, oldest first.
+    entries: Vec<BalanceEntry>,
+    /// What all transactions together added to the balance in each slot.
+    changes: Vec<(u64, Money)>,
+}
+
 async fn fetch<F: Future<Output = Result<Value, CallError>>>(
     get: impl Fn(String) -> F,
     period: Range<u64>,
-) -> Result<Vec<BalanceEntry>, CallError> {
+) -> Result<Period, CallError> {
     let [from, until] = [period.start, period.end].map(|ms| ms / 1_000);
     let first_page = format!("/v1/balance_transactions?limit=100&created%5Bgte%5D={from}&created%5Blt%5D={until}");
     let (mut entries, mut fees) = (Vec::new(), BTreeMap::<(u64, Currency), i64>::new());
+    let mut changes = BTreeMap::<(u64, Currency), i64>::new();
     let mut path = first_page.clone();
     loop {
         let page: Page = serde_json::from_value(get(path).await?).map_err(unreadable)?;
@@ -120,9 +128,15 @@ async fn fetch<F: Future<Output = Result<Value, CallError>>>(
             let fee = money((if is_fee { transaction.amount } else { 0 }).saturating_sub(transaction.fee))?;
             let sum = fees.entry((at_ms / SLOT_MS * SLOT_MS, fee.currency)).or_default();
             *sum = sum.saturating_add(fee.amount);
+            let net = money(transaction.amount.saturating_sub(transaction.fee))?;
+            let change = changes.entry((at_ms / SLOT_MS * SLOT_MS, net.currency)).or_default();
+            *change = change.saturating_add(net.amount);
             let kind = match transaction.kind.as_str() {
-                "payout" => BalanceEntryKind::Payout { arrives_at_ms: transaction.available_on.saturating_mul(1_000) },
-                "payout_failure" | "payout_cancel" => BalanceEntryKind::PayoutFailed,
+                // A top-up is a payout in the other direction.
+                "payout" | "topup" => {
+                    BalanceEntryKind::Payout { arrives_at_ms: transaction.available_on.saturating_mul(1_000) }
+                }
+                "payout_failure" | "payout_cancel" | "topup_reversal" => BalanceEntryKind::PayoutFailed,
                 _ => continue,
             };
             let reference = transaction.source.as_deref().unwrap_or(&transaction.id).into();
@@ -142,7 +156,8 @@ async fn fetch<F: Future<Output = Result<Value, CallError>>>(
         }
     }));
     entries.sort_by_key(|entry| entry.at_ms);
-    Ok(entries)
+    let changes = changes.into_iter().map(|((at_ms, currency), amount)| (at_ms, Money { amount, currency })).collect();
+    Ok(Period { entries, changes })
 }
 
 #[cfg(test)]
@@ -170,15 +185,18 @@ mod tests {
                 json!({"has_more": false, "data": [row("txn_2", "adjustment", -5_000, 2_000, 899), row("txn_1", "charge", 5_000, 100, 1)]})
             } else {
                 json!({"has_more": true, "data": [row("txn_6", "payout_failure", 700, 0, 2_000), row("txn_5", "payout", -700, 0, 2_000),
-                    row("txn_4", "refund", -10, 0, 1_900), row("txn_3", "stripe_fee", -30, 6, 900)]})
+                    row("txn_7", "topup", 300, 0, 1_950), row("txn_4", "refund", -10, 0, 1_900), row("txn_3", "stripe_fee", -30, 6, 900)]})
             }))
         };
-        let entries = fetch(get, 0..PERIOD_MIN_MS).await.unwrap();
+        let Period { entries, changes } = fetch(get, 0..PERIOD_MIN_MS).await.unwrap();
+        let changes: Vec<_> = changes.iter().map(|(at_ms, change)| (at_ms / SLOT_MS, change.amount)).collect();
+        assert_eq!(changes, [(0, -2_100), (1, -36), (2, 290)]);
         let entries: Vec<_> =
             entries.iter().map(|entry| (entry.kind, &*entry.reference, entry.amount.amount, entry.at_ms)).collect();
         let expected = [
             (BalanceEntryKind::Fee, "", -2_100, 0),
             (BalanceEntryKind::Fee, "", -36, SLOT_MS),
+            (BalanceEntryKind::Payout { arrives_at_ms: 9_000_000 }, "txn_7", 300, 1_950_000),
             (BalanceEntryKind::Payout { arrives_at_ms: 9_000_000 }, "po_1", -700, 2_000_000),
             (BalanceEntryKind::PayoutFailed, "po_1", 700, 2_000_000),
         ];

@@ -1,0 +1,143 @@
+//! Compares a month in the ledger with the bank's statements and with the payment provider. Amounts are in minor units.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::bank::credits::{Credit, CreditState};
+use crate::bank::questions::Counterpart;
+use crate::books::ledger::PostingKind;
+use crate::books::month_report::{MonthDetails, MonthFigures};
+use crate::books::months::MonthPeriod;
+use crate::books::tenders::Method;
+use crate::ids::{OrderId, OrganizationId};
+use crate::limits::DAY_MS;
+use crate::merchants::AccountId;
+use crate::money::{Currency, Money};
+use crate::state::State;
+
+/// How many unconfirmed transfers a month lists. All of them are counted.
+const UNCONFIRMED_LISTED_MAX: usize = 100;
+
+/// What the comparison found, apart from the amounts in [`MonthDetails`].
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Reconciliation {
+    /// Whether the organization has a bank account or has imported a statement.
+    pub uses_bank: bool,
+    /// How many transfers staff recorded in the month that no statement has shown.
+    pub unconfirmed_count: u32,
+    pub unconfirmed: Vec<(OrderId, Money)>,
+    /// How far all of the organization's own accounts at the provider have been read; `None` if it used none.
+    pub provider_until_ms: Option<u64>,
+}
+
+struct Comparison<'a> {
+    state: &'a State,
+    organization: OrganizationId,
+    period: &'a MonthPeriod,
+    sections: &'a mut BTreeMap<Currency, MonthFigures>,
+}
+
+/// Makes the comparison, and adds its amounts to the month's `sections`.
+pub(super) fn compare(
+    state: &State,
+    organization: OrganizationId,
+    period: &MonthPeriod,
+    sections: &mut BTreeMap<Currency, MonthFigures>,
+) -> Reconciliation {
+    let mut comparison = Comparison { state, organization, period, sections };
+    comparison.add_statements();
+    let mut unconfirmed = comparison.add_unconfirmed();
+    let unconfirmed_count = unconfirmed.len() as u32;
+    unconfirmed.truncate(UNCONFIRMED_LISTED_MAX);
+    Reconciliation {
+        uses_bank: state.bank_account(organization).is_some() || state.statement_until_ms(organization).is_some(),
+        unconfirmed_count,
+        unconfirmed,
+        provider_until_ms: comparison.add_provider(),
+    }
+}
+
+const fn is_in_ledger(credit: &Credit) -> bool {
+    matches!(credit.state, CreditState::Assigned | CreditState::Returned)
+}
+
+impl Comparison<'_> {
+    fn details(&mut self, currency: Currency) -> &mut MonthDetails {
+        self.sections.entry(currency).or_default().details.get_or_insert_default()
+    }
+
+    /// Sums the lines that the bank booked in the month and that belong to orders.
+    fn add_statements(&mut self) {
+        let Self { state, organization, period, .. } = *self;
+        let (from_ms, until_ms) = (period.starts_at_ms.saturating_sub(DAY_MS), period.ends_at_ms + DAY_MS);
+        let lines = state.credits_booked(organization, from_ms, until_ms);
+        let mut confirmed = BTreeSet::new();
+        for line in
+            lines.filter(|line| !line.was_recorded_by_hand() && period.time_ms().contains(&line.local_booked_ms()))
+        {
+            // A line that confirms a record by hand is stored as its duplicate, once for each file that lists it.
+            let record = line.details.as_ref().and_then(|details| state.credit(details.same_as?));
+            let record = record.filter(|record| record.was_recorded_by_hand() && is_in_ledger(record));
+            if is_in_ledger(line) || record.is_some_and(|record| confirmed.insert(record.id)) {
+                let amount = line.source().map_or(line.amount.amount, |source| source.amount);
+                self.details(line.amount.currency).on_statements += amount;
+            }
+        }
+    }
+
+    /// Sums the month's transfers that only staff have recorded, and returns them.
+    fn add_unconfirmed(&mut self) -> Vec<(OrderId, Money)> {
+        let Self { state, organization, period, .. } = *self;
+        let postings = state.postings(organization, period.time_ms(), u64::MAX).map(|(_, posting)| posting);
+        let orders = postings.filter(|posting| posting.by_method(Method::Transfer) > 0).filter_map(|posting| {
+            let PostingKind::CreditReceived(id) = posting.kind else { return posting.kind.order() };
+            state.credit(id)?.orders.last().copied()
+        });
+        let (mut found, mut credits) = (Vec::new(), BTreeSet::new());
+        for order in orders.collect::<BTreeSet<_>>().into_iter().filter_map(|id| state.order(id)) {
+            for record in state.manual_records(order.id).filter(|record| period.time_ms().contains(&record.at_ms)) {
+                // One credit can pay several orders.
+                let is_new = if let Counterpart::Credit(id) = record.id { credits.insert(id) } else { true };
+                if is_new {
+                    self.details(order.total.currency).unconfirmed += record.amount;
+                    found.push((order.id, Money { amount: record.amount, ..order.total }));
+                }
+            }
+        }
+        found
+    }
+
+    /// Compares how the balance moved, if the provider has been read for the whole month. Returns how far it has been.
+    fn add_provider(&mut self) -> Option<u64> {
+        let Self { state, organization, period, .. } = *self;
+        let selling = state.selling_account(organization).map(|(id, _)| id);
+        // An account that was given up before the month is no longer read, and must not hold the month up.
+        let is_current = |id: &AccountId| {
+            let until_ms = state.balance_imported_until(*id).filter(|_| id.organization == organization);
+            until_ms.is_some_and(|until_ms| until_ms > period.starts_at_ms || Some(*id) == selling)
+        };
+        let mut accounts: BTreeSet<AccountId> =
+            state.merchant_accounts().map(|(id, _)| id).filter(is_current).collect();
+        let mut differences: BTreeMap<Currency, i64> = self.sections.keys().map(|currency| (*currency, 0)).collect();
+        for (_, posting) in state.postings(organization, period.time_ms(), u64::MAX) {
+            let (amount, payee) = (posting.by_method(Method::Online), posting.kind.order().map(|id| state.payee(id)));
+            // Orders without a payee were paid to the cluster's account, which is not read.
+            if amount != 0 && payee != Some(None) {
+                accounts.extend(payee.flatten());
+                *differences.entry(posting.currency).or_default() += amount;
+            }
+        }
+        let until_ms = accounts.iter().map(|id| state.balance_imported_until(*id).unwrap_or(0)).min()?;
+        let changes: Option<Vec<_>> = accounts.iter().map(|id| state.balance_changes(*id, period.time_ms())).collect();
+        if let Some(changes) = changes {
+            for change in changes.into_iter().flatten() {
+                *differences.entry(change.currency).or_default() -= change.amount;
+            }
+            for (currency, difference) in differences {
+                self.details(currency).provider_difference = Some(difference);
+            }
+        }
+        Some(until_ms)
+    }
+}
