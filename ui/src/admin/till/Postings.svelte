@@ -6,12 +6,15 @@
   import Exact from '../../parts/Exact.svelte';
   import { amountIn, dateTime } from '../books/format';
   import { methodName, shared } from '../books/words';
+  import CorrectFloat from '../corrections/CorrectFloat.svelte';
+  import { word as correctionWord } from '../corrections/words';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import type { Till } from './till';
   import { word } from './words';
 
-  let { till }: { till: Till } = $props();
+  let { till, oncorrected }: { till: Till; oncorrected: () => void } = $props();
+  let floatToCorrect: string | undefined = $state();
   const amount = $derived(amountIn(till.currency));
   const list = new Paged((query) => {
     const params = { path: { till: till.id }, query: { ...query, language: language() } };
@@ -22,6 +25,13 @@
   $effect(() => {
     if (figures) void untrack(() => list.load());
   });
+
+  function corrected(): void {
+    floatToCorrect = undefined;
+    // A closed till's figures stay the same, so nothing else would read its list again.
+    if (till.closing) void list.load();
+    oncorrected();
+  }
 </script>
 
 <section class="card" aria-labelledby="till-postings">
@@ -53,6 +63,11 @@
                 {#if href}<a {href}>{posting.label}</a>{:else}{posting.label}{/if}
                 {#if posting.reversal}<span class="tag warn">{word('till.postings.reversal')}</span>{/if}
                 {#if posting.reversed}<span class="tag">{word('till.postings.reversed')}</span>{/if}
+                {#if posting.correctable_float}
+                  <button class="button quiet" type="button" onclick={() => (floatToCorrect = posting.id)}>
+                    {correctionWord('correct')}
+                  </button>
+                {/if}
                 <div class="dim small">{[tickets, posting.buyer, posting.reason].filter(Boolean).join(' · ')}</div>
               </th>
               <td>{dateTime(posting.at)}</td>
@@ -77,6 +92,9 @@
     <div class="in dim">{word('till.postings.none')}</div>
   {/if}
 </section>
+{#if floatToCorrect}
+  <CorrectFloat {till} posting={floatToCorrect} ondone={corrected} onno={() => (floatToCorrect = undefined)} />
+{/if}
 
 <style>
   section {

@@ -87,7 +87,7 @@
   {@render refusal()}
   {#if !problem}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}
 {/if}
-{#if till}<Postings {till} />{/if}
+{#if till}<Postings {till} oncorrected={load} />{/if}
 {#if till?.movements.length && !cashingUp}{#key till.movements.length}<TillMovements till={till.id} oncorrected={load} />{/key}{/if}
 {#if steps && !cashingUp}
   <div class="stack lists">
