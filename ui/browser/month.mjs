@@ -1,8 +1,8 @@
-//! Three mistakes are made and corrected, and their month is closed. The node's clock starts in the previous month.
+//! Mistakes are made and corrected, and their month is closed. The node's clock starts in the previous month.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
-import { button, clerk, look, shows } from './clerk.mjs';
+import { button, clerk, look, nav, shows } from './clerk.mjs';
 import { api, PORT } from './demo.mjs';
 import { withOwnNode } from './own-node.mjs';
 import { eventWithDates } from './programme.mjs';
@@ -32,6 +32,13 @@ async function sell(house, month) {
   const seller = { name: 'Studio GmbH', address: 'Talgweg 1\n10115 Berlin\nGermany', tax_id: 'DE123456789' };
   const settings = await api(house, 'GET', '/api/v1/invoice-settings');
   await api(house, 'PUT', '/api/v1/invoice-settings', { ...settings, seller, prefix: 'S-' });
+  const account = await api(house, 'GET', '/api/v1/bank-account');
+  await api(house, 'PUT', '/api/v1/bank-account', {
+    ...account,
+    holder: seller.name,
+    iban: 'AT611904300234573201',
+    currency: 'EUR',
+  });
   const order = async (date, quantity, method) => {
     await api(house, 'PATCH', `/api/v1/showtimes/${date}`, {
       price_tiers: [{ id: 'all', name: 'All', price: { amount: 10_700, currency: 'EUR' }, categories: ['Standing'] }],
@@ -60,6 +67,17 @@ async function correct(page, kind, reason, action, change = async () => {}) {
   await page.locator('[data-posting]').getByText(reason).waitFor();
 }
 
+async function correctFloat(page, euros, effect) {
+  const dialog = page.getByRole('dialog');
+  await button(page.locator('[data-postings]'), 'Correct…').click();
+  await dialog.getByLabel('Actual opening float').fill(euros);
+  await dialog.getByLabel('Reason').fill('Mistyped float');
+  await dialog.getByText(effect).waitFor();
+  await look(page, 'till-float');
+  await button(dialog, `Correct to €${euros}.00`).click();
+  await dialog.waitFor({ state: 'hidden' });
+}
+
 async function makeAndCorrectMistakes(page, url, { single, group }) {
   const dialog = page.getByRole('dialog');
   await page.goto(`${url}/admin/order/${group.id}`);
@@ -76,13 +94,35 @@ async function makeAndCorrectMistakes(page, url, { single, group }) {
 
   await page.goto(`${url}/admin/till`);
   await page.getByRole('combobox', { name: 'Desk' }).fill('Balcony');
-  await page.getByLabel('Opening float').fill('0');
+  await page.getByLabel('Opening float').fill('2000');
   await button(page, 'Open till').click();
+  await correctFloat(page, '200', 'changes by −€1,800.00');
   await button(page, 'Put cash in').click();
   await page.getByLabel('Amount').fill('50');
   await page.getByLabel('Reason').fill('Change');
   await button(page, 'Put in €50.00').click();
   await correct(page, 'cash_movement', 'Other drawer', 'Reverse entry');
+  await correctFloat(page, '0', 'changes by −€200.00');
+}
+
+/** A statement with only a debit reaches the end of the month, and leaves the transfer of €300 unconfirmed. */
+async function followAdvice(page) {
+  const url = page.url();
+  await page.getByText('No bank statement has been imported').waitFor();
+  await nav(page, 'Import a statement');
+  const buffer = Buffer.from(`Booking date;Amount;Reference\n${new Date().toISOString().slice(0, 10)};-5.00;Charges`);
+  await page.getByLabel('Choose files').setInputFiles({ name: 'debit.csv', mimeType: 'text/csv', buffer });
+  await button(page, 'Import').click();
+  await page.locator('[data-imported]').waitFor();
+  await page.goto(url);
+  await page.locator('[data-check=statements][data-status=passed]').waitFor();
+  await page.locator('[data-method=transfer]').getByText('Not checked').waitFor();
+  await nav(page, 'Enter the numbers');
+  await page.getByLabel('Adviser number').fill('1001');
+  await page.getByLabel('Client number').fill('1');
+  await button(page, 'Save').click();
+  await page.getByText('Saved.').waitFor();
+  await page.goto(url);
 }
 
 function checkDownload(files, month, invoice) {
@@ -110,7 +150,7 @@ function checkDownload(files, month, invoice) {
 }
 
 export const months = () => ({
-  'month: three mistakes are corrected, and the month is closed and downloaded': () => {
+  'month: mistakes are corrected, and the month is closed and downloaded': () => {
     const today = new Date();
     const startsAtMs = Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - 1, 15, 12);
     const month = new Date(startsAtMs).toISOString().slice(0, 7);
@@ -136,9 +176,11 @@ export const months = () => ({
 
       const { items } = await api(house, 'GET', '/api/v1/tills?state=open');
       await api(house, 'POST', `/api/v1/tills/${items[0].id}/close`, { counted: [] });
-      await page.reload();
-      await page.getByText('of which corrections: 3').waitFor();
+      await followAdvice(page);
+      await page.getByText('of which corrections: 5').waitFor();
       await button(page, 'Close month…').click();
+      await page.getByRole('dialog').getByRole('link', { name: '€300.00' }).waitFor();
+      await page.getByLabel('on no statement: 1. Close anyway.').check();
       await look(page, 'month-closing');
       await button(page.getByRole('dialog'), 'Close month').click();
       await page.getByText(/^Closed on .* by Mara Lind/).waitFor();

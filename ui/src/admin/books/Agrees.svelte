@@ -4,9 +4,9 @@
   import { signedIn } from './format';
   import { shared } from './words';
 
-  let { difference, currency }: { difference: number; currency: string } = $props();
+  let { difference, currency, label }: { difference: number; currency: string; label?: string } = $props();
 </script>
 
 <span class="tag push {difference ? 'warn' : 'ok'}">
-  {#if difference}<Filled text={shared('books.differs')} amount={signedIn(currency)(difference)} />{:else}{shared('books.agrees')}{/if}
+  {#if difference}<Filled text={shared('books.differs')} amount={signedIn(currency)(difference)} />{:else}{label ?? shared('books.agrees')}{/if}
 </span>

@@ -1,7 +1,9 @@
 <!-- What is checked before a month is closed. A check that is not passed says what to do, and leads there. -->
 <script lang="ts">
   import { count } from '../books/format';
-  import { addMonths, type Check, type Month } from './months';
+  import Advice from './Advice.svelte';
+  import { describeProblem } from './checks';
+  import type { Check, Month } from './months';
   import { word } from './words';
 
   let { month }: { month: Month } = $props();
@@ -11,13 +13,6 @@
   const QUIET: Check['kind'][] = ['over', 'order', 'example'];
   const shown = $derived(month.checks.filter((check) => check.status !== 'passed' || !QUIET.includes(check.kind)));
   const passed = $derived(shown.filter((check) => check.status === 'passed').length);
-  const links: Partial<Record<Check['kind'], string>> = $derived({
-    order: `/admin/month/${month.next_to_close ?? addMonths(month.month, -1)}`,
-    example: '/admin',
-    tills: '/admin/till',
-    credits: '/admin/bank',
-    payouts: '/admin/bank',
-  });
 
   function detail({ kind }: Check): string {
     if (kind === 'journal') {
@@ -27,9 +22,6 @@
     if (kind !== 'invoices' || !first || !last) return '';
     return first === last ? first : word('month.check.numbers', { first, last });
   }
-
-  const problem = ({ kind, status, count }: Check) =>
-    word(kind === 'order' && status === 'warning' ? 'month.check.order.first' : `month.check.${kind}.not`, { count });
 </script>
 
 <section class="card" aria-labelledby={id}>
@@ -49,12 +41,9 @@
           </div>
         {:else}
           <div>
-            <strong>{problem(check)}</strong>
-            <p class="small dim">{word(month.closed_at ? 'month.check.accepted' : `month.check.${check.kind}.do`)}</p>
+            <strong>{describeProblem(month, check)}</strong>
+            <Advice {month} kind={check.kind} />
           </div>
-          {#if links[check.kind] && !month.closed_at}
-            <a class="button small push" href={links[check.kind]}>{word('month.check.open')}</a>
-          {/if}
         {/if}
       </li>
     {/each}
@@ -65,7 +54,7 @@
   p {
     margin: 0;
   }
-  .button {
-    flex: none;
+  li:not([data-status='passed']) {
+    align-items: start;
   }
 </style>

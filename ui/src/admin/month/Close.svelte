@@ -6,6 +6,8 @@
   import Sums from '../books/Sums.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
+  import Advice from './Advice.svelte';
+  import { describeProblem } from './checks';
   import type { Month } from './months';
   import { monthName } from './names';
   import { word } from './words';
@@ -39,11 +41,16 @@
 >
   <p>{word('month.close.about')}</p>
   <Sums {lines} />
-  {#each warnings as { kind } (kind)}
-    <label class="check">
-      <input type="checkbox" value={kind} bind:group={accepted} />
-      {word(kind === 'order' ? 'month.close.order' : 'month.close.payouts')}
-    </label>
+  {#each warnings as check (check.kind)}
+    <div>
+      <label class="check">
+        <input type="checkbox" value={check.kind} bind:group={accepted} />
+        {check.kind === 'order'
+          ? word('month.close.order')
+          : word('month.close.anyway', { problem: describeProblem(month, check) })}
+      </label>
+      {#if check.kind !== 'order'}<Advice {month} kind={check.kind} />{/if}
+    </div>
   {/each}
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

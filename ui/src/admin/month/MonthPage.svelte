@@ -61,7 +61,14 @@
   <a class="button quiet" href="/admin/month/{addMonths(name, 1)}" aria-label={word('month.next')}>›</a>
   <a class="button quiet" href="/admin/month/settings">{word('month.settings')}</a>
   {#if month}
-    <button class="button" class:main={month.closed_at} type="button" disabled={work.busy} onclick={download}>
+    <button
+      class="button"
+      class:main={month.closed_at}
+      type="button"
+      disabled={work.busy}
+      aria-describedby={hasDatevNumbers ? undefined : 'month-no-datev'}
+      onclick={download}
+    >
       {word(month.closed_at ? 'month.download' : 'month.download.draft')}
     </button>
     {#if !month.closed_at}
@@ -74,6 +81,11 @@
 {#if work.problem}<Refusal problem={work.problem} retry={month ? undefined : load} />{/if}
 {#if month}
   <div class="stack">
+    {#if !hasDatevNumbers}
+      <p id="month-no-datev" class="small">
+        {word('month.datev.missing')} <a href="/admin/month/settings">{word('month.datev.enter')}</a>
+      </p>
+    {/if}
     {#if month.closed_at}
       <p class="note" role="status">
         {word('month.closed.note', { when: dateTime(month.closed_at, month.time_zone), who: month.closed_by || '–' })}
@@ -100,7 +112,6 @@
     </div>
     <p class="small dim">
       {word('month.contents', { zone: month.time_zone })}
-      {hasDatevNumbers ? '' : word('month.datev.missing')}
     </p>
   </div>
   {#if isClosing}<Close {month} ondone={finishClosing} />{/if}
@@ -119,12 +130,15 @@
     gap: var(--gap);
   }
   .figures-column {
-    flex: 2 1 34rem;
+    flex: 2 1 42rem;
     min-inline-size: 0;
   }
   .checks-column {
-    flex: 1 1 19rem;
+    flex: 1 1 21rem;
     min-inline-size: 0;
+  }
+  #month-no-datev {
+    text-align: end;
   }
   p {
     max-inline-size: none;

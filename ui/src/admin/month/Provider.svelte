@@ -1,5 +1,6 @@
 <!-- The balance at the payment provider, and whether each payout has reached the bank. -->
 <script lang="ts">
+  import Agrees from '../books/Agrees.svelte';
   import { amountIn } from '../books/format';
   import Sums from '../books/Sums.svelte';
   import { lastDay, type Month, type Section } from './months';
@@ -13,9 +14,16 @@
   const line = (name: string, value: number) => ({ name, value: amountIn(section.currency)(value) });
 </script>
 
-{#if online || provider.opening || provider.closing || provider.payouts.length}
+{#if online || provider.opening || provider.closing || provider.difference || provider.payouts.length}
   <section class="card" aria-labelledby={id}>
-    <header><h2 {id}>{word('month.provider')}{suffix}</h2></header>
+    <header>
+      <h2 {id}>{word('month.provider')}{suffix}</h2>
+      {#if typeof provider.difference === 'number'}<Agrees
+          difference={provider.difference}
+          currency={section.currency}
+          label={word('month.agrees')}
+        />{/if}
+    </header>
     <div class="in">
       <Sums
         lines={[
@@ -60,3 +68,9 @@
     {/if}
   </section>
 {/if}
+
+<style>
+  td .tag {
+    white-space: normal;
+  }
+</style>

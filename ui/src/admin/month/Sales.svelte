@@ -15,27 +15,39 @@
   const gross = $derived(sum(rows.map((row) => row.gross)));
   const sales = $derived(sum([...section.tickets, ...section.fees].map((row) => row.gross)));
   const change = ({ opening, closing }: Section['refunds_due']) => closing - opening;
-  const steps = $derived(
-    [
+  const steps = $derived.by(() => {
+    const known = [
+      { name: word('month.levies'), by: section.levies ?? 0 },
       { name: word('month.step.gifts'), by: change(section.gift_vouchers) },
       { name: word('month.step.refunds'), by: change(section.refunds_due) },
       { name: word('month.step.invoices'), by: -change(section.unpaid_invoices) },
       { name: word('month.step.rounding'), by: section.rounding },
-    ].filter(({ by }) => by),
+    ];
+    // Tickets that were voided for a chargeback are already out of the sales, so only the rest of it is a step.
+    const chargebacks = section.bank ? section.takings - sales - sum(known.map(({ by }) => by)) : 0;
+    return [...known, { name: word('month.step.chargebacks'), by: chargebacks }].filter(({ by }) => by);
+  });
+  const apart = $derived(
+    (['levies', 'imported'] as const).flatMap((name) =>
+      section[name] ? [{ name: word(`month.${name}`), value: amountIn(currency)(section[name]) }] : [],
+    ),
   );
 </script>
 
 {#snippet footer()}
-  <details>
-    <summary>{word('month.steps')}</summary>
-    <Sums
-      lines={[
-        { name: word('month.step.sales'), value: amountIn(currency)(sales) },
-        ...steps.map(({ name, by }) => ({ name, value: signedIn(currency)(by) })),
-        { name: word('month.takings'), value: amountIn(currency)(section.takings), total: true },
-      ]}
-    />
-  </details>
+  <div>
+    {#if apart.length}<Sums lines={apart} />{/if}
+    <details>
+      <summary>{word('month.steps')}</summary>
+      <Sums
+        lines={[
+          { name: word('month.step.sales'), value: amountIn(currency)(sales) },
+          ...steps.map(({ name, by }) => ({ name, value: signedIn(currency)(by) })),
+          { name: word('month.takings'), value: amountIn(currency)(section.takings), total: true },
+        ]}
+      />
+    </details>
+  </div>
 {/snippet}
 
 <TableCard title={word('month.sales') + suffix} {footer}>
@@ -65,6 +77,7 @@
 </TableCard>
 
 <style>
+  div,
   details {
     inline-size: 100%;
     margin: 0;

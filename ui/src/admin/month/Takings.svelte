@@ -3,8 +3,7 @@
   import Agrees from '../books/Agrees.svelte';
   import { methodName } from '../books/words';
   import Amounts from './Amounts.svelte';
-  import { type Month, reportUrl, type Section, sum } from './months';
-  import { dayName } from './names';
+  import { hasPassed, type Month, reportUrl, type Section, sum } from './months';
   import TableCard from './TableCard.svelte';
   import { word } from './words';
 
@@ -12,6 +11,8 @@
   const currency = $derived(section.currency);
   const labels = $derived([word('month.received'), word('month.paid-back'), word('month.takings')]);
   const total = (side: 'received' | 'paid_out') => sum(section.methods.map((flow) => flow[side]));
+  // Months that were closed without a comparison with the bank do not deduct chargebacks from their takings.
+  const chargebacks = $derived(section.bank ? section.provider.chargebacks : 0);
 
   /** `difference` is given only where amounts were really compared. */
   function checkOf(method: string): { source: string; difference?: number; gap?: string } {
@@ -24,10 +25,14 @@
       const source = word('month.against.terminal', { count: totals, all: closings });
       return { source, difference: section.card_differences };
     }
-    if (method === 'transfer' && month.statement_until) {
-      return { source: word('month.against.statement', { day: dayName(month.statement_until) }) };
+    if (method === 'transfer' && section.bank && hasPassed(month, 'statements', 'recorded_transfers', 'credits')) {
+      return { source: word('month.against.statement'), difference: section.bank.difference };
     }
-    return { source: word(method === 'online' ? 'month.against.provider' : 'month.against.nothing') };
+    const { difference } = section.provider;
+    if (method === 'online' && typeof difference === 'number' && hasPassed(month, 'provider_read')) {
+      return { source: 'Stripe', difference };
+    }
+    return { source: word('month.against.nothing') };
   }
 </script>
 
@@ -47,16 +52,23 @@
         <Amounts {labels} values={[flow.received, -flow.paid_out, flow.received - flow.paid_out]} {currency} />
         <td>
           {source}
-          {#if difference !== undefined}<Agrees {difference} {currency} />{/if}
+          {#if difference !== undefined}<Agrees {difference} {currency} label={word('month.agrees')} />{/if}
           {#if gap}<span class="tag warn">{gap}</span>{/if}
         </td>
       </tr>
     {/each}
+    {#if chargebacks}
+      <tr data-chargebacks>
+        <th scope="row">{word('month.provider.chargebacks')}</th>
+        <Amounts {labels} values={[0, chargebacks, chargebacks]} {currency} />
+        <td></td>
+      </tr>
+    {/if}
   </tbody>
   <tfoot>
     <tr>
       <th scope="row">{word('month.total')}</th>
-      <Amounts {labels} values={[total('received'), -total('paid_out'), section.takings]} {currency} />
+      <Amounts {labels} values={[total('received'), chargebacks - total('paid_out'), section.takings]} {currency} />
       <td></td>
     </tr>
   </tfoot>

@@ -14,6 +14,10 @@ export function addMonths(month: string, count: number): string {
 export const lastDay = (month: string): string =>
   new Date(Date.parse(`${addMonths(month, 1)}-01T00:00:00Z`) - 1).toISOString().slice(0, 10);
 
+/** Whether each of these checks was made and passed. */
+export const hasPassed = ({ checks }: Pick<Month, 'checks'>, ...kinds: Check['kind'][]): boolean =>
+  kinds.every((kind) => checks.some((check) => check.kind === kind && check.status === 'passed'));
+
 export const sum = (amounts: number[]): number => amounts.reduce((total, amount) => total + amount, 0);
 
 /** The report of a month's days, grouped by `by`. */
