@@ -4,15 +4,15 @@
   import { countries } from '../venues/venue';
   import { word } from './words';
 
-  let { value = $bindable() }: { value: string | null | undefined } = $props();
+  let { value = $bindable(), required = false }: { value: string | null | undefined; required?: boolean } = $props();
   // Kosovo has no code in ISO 3166.
   const choices = $derived(countries(language()).filter(({ code }) => code !== 'XK'));
 </script>
 
 <label class="field">
   <span>{word('invoices.country')}</span>
-  <select bind:value={() => value ?? '', (code) => (value = code)}>
-    <option value="">{word('invoices.country.derived')}</option>
+  <select {required} bind:value={() => value ?? '', (code) => (value = code)}>
+    <option value="">{word(required ? 'invoices.country.choose' : 'invoices.country.derived')}</option>
     {#each choices as { code, name } (code)}<option value={code}>{name}</option>{/each}
   </select>
 </label>

@@ -7,7 +7,14 @@
   import { word } from './words';
 
   let { preview }: { preview: Schemas['InvoicePreview'] } = $props();
-  const DETAILS = ['seller.address', 'seller.country', 'seller.tax_id', 'buyer.address', 'exemption_reason'] as const;
+  const DETAILS = [
+    'seller.address',
+    'seller.country',
+    'seller.tax_id',
+    'buyer.address',
+    'buyer.country',
+    'exemption_reason',
+  ] as const;
   const invoice = $derived(preview.invoice);
   const amount = $derived(amountIn(invoice.currency));
   const missing = $derived(DETAILS.filter((detail) => preview.missing.includes(detail)));

@@ -62,7 +62,7 @@
   <label class="field"><span>{word('billing.name')}</span><input required maxlength="200" autocomplete="off" bind:value={buyer.name} /></label>
   <label class="field"><span>{word('billing.address')}</span><textarea rows="3" required={lacks('buyer.address')} maxlength="500" bind:value={buyer.address}></textarea></label>
   <div class="fields">
-    <CountryField bind:value={buyer.country} />
+    <CountryField required={lacks('buyer.country')} bind:value={buyer.country} />
     <label class="field"><span>{word('billing.tax')} <span class="dim">{say('optional')}</span></span><input maxlength="64" autocomplete="off" bind:value={buyer.tax_id} /></label>
     <label class="field"><span>{invoices('invoices.purchase_order')} <span class="dim">{say('optional')}</span></span><input maxlength="64" autocomplete="off" bind:value={purchaseOrder} /></label>
     <label class="field"><span>{say('language')}</span><select bind:value={written}>{#each Object.entries(WRITTEN_IN) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}</select></label>
