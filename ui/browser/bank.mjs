@@ -157,6 +157,35 @@ async function ignoreDonations(page) {
   await page.getByText('2 credits', { exact: true }).waitFor();
 }
 
+/** The bank takes one order's money back, and a second payment is assigned to an order that is paid. */
+async function decideAboutReversal(page, { transfer }) {
+  const [dialog, row] = [page.getByRole('dialog'), (text) => page.locator('tr[data-credit]', { hasText: text })];
+  await page.getByLabel('Choose files').setInputFiles(statement(['20.00', 'Ivo Juniper', transfer.reference], ['7.00', 'Aunt May', 'For Otis']));
+  await button(page, 'Import 2 credits').click();
+  await button(row('Aunt May'), /^Assign/).click();
+  await dialog.getByLabel('Find the order').fill('yarrow');
+  await dialog.getByRole('radio', { name: /Otis Yarrow/ }).check();
+  await dialog.getByText('There is nothing to pay on this order').waitFor();
+  await button(dialog, 'Assign €7.00').click();
+  await row('Aunt May').getByText('To be sent back').waitFor();
+
+  const day = new Date().toISOString().slice(2, 10).replaceAll('-', '');
+  const lines = [':20:1', `:25:${OTHER_IBAN}`, `:60F:C${day}EUR20,00`, `:61:${day}RC20,00NTRFNONREF`, `:86:${transfer.reference}`, `:62F:C${day}EUR0,00`];
+  await page.getByLabel('Choose files').setInputFiles({ name: 'reversal.sta', mimeType: 'text/plain', buffer: Buffer.from(lines.join('\n')) });
+  await page.getByText('isn’t the account that buyers pay into').waitFor();
+  await look(page, 'bank-reversal');
+  await button(page, 'Import 1 credit').click();
+  await button(row('Taken back by the bank'), 'Undo assignment').click();
+  await dialog.getByText('the buyer is reminded by e-mail').waitFor();
+  await dialog.getByLabel('Reason').fill('Reversed by the bank');
+  await button(dialog, 'Undo assignment').click();
+  await row('Ivo Juniper').getByText('No order found').waitFor();
+  assert.deepEqual(await row('Taken back by the bank').getByRole('button').allTextContents(), ['Ignore']);
+  await button(row('Taken back by the bank'), /^Ignore/).click();
+  await button(dialog, /^Ignore [-−]€20.00/).click();
+  await row('Taken back by the bank').waitFor({ state: 'detached' });
+}
+
 /** The transfer for the gift voucher was recorded by hand, but never arrived. */
 async function reverse(page) {
   const [dialog, row] = [page.getByRole('dialog'), page.locator('tr[data-credit]', { hasText: 'Recorded by hand' })];
@@ -198,8 +227,10 @@ export const bank = (demo) => ({
     await page.locator('[data-reserved]').getByText('€15.00').waitFor();
     await reverse(page);
     await ignoreDonations(page);
+    await decideAboutReversal(page, await order(demo, date, 'Ivo Juniper'));
 
     await page.goto(`${demo.url}/admin/order/${exact.id}`);
+    await page.getByRole('link', { name: 'Correct it under Bank' }).waitFor();
     await page.getByRole('checkbox', { name: /Standing/ }).first().check();
     await button(page, 'Refund 1 ticket').click();
     await page.getByLabel('Refund to a gift voucher').check();

@@ -7,11 +7,12 @@
 
   let { problem, retry }: { problem: Problem; retry?: () => void } = $props();
   const title = $derived(problem.status === 403 ? tell('refused.role') : (sayIf(`problem.${problem.code}`, { max: problem.max ?? '', has: problem.has ?? '' }) ?? tell('refused')));
+  const detail = $derived((problem.reason && sayIf(`refused.reason.${problem.reason}`)) || problem.detail);
 </script>
 
 <div class="note bad" role="alert" data-refused={problem.code}>
   <h2>{title}</h2>
-  {#if problem.detail && problem.detail !== title}<p>{problem.detail}</p>{/if}
+  {#if detail && detail !== title}<p>{detail}</p>{/if}
   {#if problem.seats?.length}<p><Exact text={problem.seats.map((seat) => seat.label).join(' · ')} /></p>{/if}
   {#each problem.errors ?? [] as error (error.pointer)}<p>{error.pointer} {error.detail}</p>{/each}
   {#if retry}<button class="button small" type="button" onclick={retry}>{say('retry')}</button>{/if}

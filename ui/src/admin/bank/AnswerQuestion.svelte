@@ -26,6 +26,7 @@
   let answer: Answer | undefined = $state();
   const answers = $derived(question.answers.filter((one) => one !== 'amount_is_right'));
   const isMistyped = $derived(question.by_hand && !credit.by_hand && question.amount.amount !== credit.amount.amount);
+  const isBatchSum = $derived(credit.doubt === 'batch_sum');
 
   const fieldsOf = (record: Credit | Question) =>
     [
@@ -66,7 +67,7 @@
 {/snippet}
 
 <Confirm
-  title={word('bank.question')}
+  title={word(isBatchSum ? 'bank.question.batch' : 'bank.question')}
   does={word('bank.question.do')}
   busy={work.busy}
   ready={!!answer}
@@ -74,18 +75,19 @@
   {onno}
 >
   <div class="records">
-    {@render side(word('bank.question.earlier'), question)}
+    {@render side(word(isBatchSum ? 'bank.question.batch.part' : 'bank.question.earlier'), question)}
     {@render side(word('bank.question.this'), credit)}
   </div>
   <div role="radiogroup" aria-labelledby="confirm-title">
     {#each answers as one (one)}
+      {@const wording = isBatchSum && one !== 'part' ? (`batch.${one}` as const) : one}
       <label class="check">
         <input type="radio" name="answer" value={one} bind:group={answer} />
         <span>
-          <strong>{word(`bank.answer.${one}`)}</strong><br />
+          <strong>{word(`bank.answer.${wording}`)}</strong><br />
           <span class="small dim">
             <Filled
-              text={word(one === 'same' && isMistyped ? 'bank.answer.same.mistyped' : `bank.answer.${one}.more`)}
+              text={word(one === 'same' && isMistyped ? 'bank.answer.same.mistyped' : `bank.answer.${wording}.more`)}
               amount={money(credit.amount)}
               other={money(question.amount)}
             />

@@ -1,4 +1,4 @@
-<!-- Finds the order that a credit is for. Orders that await money are proposed at once; a search also finds those that have expired. -->
+<!-- Finds the order that a credit is for. Orders that await money are proposed at once; a search also finds those that are expired, cancelled or paid. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
@@ -13,6 +13,7 @@
   import { nameOf } from '../owners';
   import Refusal from '../Refusal.svelte';
   import { candidates, isFoundBy, suggestionFor } from './credits';
+  import { readAtLeast } from './lists';
   import Suggestion from './Suggestion.svelte';
   import { word } from './words';
 
@@ -21,13 +22,15 @@
   const SHOWN = 5;
   const PAUSE_MS = 250;
   const SEARCH_MIN = 3;
+  /** A short search can match most of an organisation's orders, so only so many are read. */
+  const SEARCHED = 500;
   const [loading, searching] = [new Work(), new Work()];
   let awaited: Order[] = $state.raw([]);
-  let expired: Order[] = $state.raw([]);
+  let searched: Order[] = $state.raw([]);
   /** The order of the invoice whose number is being searched for. */
-  let invoiced: string | undefined = $state();
+  let invoiced: Order[] = $state.raw([]);
   let search = $state('');
-  const found = $derived(candidates(credit, [...awaited, ...expired].filter((order) => order.id === invoiced || isFoundBy(order, search.trim()))));
+  const found = $derived(candidates(credit, [...invoiced, ...[...awaited, ...(search.trim() ? searched : [])].filter((order) => isFoundBy(order, search.trim()))]));
   /** What is chosen stays in view. */
   const shown = $derived(found.filter((order, n) => n < SHOWN || order.id === chosen?.id));
   const problem = $derived(loading.problem ?? searching.problem);
@@ -37,29 +40,30 @@
     const suggested = Promise.all((credit.suggestions ?? []).map(({ order }) => given(client.GET('/api/v1/orders/{order}', { params: { path: { order } } }))));
     awaited = (await Promise.all([suggested, ...paths.map((path) => every((query) => given(client.GET(path, { params: { query } }))))])).flat();
   }));
-  async function findExpired(buyer: string): Promise<Order[]> {
-    if (!/^ord_\w+$/.test(buyer)) return every((query) => given(client.GET('/api/v1/orders', { params: { query: { ...query, buyer, state: 'failed' } } })));
-    return given(client.GET('/api/v1/orders/{order}', { params: { path: { order: buyer } } })).then((order) => [order], () => []);
+  const readOrder = (order: string): Promise<Order[]> => given(client.GET('/api/v1/orders/{order}', { params: { path: { order } } })).then((one) => [one], () => []);
+  async function findOrders(buyer: string): Promise<Order[]> {
+    if (/^ord_\w+$/.test(buyer)) return readOrder(buyer);
+    return (await readAtLeast<Order>(SEARCHED, { limit: 100 }, (query) => given(client.GET('/api/v1/orders', { params: { query: { ...query, buyer } } })))).items;
   }
-  async function findInvoiced(number: string): Promise<string | undefined> {
+  async function findInvoiced(number: string): Promise<Order[]> {
     const sequence = Number(/\d{1,9}$/.exec(number)?.[0]);
-    if (!sequence) return undefined;
+    if (!sequence) return [];
     const invoice = await given(client.GET('/api/v1/invoices/{invoice}', { params: { path: { invoice: String(sequence) } } })).catch(() => undefined);
-    return typeof invoice === 'object' && has(invoice.number, number) ? invoice.order : undefined;
+    return typeof invoice === 'object' && has(invoice.number, number) ? readOrder(invoice.order) : [];
   }
   $effect(() => {
     const wanted = search.trim();
     if (wanted.length < SEARCH_MIN) return;
     const timer = setTimeout(() => searching.do(async () => {
-      const results = await Promise.all([findExpired(wanted), findInvoiced(wanted)]);
-      if (wanted === search.trim()) [expired, invoiced] = results;
+      const results = await Promise.all([findOrders(wanted), findInvoiced(wanted)]);
+      if (wanted === search.trim()) [searched, invoiced] = results;
     }), PAUSE_MS);
     return () => clearTimeout(timer);
   });
 </script>
 
 <label class="field"><span>{word('bank.find')}</span>
-  <input type="search" autocomplete="off" maxlength="200" bind:value={search} oninput={() => (chosen = invoiced = undefined)} onkeydown={(e) => e.key === 'Enter' && e.preventDefault()} /><span class="hint">{word('bank.find.hint')}</span></label>
+  <input type="search" autocomplete="off" maxlength="200" bind:value={search} oninput={() => ([chosen, invoiced] = [undefined, []])} onkeydown={(e) => e.key === 'Enter' && e.preventDefault()} /><span class="hint">{word('bank.find.hint')}</span></label>
 {#if problem}<Refusal {problem} />{/if}
 <div role="radiogroup" aria-label={word('bank.find.orders')} aria-busy={loading.busy || searching.busy}>
   {#each shown as order (order.id)}

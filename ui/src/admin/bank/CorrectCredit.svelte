@@ -10,6 +10,7 @@
   import { word as correctionWord } from '../corrections/words';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
+  import { signedAmount } from './lists';
   import { word } from './words';
 
   type Credit = Schemas['BankCredit'];
@@ -48,7 +49,7 @@
   {onno}
 >
   <p class="dim">
-    <Exact text={[money(credit.amount), calendarDay(credit.booked), credit.payer].filter(Boolean).join(' · ')} />
+    <Exact text={[money(signedAmount(credit)), calendarDay(credit.booked), credit.payer].filter(Boolean).join(' · ')} />
   </p>
   <p><Filled text={word(`bank.correct.${wording}.more`)} amount={money(amount)} /></p>
   <label class="field">
@@ -70,7 +71,10 @@
         </div>
       {/each}
     </dl>
-    {#if effects.some(({ issued, unpaid }) => issued && unpaid.amount)}<p>{word('bank.correct.issued')}</p>{/if}
+    {#if effects.some(({ issued, unpaid }) => issued && unpaid.amount)}
+      <p>{word('bank.correct.issued')}</p>
+      <p>{word('bank.correct.reminded')}</p>
+    {/if}
   {/if}
   <p class="small dim">{amount.amount ? correctionWord('correct.kept') : word('bank.correct.logged')}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -7,16 +7,18 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { Work } from '../../parts/work.svelte';
   import { calendarDay } from '../books/format';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import AnswerQuestion from './AnswerQuestion.svelte';
   import ConfirmAmount from './ConfirmAmount.svelte';
   import CorrectCredit from './CorrectCredit.svelte';
-  import { type Decision, decisionsFor } from './credits';
+  import { type Decision, decisionsFor, openDoubt } from './credits';
   import Decide from './Decide.svelte';
+  import Doubt from './Doubt.svelte';
   import IgnoreCredits from './IgnoreCredits.svelte';
-  import { isCreditFoundBy, readAtLeast, totals } from './lists';
+  import { findById, isCreditFoundBy, readAtLeast, signedAmount, totals } from './lists';
   import Suggestion from './Suggestion.svelte';
   import { TONES } from './tones';
   import { type BankKey, word } from './words';
@@ -34,15 +36,19 @@
   const ticked = new SvelteSet<string>();
   const selected = $derived(found.filter(({ id, state }) => state === 'unmatched' && ticked.has(id)));
   /** A credit that may be for an order has to be ticked by itself. */
-  const unrelated = $derived(found.filter(({ state, suggestions }) => state === 'unmatched' && !suggestions?.length));
+  const unrelated = $derived(found.filter(({ state, doubt, suggestions }) => state === 'unmatched' && !doubt && !suggestions?.length));
   let ignoring: Credit[] | undefined = $state.raw();
   let ignored = $state(0);
   let asks: { credit: Credit; decision: Decision | 'answer' | 'confirm' | 'correct' } | undefined = $state.raw();
   let decided: Credit | undefined = $state.raw();
   let note: HTMLElement | undefined = $state();
+  const finding = new Work();
   onMount(() => void list.load());
 
-  const stateOf = ({ state, payout }: Credit) => word(`bank.is.${payout ? 'payout' : state}` as BankKey);
+  function stateOf(credit: Credit): string {
+    const doubt = openDoubt(credit);
+    return word(doubt ? `bank.doubt.${doubt}` : (`bank.is.${credit.payout ? 'payout' : credit.state}` as BankKey));
+  }
   const needsCheck = ({ state, unconfirmed }: Credit) => unconfirmed && state === 'to_return';
   const correctionOf = ({ payout }: Credit, { action }: Schemas['BankCreditCorrection']) => word(action === 'reverse' ? 'bank.reverse' : `bank.correct.${payout ? 'payout' : action}.do`);
   function select(credits: Credit[], isTicked: boolean): void {
@@ -57,6 +63,12 @@
     await list.load();
     isSearching = false;
   }
+  /** The credit that a reversal takes back is seldom in the list that is shown. */
+  const correctReversed = (id: string) => finding.do(async () => {
+    const credit = await findById<Credit>(id, (query) => given(client.GET('/api/v1/bank-credits', { params: { query } })));
+    if (credit?.correction && credit.orders.length) [asks, decided, ignored] = [{ credit, decision: 'correct' }, undefined, 0];
+    else await list.load();
+  });
   async function done(credit: Credit | undefined, count = 0): Promise<void> {
     [asks, ignoring, decided, ignored] = [undefined, undefined, credit, count];
     await tick();
@@ -68,8 +80,9 @@
 
 {#snippet orders(credit: Credit)}{#each credit.orders as { id, booking_reference: reference, buyer } (id)}{' '}<a href="/admin/order/{id}">{buyer ? word('bank.order.of', { name: buyer }) : reference}</a>{/each}{/snippet}
 
-{#snippet act(credit: Credit, decision: NonNullable<typeof asks>['decision'], label: string)}<button type="button" aria-label="{label}: {credit.payer} {money(credit.amount)}" onclick={() => ([asks, decided, ignored] = [{ credit, decision }, undefined, 0])}>{label}</button>{/snippet}
+{#snippet act(credit: Credit, decision: NonNullable<typeof asks>['decision'], label: string)}<button type="button" aria-label="{label}: {credit.payer} {money(signedAmount(credit))}" onclick={() => ([asks, decided, ignored] = [{ credit, decision }, undefined, 0])}>{label}</button>{/snippet}
 
+{#if finding.problem}<Refusal problem={finding.problem} />{/if}
 {#if list.problem}<Refusal problem={list.problem} retry={() => list.load()} />
 {:else if !list.items}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>
 {:else if !list.items.length && !list.next}<div class="card empty"><h2>{word(open ? 'bank.open.none' : 'bank.credits.none')}</h2><p>{word(open ? 'bank.open.none.more' : 'bank.credits.none.more')}</p></div>
@@ -85,17 +98,19 @@
       <tbody>
         {#each found as credit (credit.id)}
           <tr data-credit={credit.id}>
-            <td class="day">{#if open}<input type="checkbox" class:absent={credit.state !== 'unmatched'} checked={ticked.has(credit.id)} aria-label="{word('bank.select')}: {credit.payer} {money(credit.amount)}" onchange={(e) => select([credit], e.currentTarget.checked)} />{/if}<Exact text={calendarDay(credit.booked)} /></td>
-            <td class="n strong" class:gone={credit.state === 'reversed' || credit.state === 'repeated'}><Exact text={money(credit.amount)} /></td>
+            <td class="day">{#if open}<input type="checkbox" class:absent={credit.state !== 'unmatched'} checked={ticked.has(credit.id)} aria-label="{word('bank.select')}: {credit.payer} {money(signedAmount(credit))}" onchange={(e) => select([credit], e.currentTarget.checked)} />{/if}<Exact text={calendarDay(credit.booked)} /></td>
+            <td class="n strong" class:gone={credit.state === 'reversed' || credit.state === 'repeated'}><Exact text={money(signedAmount(credit))} /></td>
             <th scope="row" class="whole said"><Exact text={credit.payer} /><span class="small dim more"><Exact text={credit.text} /></span>{#if credit.by_hand}<span class="small dim more">{word('bank.by_hand')}</span>{/if}</th>
             <td class="whole said"><span class="tag {TONES[credit.payout ? 'payout' : credit.state] ?? ''}">{stateOf(credit)}</span>{@render orders(credit)}
               {#each credit.suggestions ?? [] as suggestion (suggestion.order)}<Suggestion {suggestion} />{/each}
               {#if credit.payout}<span class="small dim more"><Filled text={word('bank.why.payout')} reference={credit.payout.reference} /></span>
+              {:else if openDoubt(credit)}<span class="small dim more"><Doubt line={credit} /></span>
               {:else if credit.state === 'short'}<span class="small dim more">{word('bank.why.short')}</span>
               {:else if credit.state === 'uncertain' || credit.state === 'repeated' || credit.state === 'reversed'}<span class="small dim more">{word(`bank.why.${credit.state}`)}</span>
               {:else if credit.state === 'to_return'}<span class="small dim more"><Filled text={word(`bank.why.${credit.why ?? 'too_much'}` as BankKey)} amount={money(credit.rest)} />{#if needsCheck(credit)}{' '}{word('bank.why.unconfirmed')}{/if}</span>{/if}</td>
             <td class="n"><span class="acts">
               {#if credit.question}{@render act(credit, 'answer', word('bank.answer'))}{/if}
+              {#if credit.reverses}{@const { id } = credit.reverses}<button type="button" aria-busy={finding.busy} onclick={() => correctReversed(id)}>{word('bank.correct.unassign.do')}</button>{/if}
               {#if needsCheck(credit)}{@render act(credit, 'confirm', word('bank.confirm'))}{/if}
               {#each decisionsFor(credit) as decision (decision)}{@render act(credit, decision, word(`bank.${decision}`))}{/each}
               {#if credit.correction}{@render act(credit, 'correct', correctionOf(credit, credit.correction))}{/if}
@@ -112,7 +127,7 @@
     {#if decided || ignored}
       <div class="note good row" role="status" tabindex="-1" bind:this={note}>
         {#if decided}
-          <p><Filled text={word('bank.decided', { state: stateOf(decided) })} amount={money(decided.amount)} />{@render orders(decided)}</p>
+          <p><Filled text={word('bank.decided', { state: stateOf(decided) })} amount={money(signedAmount(decided))} />{@render orders(decided)}</p>
           {#if decided.correction}<span class="acts">{@render act(decided, 'correct', correctionOf(decided, decided.correction))}</span>{/if}
         {:else}<p>{word('bank.ignore.several.done', { n: ignored })}</p>{/if}
       </div>

@@ -8,7 +8,7 @@
   import Confirm from '../Confirm.svelte';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
-  import { totals } from './lists';
+  import { signedAmount, totals } from './lists';
   import { word } from './words';
 
   /** `onclose` is told how many credits were ignored, which is fewer than all after a refusal or "Go back". */
@@ -50,10 +50,11 @@
   <p>{word('bank.ignore.more')}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, also by keyboard) -->
   <ul class="plain" tabindex="0" aria-labelledby="confirm-title">
-    {#each credits as { id, payer, text, amount } (id)}
+    {#each credits as credit (credit.id)}
+      {@const { payer, text } = credit}
       <li>
         <span><Exact text={payer} /> <span class="small dim"><Exact {text} /></span></span>
-        <strong class="num"><Exact text={money(amount)} /></strong>
+        <strong class="num"><Exact text={money(signedAmount(credit))} /></strong>
       </li>
     {/each}
   </ul>

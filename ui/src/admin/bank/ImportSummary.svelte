@@ -7,7 +7,16 @@
   let { summary, isPreview = false }: { summary: Schemas['BankImport']; isPreview?: boolean } = $props();
   const SIGNS = { ok: '✓', warn: '!', plain: '–' };
   /** These can make a wrong amount count or lose a payment, so they are never folded away. */
-  const RISKY: Warning['kind'][] = ['unsigned_amounts', 'guessed_column', 'skipped_file'];
+  const RISKY: Warning['kind'][] = [
+    'unsigned_amounts',
+    'guessed_column',
+    'skipped_file',
+    'debits_by_balance',
+    'ambiguous_dates',
+    'unknown_status',
+    'other_account',
+    'doubtful_line',
+  ];
   const OPEN_UP_TO = 10;
   const added = $derived(summary.credits - summary.known);
   const counts = $derived([
@@ -22,6 +31,8 @@
     ['pending', summary.pending, 'plain'],
   ] as const);
   const risky = $derived(summary.warnings.filter(({ kind }) => RISKY.includes(kind)));
+  const otherAccounts = $derived(risky.filter(({ kind }) => kind === 'other_account'));
+  const cautions = $derived(risky.filter(({ kind }) => kind !== 'other_account'));
   const unused = $derived(summary.warnings.filter(({ kind }) => !RISKY.includes(kind)));
 
   function describe({ kind, message, number, text }: Warning): string {
@@ -35,6 +46,12 @@
   {#if n > 0}<li>{word('bank.import.rest', { n })}</li>{/if}
 {/snippet}
 
+{#if otherAccounts.length}
+  <div class="note bad" data-other-account>
+    {#each otherAccounts as warning, n (n)}<p><strong>{describe(warning)}</strong></p>{/each}
+    {#if isPreview}<p>{word('bank.preview.other_account')}</p>{/if}
+  </div>
+{/if}
 <p>
   <strong>
     {#if added}
@@ -43,6 +60,7 @@
       {word(summary.credits ? 'bank.import.again' : 'bank.import.empty')}
     {/if}
   </strong>
+  {#if isPreview && !added && !otherAccounts.length}{word('bank.preview.reach')}{/if}
 </p>
 {#if counts.some(([, n]) => n)}
   <ul class="plain counts">
@@ -63,9 +81,9 @@
     </ul>
   </div>
 {/if}
-{#if risky.length}
+{#if cautions.length}
   <div class="note warn">
-    {#each risky as warning, n (n)}<p>{describe(warning)}</p>{/each}
+    {#each cautions as warning, n (n)}<p>{describe(warning)}</p>{/each}
   </div>
 {/if}
 {#if unused.length}

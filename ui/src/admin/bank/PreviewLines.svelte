@@ -5,7 +5,8 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { calendarDay } from '../books/format';
-  import { totals } from './lists';
+  import Doubt from './Doubt.svelte';
+  import { signedAmount, totals } from './lists';
   import Suggestion from './Suggestion.svelte';
   import { TONES } from './tones';
   import { word } from './words';
@@ -30,20 +31,24 @@
     </thead>
     <tbody>
       {#each shown as line, n (n)}
+        {@const doubt = line.outcome === 'unmatched' || line.outcome === 'uncertain' ? line.doubt : undefined}
         <tr data-outcome={line.outcome}>
           <td class="dim nowrap" data-name={word('bank.preview.line')}>{line.line}</td>
           <td class="nowrap"><Exact text={calendarDay(line.booked)} /></td>
-          <td class="n strong"><Exact text={money(line.amount)} /></td>
+          <td class="n strong"><Exact text={money(signedAmount(line))} /></td>
           <th scope="row" class="whole">
             <Exact text={line.payer} /><span class="small dim text"><Exact text={line.text} /></span>
           </th>
           <td class="whole">
-            <span class="tag {TONES[line.outcome] ?? ''}">{word(`bank.will.${line.outcome}`)}</span>
+            <span class="tag {TONES[line.outcome] ?? ''}">
+              {word(doubt ? `bank.doubt.${doubt}` : `bank.will.${line.outcome}`)}
+            </span>
             {line.orders
               .map(({ booking_reference: reference, buyer }) =>
                 buyer ? word('bank.order.of', { name: buyer }) : reference,
               )
               .join(', ')}
+            {#if doubt}<span class="small dim text"><Doubt {line} /></span>{/if}
             {#each line.suggestions ?? [] as suggestion (suggestion.order)}<Suggestion {suggestion} />{/each}
           </td>
         </tr>

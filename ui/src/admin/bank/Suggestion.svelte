@@ -11,6 +11,7 @@
 
 <span class="small dim" data-suggestion>
   <Filled text={word(`bank.suggestion.${reason}`)} name={buyer || reference} number={invoice ?? reference} />
+  {#if suggestion.nothing_due}{word('bank.suggestion.nothing_due')}{/if}
 </span>
 
 <style>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
-import { candidates, inFours, isFoundBy } from './credits';
+import { candidates, decisionsFor, inFours, isFoundBy, undecided } from './credits';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const credit = (more: object = {}) => ({ state: 'unmatched', payer: 'SEDGE WANDA', amount: eur(2_000), rest: eur(2_000), orders: [], ...more }) as unknown as Schemas['BankCredit'];
@@ -12,7 +12,7 @@ test('the payer’s own order is proposed first, then one with the same amount',
   expect(candidates(credit(), [...orders, ...orders]).map(({ id }) => id)).toEqual(['name', 'amount', 'other']);
 });
 
-test('orders that are paid, in another currency or already linked to the credit are not proposed', () => {
+test('orders that were paid another way, are in another currency or are already linked to the credit are not proposed', () => {
   const orders = [order('paid', 'Wanda Sedge', undefined), order('francs', 'Wanda Sedge', { amount: 2_000, currency: 'CHF' }), order('linked', 'Wanda Sedge', eur(500))];
   expect(candidates(credit({ state: 'short', orders: [{ id: 'linked' }] }), orders)).toEqual([]);
 });
@@ -20,6 +20,16 @@ test('orders that are paid, in another currency or already linked to the credit 
 test('a paid order is proposed if the transfer may have been recorded for it by hand', () => {
   const orders = [order('amount', 'Otis Yarrow', eur(2_000)), order('recorded', 'Wanda Sedge', undefined)];
   expect(candidates(credit({ suggestions: [{ order: 'recorded', recorded: true }] }), orders).map(({ id }) => id)).toEqual(['recorded', 'amount']);
+});
+
+test('a cancelled order on invoice can take a credit', () => {
+  const cancelled = { ...order('cancelled', 'Wanda Sedge', undefined), state: 'refunded', total: eur(2_000), payments: [{ kind: 'invoice' }] } as Schemas['Order'];
+  expect(candidates(credit(), [cancelled])).toEqual([cancelled]);
+});
+
+test('a reversal is money going out, and cannot be assigned', () => {
+  expect(undecided(credit({ doubt: 'reversal' }))).toEqual(eur(-2_000));
+  expect(['unmatched', 'ignored'].map((state) => decisionsFor(credit({ state, doubt: 'reversal' })))).toEqual([['ignore'], []]);
 });
 
 test('an order is found by its buyer or by a part of its reference', () => {

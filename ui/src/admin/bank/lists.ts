@@ -4,6 +4,7 @@ import { digitsOf, money, sum } from '../../i18n/format';
 import { has } from '../fold';
 
 type Page<T> = { items: T[]; next_cursor?: string | null };
+type Line = Pick<Schemas['BankCredit'], 'amount' | 'doubt'>;
 type Query = { limit: number; cursor?: string };
 
 /** The most that the API gives. */
@@ -23,6 +24,22 @@ export async function readAtLeast<T>(
   return page;
 }
 
+/** Reads pages until one has the item with this id. */
+export async function findById<T extends { id: string }>(
+  id: string,
+  read: (query: Query) => Promise<Page<T>>,
+): Promise<T | undefined> {
+  let page = await read({ limit: PAGE });
+  while (page.next_cursor && !page.items.some((item) => item.id === id)) {
+    page = await read({ limit: PAGE, cursor: page.next_cursor });
+  }
+  return page.items.find((item) => item.id === id);
+}
+
+/** Negative for a reversal, which is money going out. */
+export const signedAmount = ({ amount, doubt }: Line): Schemas['Money'] =>
+  doubt === 'reversal' ? { ...amount, amount: -amount.amount } : amount;
+
 /** Whether a credit has each word of a search in its payer, text, buyers or amount. */
 export function isCreditFoundBy({ payer, text, iban, orders, amount }: Schemas['BankCredit'], search: string): boolean {
   const digits = digitsOf(amount.currency);
@@ -33,8 +50,8 @@ export function isCreditFoundBy({ payer, text, iban, orders, amount }: Schemas['
 }
 
 /** The sum in each currency, such as "€90.00 + CHF 30.00". */
-export function totals(items: { amount: Schemas['Money'] }[]): string {
-  const amounts = items.map(({ amount }) => amount);
+export function totals(items: Line[]): string {
+  const amounts = items.map(signedAmount);
   const sumIn = (currency: string) =>
     sum(
       amounts.filter((amount) => amount.currency === currency),

@@ -25,6 +25,7 @@
       .then(({ items }) => isStale || ([postings, problem] = [items, undefined]), (error: unknown) => isStale || (problem = problemOf(error)));
     return () => void (isStale = true);
   });
+  const isPaidFromBank = $derived(fromBank(order.invoice_payments ?? [], postings).length > 0 || order.payments.some(({ method, captured }) => method === 'transfer' && captured.amount > (order.unpaid?.amount ?? 0)));
   const WAITING = ['awaiting_transfer', 'reserved'];
   const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
   const show = (amount: number) => money({ amount, currency: order.total.currency });
@@ -54,6 +55,7 @@
   {/each}
   {#if order.unpaid?.amount}<li class="strong"><span>{word('owed.unpaid')}</span><span class="num"><Exact text={money(order.unpaid)} /></span></li>{/if}
 </ul>
+{#if isPaidFromBank}<p class="small dim">{word('owed.transfer.wrong')} <a href="/admin/bank/credits">{word('owed.transfer.correct')}</a></p>{/if}
 {#if order.refunds.length}
   <h2 class="rule">{isOnlyDeducted(order) ? word('owed.cancel.list') : tell('order.refunds')}</h2>
   <ul class="plain" data-refunds>
