@@ -52,6 +52,7 @@
       />
     </p>
     <p>{word(waiting.at_cluster_account ? 'stripe.alert.balance.shared' : 'stripe.alert.balance.own')}</p>
+    <p>{word('stripe.alert.balance.then')}</p>
     <p class="row">
       {#each waiting.orders as order, index (order)}
         <a href="/admin/order/{order}">
