@@ -1923,7 +1923,7 @@ export interface paths {
         };
         /**
          * Download a month
-         * @description A ZIP file with the summary, the journal as CSV, Excel and DATEV, the invoices and the till closings. For an open month, the names of the files end in `draft`.
+         * @description A ZIP file with the summary, the journal as CSV, Excel and DATEV, the invoices and the till closings. For an open month, the names of the files end in `draft`. The DATEV file needs the adviser and client numbers.
          */
         get: operations["get_months_month_download"];
         put?: never;
@@ -5580,6 +5580,7 @@ export interface components {
             /** @description Whether staff recorded the credit and it has not appeared in a bank statement yet. */
             by_hand: boolean;
             correction?: components["schemas"]["BankCreditCorrection"] | null;
+            doubt?: components["schemas"]["BankCreditDoubt"] | null;
             iban: string;
             id: string;
             orders: components["schemas"]["BankCreditOrder"][];
@@ -5589,6 +5590,7 @@ export interface components {
             question?: components["schemas"]["BankCreditQuestion"] | null;
             /** @description The part of the amount that has not been used for an order. It is kept until a further payment arrives, or has to be returned. */
             rest: components["schemas"]["Money"];
+            reverses?: components["schemas"]["BankCreditReversed"] | null;
             state: components["schemas"]["BankCreditState"];
             /** @description Orders that an `unmatched` credit may be meant for. */
             suggestions?: components["schemas"]["BankCreditSuggestion"][];
@@ -5616,6 +5618,11 @@ export interface components {
             amount: components["schemas"]["Money"];
             effects: components["schemas"]["BankCreditEffect"][];
         };
+        /**
+         * @description Why a line paid no order by itself.
+         * @enum {string}
+         */
+        BankCreditDoubt: "reversal" | "reversed" | "returned" | "uneven_batch" | "batch_sum";
         /** @description What a correction would do to an order. */
         BankCreditEffect: {
             booking_reference: string;
@@ -5654,6 +5661,11 @@ export interface components {
         };
         /** @enum {string} */
         BankCreditReason: "late" | "cancelled" | "too_much";
+        BankCreditReversed: {
+            booked: string;
+            id: string;
+            orders: components["schemas"]["BankCreditOrder"][];
+        };
         /** @enum {string} */
         BankCreditState: "unmatched" | "ignored" | "paid" | "short" | "to_return" | "returned" | "uncertain" | "repeated" | "reversed";
         BankCreditSuggestion: {
@@ -5661,6 +5673,8 @@ export interface components {
             buyer: string;
             /** @description The number of the order's invoice, if the credit's text names it. */
             invoice?: string | null;
+            /** @description Whether the order is paid or cancelled, so that the money would have to be sent back. */
+            nothing_due?: boolean;
             order: string;
             /** @description Whether staff recorded a transfer of this amount for the order. Assigning the credit then confirms that record, and the money counts once. */
             recorded: boolean;
@@ -5710,7 +5724,7 @@ export interface components {
             unreadable: components["schemas"]["BankUnreadable"][];
             unreadable_count: number;
             warning_count: number;
-            /** @description The first 1,000 other things that were left out or assumed, those about columns first. */
+            /** @description The first 1,000 other things that were left out or assumed, skipped lines last. */
             warnings: components["schemas"]["BankWarning"][];
         };
         /** @enum {string} */
@@ -5726,6 +5740,7 @@ export interface components {
         BankPreviewLine: {
             amount: components["schemas"]["Money"];
             booked: string;
+            doubt?: components["schemas"]["BankCreditDoubt"] | null;
             line: number;
             orders: components["schemas"]["BankCreditOrder"][];
             outcome: components["schemas"]["BankLineOutcome"];
@@ -5745,11 +5760,11 @@ export interface components {
             message: string;
             /** @description The number of the line or column, counted from 1. */
             number?: number | null;
-            /** @description The start of the line, or the name of the column or file. */
+            /** @description The start of the line, the name of the column or file, or the value in question. */
             text: string;
         };
         /** @enum {string} */
-        BankWarningKind: "title_line" | "balance_line" | "header_line" | "note_line" | "duplicate_line" | "unused_column" | "guessed_column" | "unsigned_amounts" | "skipped_file";
+        BankWarningKind: "title_line" | "balance_line" | "header_line" | "note_line" | "duplicate_line" | "unused_column" | "guessed_column" | "unsigned_amounts" | "skipped_file" | "debits_by_balance" | "ambiguous_dates" | "unknown_status" | "other_account" | "doubtful_line";
         /** @description Lets Usher choose the best seats. */
         BestBody: {
             /**
@@ -7508,7 +7523,7 @@ export interface components {
             till_open: boolean;
         };
         /** @enum {string} */
-        ManualPostingKind: "sale" | "invoice_payment" | "payout" | "gift_voucher_sale" | "cash_movement";
+        ManualPostingKind: "sale" | "invoice_payment" | "payout" | "gift_voucher_sale" | "cash_movement" | "float";
         ManualPostings: {
             /** @description Oldest first. */
             items: components["schemas"]["ManualPosting"][];
@@ -7662,11 +7677,14 @@ export interface components {
             month: string;
             /** @description For an open month, the month that can be closed next; `null` if none has been closed. */
             next_to_close?: string | null;
+            provider_until?: components["schemas"]["Time"] | null;
             /** @description One for each currency. */
             sections: components["schemas"]["MonthSection"][];
             starts_at: components["schemas"]["Time"];
             statement_until?: components["schemas"]["Time"] | null;
             time_zone: string;
+            /** @description The first 100. */
+            unconfirmed_transfers?: components["schemas"]["MonthTransfer"][];
         };
         /** @description `opening` + `added` − `released` = `closing`. */
         MonthBalance: {
@@ -7679,6 +7697,24 @@ export interface components {
             /** Format: int64 */
             released: number;
         };
+        /** @description The transfers received, beside the bank's statements. */
+        MonthBank: {
+            /**
+             * Format: int64
+             * @description The transfers received, minus the other two amounts.
+             */
+            difference: number;
+            /**
+             * Format: int64
+             * @description The transfers for orders that the bank booked in the month.
+             */
+            on_statements: number;
+            /**
+             * Format: int64
+             * @description The transfers that staff recorded and that no statement has shown.
+             */
+            unconfirmed: number;
+        };
         MonthCheck: {
             /** Format: int64 */
             count: number;
@@ -7686,7 +7722,7 @@ export interface components {
             status: components["schemas"]["MonthCheckStatus"];
         };
         /** @enum {string} */
-        MonthCheckKind: "over" | "order" | "example" | "tills" | "credits" | "payouts" | "invoices" | "journal";
+        MonthCheckKind: "over" | "order" | "example" | "tills" | "credits" | "payouts" | "invoices" | "journal" | "statements" | "recorded_transfers" | "bank" | "provider_read" | "provider_balance";
         /** @enum {string} */
         MonthCheckStatus: "passed" | "warning" | "failed";
         MonthClosing: {
@@ -7715,6 +7751,11 @@ export interface components {
             chargebacks: number;
             /** Format: int64 */
             closing: number;
+            /**
+             * Format: int64
+             * @description How much more the balance grew here than at Stripe. It is missing unless they were compared.
+             */
+            difference?: number | null;
             /** Format: int64 */
             fees: number;
             /** Format: int64 */
@@ -7724,6 +7765,7 @@ export interface components {
             payouts: components["schemas"]["MonthPayout"][];
         };
         MonthSection: {
+            bank?: components["schemas"]["MonthBank"] | null;
             /** Format: int64 */
             card_differences: number;
             /** Format: int64 */
@@ -7745,6 +7787,16 @@ export interface components {
             /** Format: int64 */
             floats: number;
             gift_vouchers: components["schemas"]["MonthBalance"];
+            /**
+             * Format: int64
+             * @description The price of tickets that were imported from another system. It is in no other figure.
+             */
+            imported?: number | null;
+            /**
+             * Format: int64
+             * @description Taxes other than VAT.
+             */
+            levies?: number | null;
             methods: components["schemas"]["Flow"][];
             /** Format: int64 */
             movements: number;
@@ -7754,7 +7806,7 @@ export interface components {
             rounding: number;
             /**
              * Format: int64
-             * @description Money received minus money paid back, with tax.
+             * @description Money received minus money paid back or charged back, with tax.
              */
             takings: number;
             /** Format: int64 */
@@ -7771,6 +7823,12 @@ export interface components {
             /** Format: int32 */
             till_closings: number;
             unpaid_invoices: components["schemas"]["MonthBalance"];
+        };
+        /** @description A transfer that staff recorded and that no statement has shown. */
+        MonthTransfer: {
+            amount: components["schemas"]["Money"];
+            booking_reference?: string | null;
+            order: string;
         };
         /** @description A ticket and its new place. */
         Move: {
@@ -9102,7 +9160,7 @@ export interface components {
         };
         ReversalBody: {
             reason: string;
-            /** @description For a payment of an invoice: the payment that was really made. It is recorded in the same step. */
+            /** @description For a payment of an invoice: the payment that was really made. It is recorded in the same step. For a float: one `cash` tender with the whole float that the till really began with. */
             tenders?: components["schemas"]["TenderBody"][] | null;
         };
         /**
@@ -9975,6 +10033,8 @@ export interface components {
             at: components["schemas"]["Time"];
             /** @description The name of that order's buyer. */
             buyer?: string | null;
+            /** @description Whether it is the till's float, and reversing it can correct that. */
+            correctable_float: boolean;
             /** @description The gift voucher of a posting that has no order. */
             gift?: string | null;
             id: string;
