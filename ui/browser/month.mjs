@@ -32,13 +32,6 @@ async function sell(house, month) {
   const seller = { name: 'Studio GmbH', address: 'Talgweg 1\n10115 Berlin\nGermany', tax_id: 'DE123456789' };
   const settings = await api(house, 'GET', '/api/v1/invoice-settings');
   await api(house, 'PUT', '/api/v1/invoice-settings', { ...settings, seller, prefix: 'S-' });
-  const account = await api(house, 'GET', '/api/v1/bank-account');
-  await api(house, 'PUT', '/api/v1/bank-account', {
-    ...account,
-    holder: seller.name,
-    iban: 'AT611904300234573201',
-    currency: 'EUR',
-  });
   const order = async (date, quantity, method) => {
     await api(house, 'PATCH', `/api/v1/showtimes/${date}`, {
       price_tiers: [{ id: 'all', name: 'All', price: { amount: 10_700, currency: 'EUR' }, categories: ['Standing'] }],
@@ -56,6 +49,16 @@ async function sell(house, month) {
   const buyer = { name: 'Hazel School', address: 'Schulweg 2\n10115 Berlin' };
   const invoice = await api(house, 'POST', `/api/v1/orders/${group.id}/invoices`, { buyer });
   return { till, single, group, invoice };
+}
+
+async function addBankAccount(house) {
+  const account = await api(house, 'GET', '/api/v1/bank-account');
+  await api(house, 'PUT', '/api/v1/bank-account', {
+    ...account,
+    holder: 'Studio GmbH',
+    iban: 'AT611904300234573201',
+    currency: 'EUR',
+  });
 }
 
 async function correct(page, kind, reason, action, change = async () => {}) {
@@ -121,7 +124,7 @@ async function followAdvice(page) {
   await page.getByLabel('Adviser number').fill('1001');
   await page.getByLabel('Client number').fill('1');
   await button(page, 'Save').click();
-  await page.getByText('Saved.').waitFor();
+  await page.getByText('Saved.', { exact: true }).waitFor();
   await page.goto(url);
 }
 
@@ -160,6 +163,7 @@ export const months = () => ({
       const desk = await clerk(cluster, '/admin', { ...owner });
       await makeAndCorrectMistakes(desk, cluster.url, sold);
       await api(house, 'POST', `/api/v1/tills/${sold.till.id}/close`, { counted: [], terminal: 10_700 });
+      await addBankAccount(house);
       await desk.close();
 
       await cluster.restartInPresent();

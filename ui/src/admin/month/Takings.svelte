@@ -17,11 +17,11 @@
   /** `difference` is given only where amounts were really compared. */
   function checkOf(method: string): { source: string; difference?: number; gap?: string } {
     const { till_closings: closings, terminal_totals: totals, cash_without_till: uncounted } = section;
-    if (method === 'cash' && closings) {
+    if (method === 'cash' && closings && hasPassed(month, 'tills')) {
       const gap = uncounted ? word('month.against.uncounted', { count: uncounted }) : undefined;
       return { source: word('month.against.closings', { count: closings }), difference: section.cash_differences, gap };
     }
-    if (method === 'card' && totals) {
+    if (method === 'card' && totals && hasPassed(month, 'tills')) {
       const source = word('month.against.terminal', { count: totals, all: closings });
       return { source, difference: section.card_differences };
     }
