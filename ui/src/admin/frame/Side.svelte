@@ -80,7 +80,7 @@
   .find { flex: none; justify-content: space-between; inline-size: 100%; margin-block: var(--s2) var(--s1); }
   select.input { text-overflow: ellipsis; margin-block-start: var(--s2); }
   h2 { padding: var(--s3) var(--s2) 2px; font-size: var(--t-xs); font-weight: 400; color: var(--ink-2); }
-  li a { display: flex; align-items: center; justify-content: space-between; min-block-size: var(--item); padding: 2px var(--s2); line-height: 1.2; hyphens: auto; overflow-wrap: anywhere; border-radius: var(--r-control); text-decoration: none; }
+  li a { display: flex; align-items: center; justify-content: space-between; min-block-size: var(--item); padding: 2px var(--s2); line-height: 1.2; hyphens: auto; border-radius: var(--r-control); text-decoration: none; }
   li a:hover { background: var(--soft); }
   a[aria-current] { background: var(--accent-soft); color: var(--accent-ink); font-weight: 650; }
   li kbd { opacity: 0; }
