@@ -18,8 +18,8 @@ use crate::process::Node;
 use crate::waiting::until;
 
 /// JSON fields whose values may differ from the recording. New fields are allowed too; missing fields and other changes
-/// are not.
-const MAY_DIFFER: [&str; 4] = ["now", "index", "epoch", "last_used_at"];
+/// are not. `original` is the wording that a version brings for an e-mail, which is not stored.
+const MAY_DIFFER: [&str; 5] = ["now", "index", "epoch", "last_used_at", "original"];
 /// How long after the fixture's last write the wall clock is set, in seconds.
 const CLOCK_ADVANCE_S: i64 = 60;
 
@@ -204,8 +204,18 @@ impl ReleaseFixture {
         }
     }
 
+    /// Lets the desk take cash, if the fixture's organization uses another cash register.
+    pub async fn allow_cash(&self, cluster: &Cluster, number: usize) {
+        let path = "/api/v1/desk-settings";
+        if self.responses.get(path).is_some_and(|settings| settings["other_register"] == true) {
+            let call = Call::new("PUT", path).json(&json!({ "other_register": false }));
+            cluster.call(number, &call.bearer(&self.key)).await.unwrap().expect(200);
+        }
+    }
+
     /// Sells a place at the box office, and checks that its ticket is admitted exactly once.
     pub async fn assert_can_sell(&self, cluster: &Cluster, number: usize) {
+        self.allow_cash(cluster, number).await;
         let send = async |call: Call, status: u16| {
             let call = if call.method == "GET" { call } else { call.idempotency_key(&unique_key()) };
             cluster.call(number, &call).await.unwrap().expect(status)
