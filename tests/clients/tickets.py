@@ -164,7 +164,12 @@ def check(demo):
     expect(1, len(entries), "entries of the calendar")
     begins = datetime.fromisoformat(details["starts_at"]).astimezone(timezone.utc)
     expect((event["title"], begins.replace(microsecond=0)), (str(entries[0]["summary"]), entries[0]["dtstart"].dt), "the entry")
-    expect(sorted(ticket["label"] for ticket in tickets), sorted(str(entries[0]["description"]).split("\n")), "its places")
+    places, reference = str(entries[0]["description"]).rsplit("\n", 1)
+    expect(f"Buchungsnummer: {order['booking_reference']}", reference, "its booking reference")
+    for ticket in tickets:
+        seat = ticket.get("seat")
+        words = [f"{seat['section']}, Reihe {seat['row']}, ", f" {seat['number']}"] if seat else [ticket["label"]]
+        expect(True, all(word in places for word in words), f"{ticket['label']} among its places, {places}")
 
     check_door_list(demo, showtime["id"], tickets, call("GET", demo.url + keys)[1]["keys"])
 

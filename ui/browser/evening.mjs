@@ -117,7 +117,7 @@ async function takeCashOut(page) {
   await page.getByLabel('Amount').fill('5');
   await page.getByLabel('Reason').fill('Change');
   await button(page, 'Put in €5.00').click();
-  await button(page, 'Correct…').click();
+  await button(page.locator('[data-posting=cash_movement]'), 'Correct…').click();
   await page.getByLabel('Reason').fill('Other till');
   await button(page, 'Reverse entry').click();
   await page.getByText('Reversed: Other till').waitFor();
