@@ -329,7 +329,6 @@ fn a_repeated_id_is_not_trusted_and_an_ambiguous_label_is_not_guessed() {
 /// Bounds the time that the most expensive commands take to apply. The limits are generous, so that a slow machine
 /// passes but an algorithmic regression does not.
 #[test]
-#[expect(clippy::disallowed_methods, reason = "the time that it takes is what is asserted")]
 fn creating_500_arena_showtimes_and_migrating_a_full_arena_are_fast() {
     let mut fixture = Fixture::new();
     let plan = arena(OLD);
@@ -348,9 +347,7 @@ fn creating_500_arena_showtimes_and_migrating_a_full_arena_are_fast() {
         plan: None,
         times: times.collect(),
     };
-    let started = std::time::Instant::now();
-    let applied = fixture.must(Command::CreateShowtimes(Box::new(series)));
-    let series_took = started.elapsed();
+    let (applied, series_took) = timed(|| fixture.must(Command::CreateShowtimes(Box::new(series))));
     let Ok(Reply::Showtimes(ids)) = applied.reply else { panic!("{:?}", applied.reply) };
     assert_eq!((ids.len(), applied.changes.len()), (500, 500));
     assert!(series_took < Duration::from_secs(1), "500 showtimes of an arena took {series_took:?}");
@@ -366,10 +363,22 @@ fn creating_500_arena_showtimes_and_migrating_a_full_arena_are_fast() {
     new.seats.iter_mut().step_by(7).for_each(|seat| seat.id = format!("n{}", seat.id).into());
     new.build_index();
     fixture.must(Command::ImportPlan(Arc::new(new)));
-    let started = std::time::Instant::now();
-    let applied = move_to(&mut fixture, NEW);
-    let move_took = started.elapsed();
+    let (applied, move_took) = timed(|| move_to(&mut fixture, NEW));
     assert!(applied.reply.is_ok(), "{:?}", applied.reply);
     assert!(move_took < Duration::from_secs(3), "20,000 sold seats took {move_took:?}");
     assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());
+}
+
+/// Measures processor time where Linux reports it, because at idle priority most of the wall time is spent waiting.
+#[expect(clippy::disallowed_methods, reason = "the time that it takes is what is asserted")]
+fn timed<T>(work: impl FnOnce() -> T) -> (T, Duration) {
+    // The user and system times are the 12th and 13th fields after the name, in hundredths of a second.
+    let ticks = || -> Option<u64> {
+        let stat = std::fs::read_to_string("/proc/thread-self/stat").ok()?;
+        stat.rsplit_once(')')?.1.split_whitespace().skip(11).take(2).map(|field| field.parse::<u64>().ok()).sum()
+    };
+    let (started, before) = (std::time::Instant::now(), ticks());
+    let result = work();
+    let used = before.zip(ticks()).map(|(before, after)| Duration::from_millis(10 * (after - before)));
+    (result, used.unwrap_or_else(|| started.elapsed()))
 }
