@@ -112,7 +112,7 @@ async fn node_by_node_while_sales_go_on() {
     rotate_leader(&mut cluster, &mut buyers, &[2, 3, 1]).await;
     records.clear(&cluster, 2).await;
     records.write(&cluster, 1).await;
-    assert_eq!(records.set_postcode(&cluster, 2).await.expect(409)["reason"], "upgrade-in-progress");
+    assert_eq!(records.change_hold(&cluster, 2).await.expect(409)["reason"], "upgrade-in-progress");
     force_snapshot_catch_up(&mut cluster, &mut buyers, 3, 1).await;
     records.assert_unchanged(&cluster).await;
     for number in 1..=3 {
@@ -131,7 +131,7 @@ async fn node_by_node_while_sales_go_on() {
     }
     records.clear(&cluster, 3).await;
     records.write(&cluster, 2).await;
-    assert_eq!(records.set_postcode(&cluster, 2).await.expect(200)["postcode"], "SE1 9PX");
+    assert_eq!(records.change_hold(&cluster, 2).await.expect(200)["places"].as_array().unwrap().len(), 1);
     // Records in the new rules' format survive a snapshot.
     force_snapshot_catch_up(&mut cluster, &mut buyers, 2, 1).await;
     records.assert_unchanged(&cluster).await;

@@ -112,11 +112,15 @@ impl Records {
         self.assert_unchanged(cluster).await;
     }
 
-    /// Sets the venue's postcode, a field that 0.2.0 lacks, through one node. Then compares all nodes.
-    pub(crate) async fn set_postcode(&mut self, cluster: &Cluster, through: usize) -> HttpResponse {
-        let venue = format!("/api/v1/venues/{}", self.venue);
-        let response =
-            self.send_as_staff(cluster, through, Call::patch(&venue, &json!({ "postcode": "SE1 9PX" }))).await;
+    /// Changes a hold, which 0.3.0 cannot do, through one node. Then compares all nodes.
+    pub(crate) async fn change_hold(&mut self, cluster: &Cluster, through: usize) -> HttpResponse {
+        let holds = format!("/api/v1/showtimes/{}/holds", self.stage.showtimes[0]);
+        let two = Call::post(&holds, &json!({ "best_available": { "quantity": 2 } }));
+        let held = self.send_as_staff(cluster, through, two).await.expect(201);
+        let hold = format!("/api/v1/holds/{}", text(&held, "id"));
+        let one = Call::patch(&hold, &json!({ "places": [held["places"][0]["id"]] }));
+        let response = self.send_as_staff(cluster, through, one).await;
+        assert!(self.send_as_staff(cluster, through, Call::delete(&hold)).await.status < 300);
         self.expected = self.read_all(cluster, oldest_node(cluster)).await;
         self.assert_unchanged(cluster).await;
         response
