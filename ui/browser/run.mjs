@@ -9,10 +9,14 @@ import { allScenarios } from './scenarios.mjs';
 import { reportSkipped, Skipped } from './skipped.mjs';
 import { close, open, saveProcessorTime, scene } from './visitor.mjs';
 
-const ONE_MS = 180_000;
+const ONE_MS = 360_000;
+/** The scenarios with these words take minutes each. They run with `--nightly`, or when they are named. */
+const NIGHTLY = ['is without barriers', 'a language whose words are longer', 'stripe: an owner connects an account'];
 const BESIDE = Number(process.env.USHER_UI_BESIDE ?? 3);
-const wanted = process.argv.slice(2).join(' ').split('|');
-const isWanted = ({ name }) => wanted.some((words) => name.includes(words.trim()));
+const asked = process.argv.slice(2).join(' ');
+const wanted = asked === '--nightly' ? NIGHTLY : asked.split('|');
+const hasAny = (name, list) => list.some((words) => name.includes(words.trim()));
+const isWanted = ({ name }) => (asked ? hasAny(name, wanted) : !hasAny(name, NIGHTLY));
 const listed = await allScenarios({});
 if (process.argv[2] === '--list') {
   const lines = listed.map(({ file, name, isSmokeTest }) => `${file}\t${isSmokeTest ? 'smoke' : '-'}\t${name}\n`);

@@ -16,6 +16,8 @@ use crate::outcome::{self, Failure};
 use crate::progress::{self, Progress};
 use crate::step;
 
+/// A step at idle priority may have to wait for the CPU until all other checks have ended.
+const IDLE_WAIT_MAX: Duration = Duration::from_hours(1);
 /// The most output that is printed when a step with captured output fails. The full output is in the step's file under
 /// `target/checks`.
 const OUTPUT_BYTES_MAX: usize = 100_000;
@@ -124,7 +126,9 @@ impl<'a> Lane<'a> {
         let result = match self.kind {
             LaneKind::Foreground => run_in_foreground(name, command, timeout, &mut cpu_time),
             LaneKind::Parallel => run_captured(name, command, timeout, &mut cpu_time),
-            LaneKind::Idle => run_captured(name, &mut step::at_idle_priority(command), timeout, &mut cpu_time),
+            LaneKind::Idle => {
+                run_captured(name, &mut step::at_idle_priority(command), timeout + IDLE_WAIT_MAX, &mut cpu_time)
+            }
             LaneKind::Progress => run_with_progress(name, command, timeout, &mut cpu_time),
         };
         let timing = StepTiming {

@@ -29,8 +29,7 @@ pub(crate) fn clippy(lane: &Lane<'_>) -> Result<()> {
             .args(["clippy", "--quiet", "--workspace", "--keep-going"])
             .args(targets)
             .args(["--", "--deny", "warnings"]);
-        // At idle priority this may have to wait for the CPU until all other checks have ended.
-        lane.check(name, &mut command, 75 * MINUTE);
+        lane.check(name, &mut command, 30 * MINUTE);
     };
     // Not `--all-targets`, which checks every library a second time as a benchmark, even with `test = false`.
     lint("lints", &["--lib", "--bins", "--tests", "--examples", "--bench", "*"]);

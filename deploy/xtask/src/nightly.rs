@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 
 use crate::binaries::{build_program, named_test_command};
 use crate::lane::{Lane, Run};
-use crate::{clients, outcome, package, schema, step, suite};
+use crate::{clients, outcome, package, schema, step, suite, ui};
 
 const MINUTE: Duration = Duration::from_mins(1);
 /// How many consecutive seeds are simulated, starting from a random one.
@@ -22,8 +22,10 @@ const TORTURE_SECONDS: &str = "90";
 
 type Step = (&'static str, fn(&Lane<'_>) -> Result<()>);
 
-const STEPS: [Step; 10] = [
+const STEPS: [Step; 12] = [
     ("seeds", seeds),
+    ("defects", |lane| lane.run("defects", &mut named_test_command(lane, suite::DEFECTS)?, 60 * MINUTE)),
+    ("browser", |lane| ui::run_scenarios(lane, &["--nightly"])),
     ("commands", |lane| random_commands(lane, 200)),
     ("schema", schema::check_nightly),
     ("stripe", clients::stripe),

@@ -10,12 +10,11 @@ use crate::lane::{self, Lane, LaneKind, Run};
 use crate::plan::Plan;
 use crate::{clients, lints, outcome, schema, step, ui};
 
-/// At idle priority, tests may have to wait for the CPU until the other checks have ended.
 const TESTS_TIMEOUT: Duration = Duration::from_mins(30);
 /// The test program that starts clusters of real processes.
 pub(crate) const CLUSTER: &str = "processes";
-/// The test program that rebuilds the simulation with injected bugs.
-const DEFECTS: &str = "defects";
+/// The test program that rebuilds the simulation with injected bugs. It runs only by name and in `nightly`.
+pub(crate) const DEFECTS: &str = "defects";
 
 #[derive(Clone, Copy)]
 enum Action {
@@ -85,7 +84,7 @@ fn own_step(target: &TestTarget) -> Option<&'static str> {
 /// Runs all steps, the named ones, some tests of one step, or what failed before.
 pub(crate) fn test(args: &[String]) -> Result<()> {
     let plan = match args {
-        [] => steps().map(|(step, _)| (step, "")).collect(),
+        [] => steps().filter(|(step, _)| *step != DEFECTS).map(|(step, _)| (step, "")).collect(),
         [flag] if flag == "--failed" => outcome::load_failed(),
         _ => Plan::from_args(args, is_step),
     };

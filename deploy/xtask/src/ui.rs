@@ -16,7 +16,7 @@ const NOT_SOURCES: [&str; 6] = ["README.md", "browser", "design", "dist", "node_
 const BUILD_LIMIT: Duration = Duration::from_mins(5);
 const CHECK_LIMIT: Duration = Duration::from_mins(5);
 /// The timeout for all scenarios together, which take minutes on two cores.
-const BROWSER_LIMIT: Duration = Duration::from_mins(30);
+const BROWSER_LIMIT: Duration = Duration::from_mins(45);
 /// Names of the Chromium binary on Debian and elsewhere. The headless shell comes first because it needs half the CPU
 /// time.
 const BROWSERS: [&str; 4] = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
