@@ -117,10 +117,10 @@ impl Records {
         let holds = format!("/api/v1/showtimes/{}/holds", self.stage.showtimes[0]);
         let two = Call::post(&holds, &json!({ "best_available": { "quantity": 2 } }));
         let held = self.send_as_staff(cluster, through, two).await.expect(201);
-        let hold = format!("/api/v1/holds/{}", text(&held, "id"));
-        let one = Call::patch(&hold, &json!({ "places": [held["places"][0]["id"]] }));
+        let path = format!("/api/v1/holds/{}", text(&held, "id"));
+        let one = Call::patch(&path, &json!({ "places": [held["places"][0]["id"]] }));
         let response = self.send_as_staff(cluster, through, one).await;
-        assert!(self.send_as_staff(cluster, through, Call::delete(&hold)).await.status < 300);
+        assert!(self.send_as_staff(cluster, through, Call::delete(&path)).await.status < 300);
         self.expected = self.read_all(cluster, oldest_node(cluster)).await;
         self.assert_unchanged(cluster).await;
         response
