@@ -13,7 +13,7 @@ import urllib.error
 import urllib.request
 
 USHER = sys.argv[1]
-READY_S = 120
+READY_S = 240
 WITHIN_S = 60
 # A folder for a demo that is filled once and then copied: filling one takes longer than most of these checks.
 TEMPLATE = os.environ.get("USHER_DEMO_TEMPLATE")

@@ -8,7 +8,7 @@ import { Skipped } from './skipped.mjs';
 export const PORT = Number(process.env.USHER_UI_PORT ?? 9380);
 export const BINARY = process.env.USHER_BIN ?? new URL('../../target/debug/usher', import.meta.url).pathname;
 // An unoptimised program needs half a minute, and longer where others keep the cores busy.
-const STARTED_WITHIN_MS = 240_000;
+const STARTED_WITHIN_MS = 480_000;
 
 /** Takes from a line of a demo's output what it says of itself; whether it is ready. */
 function learn(demo, line) {
