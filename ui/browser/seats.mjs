@@ -156,6 +156,19 @@ async function checkFocusIsVisible(page, what) {
 }
 
 export const seats = (demo) => ({
+  'seats: a hold whose answer never came is the buyer’s after a reload': async () => {
+    const page = await openSeats(demo, await performance(demo));
+    let placed;
+    await page.route('**/holds', async (route) => (placed = await (await route.fetch()).json()));
+    await takeBest(page);
+    await until('the hold is placed', () => placed);
+    await page.reload();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await live(page);
+    await addToBasket(page);
+    assert.equal(await holdInBasket(page), placed.id);
+  },
+
   'seats: a family says who is coming, pays child prices, and keeps its seats through reload and Back': async () => {
     const page = await openSeats(demo, await performance(demo), SMALL_PHONE);
     await page.getByRole('listitem').filter({ hasText: 'Child' }).getByText('€5 to €30').waitFor();

@@ -72,6 +72,7 @@ export async function addToBasket(selection: Selection, title: string, best?: Re
   let problem: Problem;
   try {
     const held = await hold(selection, title, best ? { best_available: best } : wanted(house, lines));
+    selection.unanswered = undefined;
     selection.setHold(held);
     selection.adopt(held);
     selection.save();

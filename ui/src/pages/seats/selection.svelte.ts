@@ -21,6 +21,7 @@ import { type LiveSeats, placesWith } from './live-seats.svelte';
 
 /** The index of a price tier, wheelchair spaces, or everything. */
 export type Filter = number | 'wheelchair' | undefined;
+type Unanswered = { body: string; key: string } | undefined;
 /** `basis` is the content of the hold that the choice started from. A choice with another basis is out of date. */
 type Saved = {
   people?: string[];
@@ -31,6 +32,7 @@ type Saved = {
   hadVoucher?: boolean;
   atPlan?: boolean;
   wheelchair?: boolean;
+  unanswered?: Unanswered;
 };
 
 export const savedSelection = (showtime: string): Saved => stored<Saved>(`usher.seats.${showtime}`, {}, visit);
@@ -54,7 +56,7 @@ export class Selection {
   said = $state('');
   busy = $state(false);
   /** A request that got no answer. It may have worked, so it is repeated with the same idempotency key. */
-  unanswered: { body: string; key: string } | undefined;
+  unanswered: Unanswered = $state.raw();
   /** Finds the best seats anew. It is set while the page chose the seats and the buyer has not changed them. */
   proposeAgain: ((said?: string) => void) | undefined;
   /** Reading it makes the house's ticket types reactive. */
@@ -100,7 +102,8 @@ export class Selection {
   }
 
   /** Starts from what this tab last showed, or from the basket if that has changed since. */
-  restore({ people = lastParty() ?? ['', ''], chosen, basis, atPlan, wheelchair }: Saved): void {
+  restore({ people = lastParty() ?? ['', ''], chosen, basis, atPlan, wheelchair, unanswered }: Saved): void {
+    if (!this.hold && !basis) this.unanswered = unanswered;
     this.party = partyOf(this.types, people.slice(0, this.most));
     this.atPlan = !!atPlan || !!this.hold || this.unpaid.length > 0;
     if (wheelchair) this.filter = 'wheelchair';
@@ -111,7 +114,7 @@ export class Selection {
   save(): void {
     const { places, areas } = wanted(this.house, this.lines);
     const chosen = { places: places.map((place) => (typeof place === 'string' ? { id: place } : place)), areas };
-    const { people, basis, voucher, atPlan } = this;
+    const { people, basis, voucher, atPlan, unanswered } = this;
     const saved: Saved = {
       people,
       chosen,
@@ -120,6 +123,7 @@ export class Selection {
       hadVoucher: !!this.hold?.voucher,
       atPlan,
       wheelchair: this.filter === 'wheelchair',
+      unanswered,
     };
     store(`usher.seats.${this.showtime.id}`, saved, visit);
   }
