@@ -15,9 +15,11 @@ use subtle::ConstantTimeEq;
 
 use super::Provider;
 use super::cards::{Card, Outcome};
+use super::event::Object;
 use super::fields::Fields;
 use super::http::{HttpResponse, Request};
 use super::intent::{Intent, Status};
+use super::store::WriteOutcome;
 use super::view::{challenge_path, payment_path};
 
 /// The stylesheet of all pages. The content security policy allows it by its hash.
@@ -76,13 +78,11 @@ impl Provider {
         if request.method == Method::POST {
             let card = Card::from_number(&form.take("number").unwrap_or_default());
             let slow = card.outcome == Outcome::SlowBank;
-            // Ignore the result: the redirect is chosen from the intent's status, so a second click gets the result of
-            // the first.
-            self.store.confirm(id, card, None).await;
+            let written = self.store.confirm(id, card, None).await;
             if slow {
                 tokio::time::sleep(SLOW_BANK_DELAY).await;
             }
-            return self.redirect_after_submit(id, "succeeded").await;
+            return self.redirect_after_submit(written, "succeeded");
         }
         match intent.status {
             Status::RequiresPaymentMethod => {
@@ -104,8 +104,8 @@ impl Provider {
         };
         if request.method == Method::POST {
             let approved = form.take("answer").is_some_and(|answer| answer == "approve");
-            self.store.answer_challenge(id, approved).await;
-            return self.redirect_after_submit(id, if approved { "succeeded" } else { "failed" }).await;
+            let written = self.store.answer_challenge(id, approved).await;
+            return self.redirect_after_submit(written, if approved { "succeeded" } else { "failed" });
         }
         if intent.status == Status::RequiresAction {
             return self.pages.show(&intent, html::challenge(&intent, &challenge_path(&intent)));
@@ -124,9 +124,11 @@ impl Provider {
         secret_matches.then_some(PageRequest { intent, query, form })
     }
 
-    /// Redirects after a form submission: to the shop, to the challenge, or back to the card form.
-    async fn redirect_after_submit(&self, id: &str, outcome: &str) -> HttpResponse {
-        let Some(intent) = self.store.read(|book| book.intent(id).cloned()).await else {
+    /// Redirects after a form submission: to the shop, to the challenge, or back to the card form. The intent is
+    /// taken as the submission left it, because the shop may already have acted on its webhook. A second click is
+    /// refused with the intent, and so gets the result of the first.
+    fn redirect_after_submit(&self, written: WriteOutcome, outcome: &str) -> HttpResponse {
+        let Some(Object::Intent(intent)) = written.result.object else {
             return self.pages.not_found();
         };
         let status = match intent.status {
