@@ -5,13 +5,12 @@
 //! The names of those that failed are written to the file `USHER_FAILED_SCENARIOS`, one a line.
 import { writeFileSync } from 'node:fs';
 import { startDemo } from './demo.mjs';
+import { NIGHTLY } from './nightly.mjs';
 import { allScenarios } from './scenarios.mjs';
 import { reportSkipped, Skipped } from './skipped.mjs';
 import { close, open, saveProcessorTime, scene } from './visitor.mjs';
 
 const ONE_MS = 360_000;
-/** The scenarios with these words take minutes each. They run with `--nightly`, or when they are named. */
-const NIGHTLY = ['is without barriers', 'a language whose words are longer', 'stripe: an owner connects an account'];
 const BESIDE = Number(process.env.USHER_UI_BESIDE ?? 3);
 const asked = process.argv.slice(2).join(' ');
 const wanted = asked === '--nightly' ? NIGHTLY : asked.split('|');
@@ -23,7 +22,7 @@ if (process.argv[2] === '--list') {
   await new Promise((written) => process.stdout.write(lines.join(''), written));
   process.exit(0);
 }
-const unmatched = wanted.filter((words) => !listed.some(({ name }) => name.includes(words.trim())));
+const unmatched = [...wanted, ...NIGHTLY].filter((words) => !listed.some(({ name }) => name.includes(words.trim())));
 if (unmatched.length) throw new Error(`no scenario has these words in its name: ${unmatched.join('|')}`);
 /** A scenario counts as failed until it has passed, so that a run that breaks off names those that it did not reach. */
 const failed = new Set(listed.filter(isWanted).map(({ name }) => name));

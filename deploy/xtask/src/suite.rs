@@ -81,7 +81,7 @@ fn own_step(target: &TestTarget) -> Option<&'static str> {
     steps().find_map(|(step, action)| matches!(action, Tests(names) if names.contains(&&*target.name)).then_some(step))
 }
 
-/// Runs all steps, the named ones, some tests of one step, or what failed before.
+/// Runs all steps but `defects`, the named ones, some tests of one step, or what failed before.
 pub(crate) fn test(args: &[String]) -> Result<()> {
     let plan = match args {
         [] => steps().filter(|(step, _)| *step != DEFECTS).map(|(step, _)| (step, "")).collect(),

@@ -104,8 +104,7 @@ pub(crate) fn check_types(lane: &Lane<'_>) -> Result<()> {
         return outcome::report_missing_tool("Node", "types in ui/");
     }
     install(lane)?;
-    // The limit is longer because this step competes for the CPU with parallel steps.
-    lane.run("types of the UI", &mut npm(&["run", "--silent", "check"]), 4 * CHECK_LIMIT)
+    lane.run("types of the UI", &mut npm(&["run", "--silent", "check"]), CHECK_LIMIT)
 }
 
 /// Returns one line per scenario: its file, `smoke` or `-`, and its name, separated by tabs.
