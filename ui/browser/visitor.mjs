@@ -1,6 +1,6 @@
 //! A visitor with a browser of their own: a phone, a desk, a keyboard; and what visitors do on the way to a ticket.
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { chromium } from 'playwright-core';
 
 export const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, colorScheme: 'dark', locale: 'en-GB', timezoneId: 'Europe/Vienna' };
@@ -9,7 +9,7 @@ export const DESK = { viewport: { width: 1280, height: 860 }, colorScheme: 'ligh
 const flags = ['--no-sandbox', '--disable-dev-shm-usage'];
 /** Pages in scenarios live too briefly for the optimising compilers to pay off. Not for benchmarks. */
 export const saveProcessorTime = () => flags.push('--js-flags=--max-opt=1', '--disable-gpu');
-const launch = (...more) => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: [...flags, ...more] });
+const launch = (...more) => chromium.launch({ executablePath: process.env.CHROMIUM ?? ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].find(existsSync), args: [...flags, ...more] });
 let browser;
 export const open = async () => (browser = browser?.isConnected() ? browser : await launch());
 /** The browser of somebody who has set text to be twice as large. */

@@ -39,14 +39,15 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 cargo xtask demo [ARGS…]   build the UI and `usher`, and start a local cluster with demo content; ARGS go to `usher demo`
 cargo xtask test [STEP…]   every check and test, or only: fmt deny python lint ui tidy http unit raft cluster pods
-                           browser engines schema clients clippy types rules corpus simulation defects
+                           browser engines schema clients clippy types rules corpus simulation
+                           (docs/internals/testing.md says what each one checks)
 cargo xtask test STEP WORD… build and run only that step's tests with one of the words in their names, such as
                            `rules voucher`, `http holds` or `browser basket`; STEP may be a crate's folder
 cargo xtask test --failed  only what has failed and not passed since
 cargo xtask test --changed only the checks for files that differ from main; --changed=REV: from that commit;
                            --dry-run: print the selection without running it
-cargo xtask nightly [STEP…] what is random or takes long, or only: seeds commands schema torture upgrade
-                           drill proxies failover packages
+cargo xtask nightly [STEP…] what is random or takes long, or only: seeds defects browser commands schema stripe
+                           torture upgrade drill proxies failover packages
 cargo xtask package        a Debian package, an archive and an image definition in target/package;
                            --arch amd64|arm64: for that processor; --program FILE: of a static program that is already built
 cargo xtask faults         the long fault runs: ten times longer, and many random seeds; up to two hours
