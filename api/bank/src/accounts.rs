@@ -25,6 +25,32 @@ const IBAN_LENGTHS: [(usize, &str); 18] = [
     (33, "RU"),
 ];
 
+/// Countries whose IBANs contain the account number as banks print it.
+const COUNTRIES_WITH_PLAIN_NUMBERS: [&str; 10] = ["AT", "BE", "DE", "ES", "FR", "GB", "IE", "IT", "NL", "TR"];
+/// Some banks add two digits for a sub-account, and a statement may put the bank's code in front.
+const NUMBER_DIGITS_COMPARED: usize = 6;
+
+/// Whether an IBAN or account number from a statement can be the account with the IBAN `own`.
+pub fn may_be_account(own: &str, named: &str) -> bool {
+    if named.starts_with(char::is_alphabetic) {
+        return named == own;
+    }
+    let number = named.strip_suffix("00").unwrap_or(named).trim_start_matches('0');
+    let end = number.get(number.len().saturating_sub(NUMBER_DIGITS_COMPARED)..).unwrap_or(number);
+    own.contains(end) || !COUNTRIES_WITH_PLAIN_NUMBERS.iter().any(|country| own.starts_with(country))
+}
+
+/// An account number, or something in the form of an IBAN, without its separators.
+pub(crate) fn account_number(text: &str) -> Option<String> {
+    let plain: String = text.chars().filter(|c| !matches!(c, ' ' | '-' | '.')).collect();
+    let has_length = |(length, countries): &(usize, &str)| {
+        *length == plain.len() && countries.split(' ').any(|code| plain.starts_with(code))
+    };
+    let is_number = (4..=34).contains(&plain.len()) && plain.bytes().all(|byte| byte.is_ascii_digit());
+    (is_number || (IBAN_LENGTHS.iter().any(has_length) && plain.bytes().all(|byte| byte.is_ascii_alphanumeric())))
+        .then_some(plain)
+}
+
 /// The ISO 7064 MOD 97-10 remainder, in which A to Z stand for 10 to 35.
 pub(crate) fn mod97(characters: impl Iterator<Item = char>) -> u32 {
     let values = characters.filter_map(|c| c.to_digit(36));

@@ -39,7 +39,7 @@ mod qr;
 mod references;
 mod statement_builder;
 
-pub use accounts::{bic, grouped, iban};
+pub use accounts::{bic, grouped, iban, may_be_account};
 pub use columns::{Column, ColumnMapping, Columns, Role};
 pub use likeness::{DAYS_APART_MAX, Likeness, Listing, Origin};
 pub use notices::{Notice, SkipCause};
@@ -64,7 +64,7 @@ pub struct Statement {
     pub credits: Vec<Credit>,
     /// The entries that must not pay anything until somebody has looked at them, in file order.
     pub doubtful: Vec<(Doubt, Credit)>,
-    /// The IBANs of the accounts that the file is for, as far as it names them.
+    /// The IBANs or numbers of the accounts that the file is for, as far as it names them.
     pub accounts: BTreeSet<String>,
     /// The days of all booked entries and closing balances.
     pub days: BTreeSet<Date>,

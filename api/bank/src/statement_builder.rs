@@ -172,9 +172,9 @@ impl<'a> StatementBuilder<'a> {
         self.statement.columns.get_or_insert(columns);
     }
 
-    /// Notes an account that the file is for. Anything but an IBAN cannot be compared, and is left out.
+    /// Notes an account that the file is for. A name cannot be compared, and is left out.
     pub(crate) fn add_account(&mut self, account: &str) {
-        self.statement.accounts.extend(crate::iban(account));
+        self.statement.accounts.extend(crate::iban(account).ok().or_else(|| crate::accounts::account_number(account)));
     }
 
     pub(crate) fn add_day(&mut self, day: Option<Date>) {

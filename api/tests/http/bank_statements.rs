@@ -37,7 +37,11 @@ async fn a_preview_changes_nothing_and_names_what_is_left_out() {
     assert_eq!(json!([summary["debits"], summary["unreadable"][0]["line"]]), json!([1, 6]));
     assert_eq!(
         fields(&summary["warnings"], &["kind", "number", "text"]),
-        json!([["unused_column", 5, "Branch"], ["title_line", 1, "Statement of House"]])
+        json!([
+            ["unlikely_date", 3, "2024-03-11"],
+            ["unused_column", 5, "Branch"],
+            ["title_line", 1, "Statement of House"]
+        ])
     );
     assert_eq!(
         fields(&preview["lines"], &["line", "payer", "outcome"]),
@@ -145,7 +149,10 @@ async fn zipped_camt_and_mt940_are_imported_and_recognise_each_other() {
     let days = [0, 1].map(|nth| camt_statement(&entry(&format!("S-{nth}"), "Ines Roth", &texts[nth], "46.50")));
     let zipped = shop.import(archive(&[("1.xml", &days[0]), ("2.xml", &days[1]), ("terms.pdf", "%PDF-1.7")])).await;
     assert_eq!((counts(&zipped), &zipped["format"]), ("paid 2".to_owned(), &json!("camt")));
-    assert_eq!(fields(&zipped["warnings"], &["kind", "text"]), json!([["skipped_file", "terms.pdf"]]));
+    assert_eq!(
+        fields(&zipped["warnings"], &["kind", "text"]),
+        json!([["unlikely_date", "2024-03-11"], ["skipped_file", "terms.pdf"]])
+    );
     assert_eq!(counts(&shop.import(days[1].clone()).await), "known 1");
 
     let entry =

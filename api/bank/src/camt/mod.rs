@@ -114,7 +114,7 @@ pub(crate) fn read(
 ) -> Result<(), Error> {
     let mut used: HashMap<Total, usize> = HashMap::new();
     xml::for_each_entry(text, |line, entry| {
-        builder.add_account(entry.first_text(&["Id/IBAN"]));
+        builder.add_account(entry.first_text(&["Id/IBAN", "Id/Othr/Id"]));
         builder.add_day(booked_day(entry));
         if &*entry.name != "Ntry" {
             return Ok(());

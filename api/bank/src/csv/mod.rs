@@ -66,6 +66,12 @@ pub(crate) fn read(
     }
     skip_titles(text.get(..position).unwrap_or_default(), columns.has_header, builder);
     builder.set_columns(columns);
+    if let Some(index) = (0..header.named_width).find(|index| vocabulary::is_own_account(header.name(*index))) {
+        records
+            .iter()
+            .filter(|record| header.is_dated(record))
+            .for_each(|record| builder.add_account(record.cell(index)));
+    }
     let table = Table {
         conventions,
         separator: splitter.separator,
@@ -120,6 +126,8 @@ fn skip_titles(preamble: &str, has_header: bool, builder: &mut StatementBuilder)
     let mut lines = LineCounter::new(preamble);
     for (end, title) in titles.into_iter().filter(|(_, title)| title.contains(char::is_alphanumeric)) {
         builder.skip(lines.line_at(end - title.len()), SkipCause::Title, title);
+        let cells = title.split([';', ',', '\t', '"', ':', '/']);
+        cells.filter(|cell| crate::iban(cell).is_ok()).for_each(|cell| builder.add_account(cell));
     }
 }
 

@@ -305,6 +305,11 @@ pub(super) fn is_sum(cell: &str) -> bool {
     !cell.is_empty() && TOTAL_PREFIXES.split('|').chain(BALANCE_LABELS.split('|')).any(|word| cell.starts_with(word))
 }
 
+/// Whether a column names the account that the file is for.
+pub(super) fn is_own_account(name: &str) -> bool {
+    ["Auftragskonto", "IBAN Auftragskonto", "Eigene IBAN", "Rekening"].iter().any(|own| own.eq_ignore_ascii_case(name))
+}
+
 pub(crate) fn is_return(kind: &str) -> bool {
     let kind = fold_accents(kind);
     RETURN_PREFIXES.split('|').any(|word| kind.starts_with(word))

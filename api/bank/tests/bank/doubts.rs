@@ -51,3 +51,23 @@ fn reversals_and_returns_are_kept_apart() {
         assert!(statement.credits.is_empty());
     }
 }
+
+#[test]
+fn another_account_is_noticed_in_every_format() {
+    let mt940 =
+        |account: &str| format!(":20:1\n:25:{account}\n:60F:C261113EUR0,00\n:61:2611161116CR60,00NTRFNONREF\n-");
+    let in_column = |account: &str| format!("Auftragskonto;Buchungstag;Betrag\n{account};16.11.2026;60,00\n");
+    let in_title = |account: &str| format!("IBAN;{account}\n\nBuchungstag;Text;Betrag\n16.11.2026;Ada;60,00\n");
+    let (own, other) = ("DE89370400440532013000", "AT61 1904 3002 3457 3201");
+    for (file, is_own) in [
+        (mt940("37040044/0532013000"), true),
+        (mt940("10010010/0006820101"), false),
+        (in_column("532013000"), true),
+        (in_column(other), false),
+        (in_title(own), true),
+        (in_title(other), false),
+    ] {
+        let verdicts: Vec<bool> = read(&file).accounts.iter().map(|named| bank::may_be_account(own, named)).collect();
+        assert_eq!(verdicts, [is_own], "{file}");
+    }
+}

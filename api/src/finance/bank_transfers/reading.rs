@@ -19,6 +19,8 @@ use crate::finance::books::accounting::settings_of;
 /// Keeps the response small when a file has many unreadable entries.
 const LISTED_UNREADABLE_MAX: usize = 100;
 const LISTED_WARNINGS_MAX: usize = 1_000;
+/// A date that is further from today may have been misread, as `26-11-16` can be.
+const LIKELY_DATES_MS: u64 = 2 * 366 * booking::limits::DAY_MS;
 /// The root elements of camt.052, camt.053 and camt.054. A bank may number a transfer differently in each.
 const CAMT_KINDS: [&str; 3] = ["BkToCstmrAcctRpt", "BkToCstmrStmt", "BkToCstmrDbtCdtNtfctn"];
 /// The root element is within this many bytes of the start of a file.
@@ -57,10 +59,12 @@ enum WarningKind {
     DebitsByBalance,
     AmbiguousDates,
     UnknownStatus,
-    /// The statement is for the IBAN in `text`, which is not that of the organization's account.
+    /// The statement is for the account in `text`, which is not the organization's.
     OtherAccount,
     /// The line waits for a decision: see its credit's `doubt`.
     DoubtfulLine,
+    /// The first credit whose date, in `text`, is far from today.
+    UnlikelyDate,
 }
 
 /// Something in the file that was left out or assumed.
@@ -79,9 +83,15 @@ struct WarningJson {
 
 impl WarningJson {
     fn other_account(iban: &str) -> Self {
-        let text = bank::grouped(iban);
+        let text = if iban.starts_with(char::is_alphabetic) { bank::grouped(iban) } else { iban.to_owned() };
         let message = format!("This statement is for the account {text}, which is not the one that buyers pay into.");
         Self { kind: WarningKind::OtherAccount, message, number: None, text }
+    }
+
+    fn unlikely_date(credit: &bank::Credit) -> Self {
+        let (line, text) = (credit.line, credit.booked.to_string());
+        let message = format!("Line {line} was read as booked on {text}. Check the dates in this file.");
+        Self { kind: WarningKind::UnlikelyDate, message, number: Some(line), text }
     }
 
     fn doubtful_line((doubt, credit): &(bank::Doubt, bank::Credit)) -> Self {
@@ -212,14 +222,22 @@ fn convert(
     let is_current = state.follows(rules_version::RECONCILIATION);
     let zone =
         is_current.then(|| time::real_time_zone(&settings_of(state, organization).zone).unwrap_or(TimeZone::UTC));
-    let is_own = |iban: &String| state.bank_account(organization).is_none_or(|account| *account.iban == **iban);
+    let is_own = |iban: &String| {
+        state.bank_account(organization).is_none_or(|account| bank::may_be_account(&account.iban, iban))
+    };
     let has_own_days = is_current && (accounts.is_empty() || accounts.iter().any(is_own));
     notices.sort_by_key(|notice| matches!(notice, Notice::SkippedLine { .. }));
     let others = accounts.iter().filter(|iban| !is_own(iban));
-    let warning_count = others.clone().count() + doubtful.len() + notices.len();
+    let is_far = |day_ms: u64| day_ms.abs_diff(state.now_ms()) > LIKELY_DATES_MS;
+    let unlikely = credits.iter().find(|credit| planning::day_ms(credit.booked).is_some_and(is_far));
+    let warning_count = others.clone().count() + usize::from(unlikely.is_some()) + doubtful.len() + notices.len();
     let warnings =
         others.map(|iban| WarningJson::other_account(iban)).chain(doubtful.iter().map(WarningJson::doubtful_line));
-    let warnings = warnings.chain(notices.iter().map(WarningJson::from)).take(LISTED_WARNINGS_MAX).collect();
+    let warnings = warnings
+        .chain(unlikely.map(WarningJson::unlikely_date))
+        .chain(notices.iter().map(WarningJson::from))
+        .take(LISTED_WARNINGS_MAX)
+        .collect();
     let doubtful =
         doubtful.into_iter().filter(|_| is_current).map(|(doubt, credit)| (credit, Some(stored_doubt(doubt))));
     let mut credits: Vec<_> = credits.into_iter().map(|credit| (credit, None)).chain(doubtful).collect();
