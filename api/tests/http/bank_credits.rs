@@ -98,7 +98,7 @@ impl Shop {
         self.post(&format!("/bank-credits/{}/decision", id(credit)), decision).await
     }
 
-    async fn correct(&self, credit: &Value, action: &str, reason: &str) -> TestResponse {
+    pub(crate) async fn correct(&self, credit: &Value, action: &str, reason: &str) -> TestResponse {
         let path = format!("/bank-credits/{}/corrections", id(credit));
         self.post(&path, json!({ "action": action, "reason": reason })).await
     }
@@ -248,10 +248,12 @@ async fn a_transfer_that_was_recorded_by_hand_does_not_count_again() {
     shop.record_payment(&numbered, TICKET_PRICE).await.expect(201);
     let texts = [reference(&order), reference(&invoice), "Invoice R-00002".to_owned()];
     let transfers = [("Ada", &*texts[0], "46.50"), ("School", &*texts[1], "46.50"), ("Club", &*texts[2], "46.50")];
-    assert_eq!(counts(&shop.preview(csv(&transfers)).await["summary"]), "known 3");
-    assert_eq!(counts(&shop.import(csv(&transfers)).await), "known 3");
+    let today = jiff::Timestamp::now().in_tz("Europe/Berlin").unwrap().date().to_string();
+    let booked_today = |file: String| file.replace("2024-03-11", &today);
+    assert_eq!(counts(&shop.preview(booked_today(csv(&transfers))).await["summary"]), "known 3");
+    assert_eq!(counts(&shop.import(booked_today(csv(&transfers))).await), "known 3");
     let entries: String = transfers.iter().map(|(payer, text, amount)| entry(payer, payer, text, amount)).collect();
-    assert_eq!(counts(&shop.import(camt_statement(&entries)).await), "known 3");
+    assert_eq!(counts(&shop.import(booked_today(camt_statement(&entries))).await), "known 3");
     for order in [&order, &invoice, &numbered] {
         assert_eq!(shop.balance(order).await, json!(["paid", 0, 0]));
         assert!(!shop.has_promised_return(order));

@@ -27,6 +27,8 @@ async fn a_reversed_credit_pays_nothing_and_a_later_reversal_names_its_credit() 
         let refusal = shop.decide(&reversal, json!({ "order": id(&order) })).await.problem(409, "conflict");
         assert_eq!(json!([reversal["doubt"], refusal["reason"]]), json!(["reversal", "credit-is-reversal"]));
         assert_eq!(reversal["reverses"]["id"], shop.credit("paid").await["id"]);
+        shop.correct(&reversal["reverses"], "unassign", "Taken back").await.expect(201);
+        assert!(shop.credits().await.iter().all(|line| line["state"] == "ignored"));
     }
 }
 
@@ -70,4 +72,13 @@ async fn only_a_statement_of_the_own_account_vouches_for_a_month() {
     assert!(shop.get("/months/2024-03").await["statement_until"].is_null());
     assert_eq!(shop.import(file("DE02100100100006820101")).await["warning_count"], 0);
     assert!(shop.get("/months/2024-03").await["statement_until"].as_str().unwrap().starts_with("2024-03-31"));
+}
+
+#[tokio::test]
+async fn a_date_far_from_today_is_named() {
+    let summary = Shop::open().await.import("Date,Text,Amount\n2062-11-16,One,40.00\n".to_owned()).await;
+    assert_eq!(
+        json!([summary["warnings"][0]["kind"], summary["warnings"][0]["text"]]),
+        json!(["unlikely_date", "2062-11-16"])
+    );
 }

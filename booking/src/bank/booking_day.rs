@@ -2,7 +2,7 @@
 //! is imported. No posting is dated before one that it builds on, and `ledger::post` keeps it out of closed months.
 
 use crate::bank::credits::Credit;
-use crate::books::ledger::PostingId;
+use crate::books::ledger::{Posting, PostingId, PostingKind};
 use crate::books::tenders::Method;
 use crate::ids::{CreditId, OrderId};
 use crate::limits::DAY_MS;
@@ -36,7 +36,11 @@ pub(super) fn arrival_ms(state: &State, credit: &Credit, now_ms: u64) -> u64 {
 /// When an order's unused credits pay its invoice.
 pub(super) fn invoice_payment_ms(state: &State, order: OrderId, now_ms: u64) -> u64 {
     let arrivals = state.unused_credits(order).map(|credit| last_posting_ms(state, credit.id).unwrap_or(now_ms));
-    let debts = state.postings_of(order).filter(|(_, posting)| posting.by_method(Method::Invoice) > 0);
+    // A payment that was taken back cancels out, so the sale is the debt that this one builds on.
+    let is_debt =
+        |posting: &Posting| posting.by_method(Method::Invoice) > 0 && posting.kind != PostingKind::InvoicePaid(order);
+    let debts =
+        state.postings_of(order).take(1).chain(state.postings_of(order).filter(|(_, posting)| is_debt(posting)));
     latest(state, arrivals.chain(debts.map(|(id, _)| id.at_ms)), now_ms)
 }
 

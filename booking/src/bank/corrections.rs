@@ -39,7 +39,10 @@ pub(crate) fn correct(
     )?;
     match c.correction {
         CreditCorrection::Reverse => reverse(state, cx, actor, &credit, &c.reason)?,
-        CreditCorrection::Unassign => take_back(state, cx, actor, &credit, CreditState::Unmatched, &c.reason),
+        CreditCorrection::Unassign => match *c.reversal {
+            Some(reversal) => book_reversal(state, cx, actor, &credit, reversal, &c.reason)?,
+            None => take_back(state, cx, actor, &credit, CreditState::Unmatched, &c.reason, 0),
+        },
         CreditCorrection::UndoReturn => undo_return(state, cx, actor, &credit, &c.reason),
         CreditCorrection::UndoIgnore => set_state(state, cx, c.credit, CreditState::Unmatched),
         CreditCorrection::UndoSame => set_state(state, cx, c.credit, CreditState::Uncertain),
@@ -50,6 +53,28 @@ pub(crate) fn correct(
 
 fn set_state(state: &mut State, cx: &mut Context, id: CreditId, new: CreditState) {
     state.bank.credits.update(&mut cx.journal, id, |credit| credit.state = new);
+}
+
+/// Takes a credit out of the ledger on the day that the bank took it back. Neither line needs a decision afterwards.
+fn book_reversal(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    credit: &Credit,
+    id: CreditId,
+    reason: &str,
+) -> Result<(), Rejection> {
+    let reversal = credits::find_credit(state, credit.organization, id)?;
+    if !reversal.is_unbooked_reversal() || reversal.amount != credit.amount {
+        return Err(Conflict::CounterpartChanged.into());
+    }
+    take_back(state, cx, actor, credit, CreditState::Ignored, reason, reversal.local_booked_ms().min(cx.now_ms));
+    for (id, amount) in [(credit.id, credit.own_amount()), (id, -credit.own_amount())] {
+        state.bank.credits.update(&mut cx.journal, id, |line| {
+            (line.state, *line.details_mut().taken_back) = (CreditState::Ignored, Some(amount));
+        });
+    }
+    Ok(())
 }
 
 /// Reverses a credit that staff recorded by hand.
@@ -63,7 +88,7 @@ pub(super) fn reverse(
     if credit.state == CreditState::Returned {
         return Err(Conflict::CreditReturned.into());
     }
-    take_back(state, cx, actor, credit, CreditState::Reversed, reason);
+    take_back(state, cx, actor, credit, CreditState::Reversed, reason, 0);
     Ok(())
 }
 
@@ -94,13 +119,21 @@ fn original(state: &State, id: CreditId, kind: fn(CreditId) -> PostingKind) -> O
 }
 
 /// Takes a credit out of the ledger and away from its orders.
-fn take_back(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit, after: CreditState, reason: &str) {
+fn take_back(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    credit: &Credit,
+    after: CreditState,
+    reason: &str,
+    not_before_ms: u64,
+) {
     // A credit that was split off from a record by hand entered the ledger with that record.
     let related = credit.orders.iter().flat_map(|order| state.credits_of(*order)).map(|other| other.id);
     let received =
         [credit.id].into_iter().chain(related).find_map(|id| original(state, id, PostingKind::CreditReceived));
     let spent = state.credit_spent(credit);
-    let at_ms = booking_day::reversal_ms(state, credit, received, cx.now_ms);
+    let at_ms = booking_day::reversal_ms(state, credit, received, cx.now_ms).max(not_before_ms);
     let unconfirmed = credit.orders.last().filter(|_| credit.is_unconfirmed());
     if credit.state == CreditState::Assigned && credit.own_amount() > 0 {
         let kind = PostingKind::CreditReceived(credit.id);

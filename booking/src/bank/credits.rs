@@ -89,6 +89,8 @@ pub struct CreditDetails {
     pub spent: Vec<(OrderId, i64)>,
     /// The parts of the amount that staff had recorded as payments. They entered the ledger with those postings.
     pub payments: Vec<(PostingId, i64)>,
+    /// For a credit that the bank reversed, the amount that was in the ledger until then. The reversal has it negated.
+    pub taken_back: Added<i64, 10>,
 }
 
 impl Credit {
@@ -378,7 +380,9 @@ pub(crate) fn decide(
     match c.decision {
         Decision::Assign(_) if credit.doubt() == Some(Doubt::Reversal) => return Err(Conflict::CreditIsReversal.into()),
         Decision::Assign(id) if is_unassigned || credit.remainder > 0 => {
-            let order = payable(state, c.organization, id)?;
+            let is_refund = credit.doubt() == Some(Doubt::Returned);
+            let sold = find(state, id, Some(c.organization)).ok().filter(|order| is_refund && order.was_paid());
+            let order = sold.map_or_else(|| payable(state, c.organization, id), Ok)?;
             if order.total.currency != credit.amount.currency {
                 return Err(Conflict::OrderAwaitsNoTransfer.into());
             }

@@ -23,6 +23,7 @@ use crate::{books, limits, rules_version};
 
 /// The reason on the entry that reverses a record with a mistyped amount.
 const MISTYPED: &str = "The bank statement shows another amount";
+const OTHER_MONTH: &str = "The bank booked it in another month";
 
 /// An earlier record that a credit may repeat. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -94,7 +95,10 @@ pub(super) fn book_or_ask(
     // A refund that has come back is not the buyer's payment, so it confirms none.
     let mut records = if credit.doubt() == Some(Doubt::Returned) { Vec::new() } else { records_of(state, orders) };
     if let Some(same) = records.iter().find(|record| record.matches(&credit)) {
-        return book(state, cx, actor, id, orders, &[*same]);
+        let is_replaced = orders == [same.order]
+            && is_in_other_month(state, &credit, *same)
+            && reverse_record(state, cx, actor, &credit, *same, OTHER_MONTH).is_ok();
+        return book(state, cx, actor, id, orders, (!is_replaced).then_some(*same).as_slice());
     }
     let open: i64 = orders.iter().filter_map(|id| state.order(*id)).map(|order| state.awaited_amount(order)).sum();
     let (amount, oldest) = (credit.amount.amount, records.first().copied());
@@ -107,6 +111,16 @@ pub(super) fn book_or_ask(
     let Some(record) = doubt else { return book(state, cx, actor, id, orders, &records) };
     ask(state, cx, id, Question { other: record.id, orders: orders.to_vec() });
     id
+}
+
+/// Whether staff recorded a transfer in one month and the bank booked it in another, and nothing stands against moving
+/// it: both months are open, and no money has gone back or to another order.
+fn is_in_other_month(state: &State, credit: &Credit, record: ManualRecord) -> bool {
+    let Some((start_ms, end_ms)) = credit.source().and_then(|source| *source.month_ms) else { return false };
+    !(start_ms..end_ms).contains(&record.at_ms)
+        && record.at_ms.min(credit.local_booked_ms()) >= state.closed_until_ms(credit.organization)
+        && state.order(record.order).is_some_and(|order| order.refunds.is_empty())
+        && state.credits_of(record.order).all(|other| other.orders == [record.order])
 }
 
 /// Books a statement's credit that includes the money of `records`. Returns the credit that now stands for it.
@@ -211,7 +225,7 @@ pub(crate) fn answer(
     let record = records.iter().find(|record| record.id == *other).copied().filter(|_| !credit.is_manual);
     let id = match (c.answer, record) {
         (Answer::Same, Some(record)) if record.amount != credit.amount.amount => {
-            reverse_mistyped(state, cx, actor, &credit, record)?;
+            reverse_record(state, cx, actor, &credit, record, MISTYPED)?;
             reopen(state, cx, c.credit);
             book_or_ask(state, cx, actor, c.credit, orders)
         }
@@ -265,24 +279,25 @@ fn set_aside(state: &mut State, cx: &mut Context, actor: Actor, credit: &Credit)
     Ok(credit.id)
 }
 
-fn reverse_mistyped(
+fn reverse_record(
     state: &mut State,
     cx: &mut Context,
     actor: Actor,
     credit: &Credit,
     record: ManualRecord,
+    reason: &str,
 ) -> Result<(), Rejection> {
     match record.id {
         Counterpart::Credit(id) => {
             let manual = credits::find_credit(state, credit.organization, id)?;
-            corrections::reverse(state, cx, actor, &manual, MISTYPED)
+            corrections::reverse(state, cx, actor, &manual, reason)
         }
         Counterpart::Payment(posting) => {
             // Reversing the payment must not take back cash, or a part that another credit has confirmed.
             if state.manual_posting(posting).is_none_or(|manual| manual.payment.amount() != record.amount) {
                 return Err(Conflict::PaymentHasOtherParts.into());
             }
-            let reversal = ReversePosting { posting, reason: MISTYPED.into(), replacement: None };
+            let reversal = ReversePosting { posting, reason: reason.into(), replacement: None };
             books::corrections::reverse(state, cx, actor, &reversal)
         }
     }

@@ -14,6 +14,8 @@ use crate::orders::{Order, OrderStep};
 use crate::rules_version;
 use crate::state::{Context, State};
 
+const DAYS_AFTER_REVERSAL: [u64; 2] = [1, 8];
+
 /// A scheduled check of whether an order needs a reminder. The key holds the time and the order id.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Reminder;
@@ -26,19 +28,21 @@ pub(crate) fn schedule(state: &mut State, cx: &mut Context, at_ms: u64, order: O
 /// one.
 pub(super) fn after_reversal(state: &mut State, cx: &mut Context, order: OrderId) {
     if state.follows(rules_version::RECONCILIATION) {
-        for days in [1, 8] {
+        for days in DAYS_AFTER_REVERSAL {
             schedule(state, cx, cx.now_ms + days * DAY_MS, order);
         }
     }
 }
 
-/// Whether an order is owed because a payment was taken back, and no reminder of its invoice is still to come.
+/// Whether it is time to remind of a payment that was taken back. A reminder of the invoice goes instead, if one is
+/// still to come or has just been sent.
 fn is_owed_again(state: &State, order: &Order, now_ms: u64) -> bool {
     let invoice_reminder_ms = state.current_invoice(order.id).and_then(|invoice| invoice.remind_at_ms());
+    let reversed = order.history.iter().rfind(|(.., step)| *step == OrderStep::PaymentReversed);
     state.follows(rules_version::RECONCILIATION)
         && state.still_to_pay(order) > 0
-        && order.history.iter().any(|(.., step)| *step == OrderStep::PaymentReversed)
-        && invoice_reminder_ms.is_none_or(|at_ms| at_ms < now_ms)
+        && reversed.is_some_and(|(at_ms, ..)| DAYS_AFTER_REVERSAL.iter().any(|days| at_ms + days * DAY_MS == now_ms))
+        && invoice_reminder_ms.is_none_or(|at_ms| at_ms + DAY_MS < now_ms)
 }
 
 /// When the next reminder is due.

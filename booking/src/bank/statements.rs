@@ -32,6 +32,8 @@ pub struct Source {
     pub amount: i64,
     /// The last moment of the booking day in the time zone of the organization's months.
     pub day_end_ms: Added<u64, 10>,
+    /// The start and the end of the month that has the booking day.
+    pub month_ms: Added<(u64, u64), 10>,
     pub doubt: Added<Doubt, 10>,
     /// The sum of the batch that the transfer is part of, in minor units.
     pub batch_amount: Added<i64, 10>,
@@ -59,6 +61,14 @@ impl Credit {
 
     pub fn doubt(&self) -> Option<Doubt> {
         *self.source()?.doubt
+    }
+
+    pub fn taken_back(&self) -> Option<i64> {
+        *self.details.as_ref()?.taken_back
+    }
+
+    pub fn is_unbooked_reversal(&self) -> bool {
+        self.doubt() == Some(Doubt::Reversal) && self.taken_back().is_none()
     }
 }
 

@@ -5,6 +5,7 @@ use crate::books::ledger::{Posting, PostingKind, post};
 use crate::books::tenders::{Desk, Method, Tender, TenderPurpose};
 use crate::books::{gifts, order_postings};
 use crate::command::{Actor, PayInvoice, PayOut};
+use crate::ids::RefundId;
 use crate::money::Money;
 use crate::orders::{Order, OrderStep, add_step, change};
 use crate::refunds::{RefundState, find};
@@ -45,14 +46,19 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
     }
     let posting = Posting::new(PostingKind::Payout(c.order, c.refund), actor, due.currency);
     let posting = Posting { till: desk.till(state, due.currency), owed: -due.amount, ..posting };
-    post(state, cx, c.organization, cx.now_ms, paid.into_posting(None, posting));
-    change(state, cx, c.order, |order, now_ms| {
-        if let Some(refund) = order.refunds.iter_mut().find(|refund| refund.id == c.refund) {
+    record_payout(state, cx, &order, c.refund, paid.into_posting(None, posting));
+    find(state, c.order, None)
+}
+
+pub(crate) fn record_payout(state: &mut State, cx: &mut Context, order: &Order, id: RefundId, posting: Posting) {
+    let actor = posting.by;
+    post(state, cx, order.organization, cx.now_ms, posting);
+    change(state, cx, order.id, |order, now_ms| {
+        if let Some(refund) = order.refunds.iter_mut().find(|refund| refund.id == id) {
             refund.state = RefundState::Done;
         }
-        add_step(order, now_ms, actor, OrderStep::Refunded(c.refund));
+        add_step(order, now_ms, actor, OrderStep::Refunded(id));
     });
-    find(state, c.order, None)
 }
 
 pub(crate) fn pay_invoice(

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::bank::BankAccount;
 use crate::bank::credits::Payer;
 use crate::bank::statements::{ColumnMapping, Source};
@@ -130,6 +131,8 @@ pub struct CorrectCredit {
     pub credit: CreditId,
     pub correction: CreditCorrection,
     pub reason: Box<str>,
+    /// The line with which the bank took the credit back. The correction then counts on that line's day.
+    pub reversal: Added<CreditId, 10>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -51,10 +51,19 @@ pub struct TaxedAmount {
 /// The words by which the name of a tax says that it is VAT.
 const VAT_NAMES: [&str; 11] =
     ["vat", "ust", "mwst", "umsatzsteuer", "mehrwertsteuer", "tva", "iva", "btw", "kdv", "moms", "gst"];
+/// Parts of the names of taxes that are never VAT, in lower case.
+const LEVY_NAMES: [&str; 10] =
+    ["levy", "entertainment", "amusement", "touris", "city", "abgabe", "vergn", "lustbarkeit", "billet", "eğlence"];
 
 impl Tax {
     pub(crate) const fn applies_to(&self, is_fee: bool) -> bool {
         if is_fee { self.on_fees } else { self.on_tickets }
+    }
+
+    fn is_named_levy(&self) -> bool {
+        let has =
+            |part: &&str| self.name.as_bytes().windows(part.len()).any(|own| own.eq_ignore_ascii_case(part.as_bytes()));
+        LEVY_NAMES.iter().any(has)
     }
 
     fn is_named_vat(&self) -> bool {
@@ -164,7 +173,7 @@ impl Prices {
         let (mut tax, mut levy) = (0_i64, 0_i64);
         let on_top = self.taxes_on(amount, applies, &mut |charge, due| {
             tax = tax.saturating_add(due);
-            if vat.is_some_and(|(index, _)| charge != Charge::Tax(index)) {
+            if vat.is_none_or(|(index, _)| charge != Charge::Tax(index)) {
                 levy = levy.saturating_add(due);
             }
         });
@@ -178,10 +187,11 @@ impl Prices {
         }
     }
 
-    /// The VAT on tickets or on fees, with its index: the tax that is named so, or else the first. Others are levies.
+    /// The VAT on tickets or on fees, with its index: the tax that is named so, or else the first that is not named
+    /// like a levy.
     pub(crate) fn vat(&self, is_fee: bool) -> Option<(u16, &Tax)> {
         let taxes = || (0_u16..).zip(&self.taxes).filter(|(_, tax)| tax.applies_to(is_fee));
-        taxes().find(|(_, tax)| tax.is_named_vat()).or_else(|| taxes().next())
+        taxes().find(|(_, tax)| tax.is_named_vat()).or_else(|| taxes().find(|(_, tax)| !tax.is_named_levy()))
     }
 
     /// The cost of one ticket of a tier at a price, including per-ticket fees and taxes, in minor units.

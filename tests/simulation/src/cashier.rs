@@ -271,8 +271,10 @@ impl Cashier {
     async fn reassign_credit(&mut self) -> Option<()> {
         let order = *self.awaiting_transfer.last()?;
         let (credit, correction, reason) = (CreditId(order.0), CreditCorrection::Unassign, "wrong order".into());
-        self.submit(Command::CorrectCredit(CorrectCredit { organization: SHOP, credit, correction, reason }.into()))
-            .await?;
+        self.submit(Command::CorrectCredit(
+            CorrectCredit { organization: SHOP, credit, correction, reason, reversal: Added(None) }.into(),
+        ))
+        .await?;
         self.workload.machines.trace.count("credits corrected");
         let decision = Decision::Assign(order);
         self.submit(Command::DecideCredit(DecideCredit { organization: SHOP, credit, decision }.into())).await.map(drop)

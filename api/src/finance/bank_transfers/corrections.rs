@@ -187,7 +187,9 @@ pub(crate) async fn correct(
         ActionJson::UndoIgnore => CreditCorrection::UndoIgnore,
         ActionJson::UndoSame => CreditCorrection::UndoSame,
     };
-    let command = CorrectCredit { organization, credit, correction, reason: reason.trim().into() };
+    app.cluster.linearizable().await?;
+    let reversal = booking::Added(super::doubts::reversal_of(&app.cluster.state(), organization, credit));
+    let command = CorrectCredit { organization, credit, correction, reason: reason.trim().into(), reversal };
     let result = app.propose(&request, organization, command).await?;
     Ok(ApiResponse::created(&credit_from_result(&app, &result).await?)?.with_result(&result))
 }

@@ -22,7 +22,7 @@ const REVERSAL_DELAY_MAX_MS: u64 = 90 * DAY_MS;
 #[serde(rename_all = "snake_case")]
 #[schema(as = BankCreditDoubt)]
 pub(super) enum DoubtJson {
-    /// The bank took an earlier credit back. It cannot be assigned: undo that credit's assignment, and ignore both.
+    /// The bank took an earlier credit back. It cannot be assigned: undo that credit's assignment instead.
     Reversal,
     /// The same file has a reversal of this credit.
     Reversed,
@@ -79,17 +79,24 @@ pub(super) fn mark_reversed(lines: &mut [Line]) {
 
 /// The assigned credit that an undecided reversal seems to take back.
 pub(super) fn reversed_credit<'a>(state: &'a State, reversal: &Credit) -> Option<&'a Credit> {
-    let is_open = reversal.doubt() == Some(Doubt::Reversal) && reversal.state == CreditState::Unmatched;
+    let is_open = reversal.is_unbooked_reversal() && reversal.state == CreditState::Unmatched;
     let (mark, booked_ms) = (marks(reversal.payer.as_ref().filter(|_| is_open)?).next()?, reversal.booked_ms());
     let from_ms = booked_ms.saturating_sub(REVERSAL_DELAY_MAX_MS);
     let same = state.credits_booked(reversal.organization, from_ms, booked_ms + DAY_MS).filter(|credit| {
         credit.amount == reversal.amount
             && credit.doubt() != Some(Doubt::Reversal)
+            && credit.taken_back().is_none()
             && credit.payer.as_ref().is_some_and(|payer| marks(payer).any(|other| other == mark))
     });
     // If the credit was held back, an assigned one is the payer's second attempt.
     let likeliest = same.max_by_key(|credit| (credit.doubt() == Some(Doubt::Reversed), !credit.orders.is_empty()))?;
     (likeliest.state == CreditState::Assigned).then_some(likeliest)
+}
+
+/// The undecided reversal that seems to take a credit back.
+pub(super) fn reversal_of(state: &State, organization: OrganizationId, credit: CreditId) -> Option<CreditId> {
+    let mut open = state.credits_before(organization, CreditId(u128::MAX), true);
+    open.find(|line| reversed_credit(state, line).is_some_and(|found| found.id == credit)).map(|line| line.id)
 }
 
 /// Changes the verdicts of new lines that are the sum of a batch whose transfers are known, or the other way round. A

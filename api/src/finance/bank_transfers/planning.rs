@@ -100,6 +100,7 @@ impl LineBuilder {
             value_ms: value_date.and_then(day_ms),
             amount,
             day_end_ms: Added(self.zone.as_ref().map(|zone| time::day_start_ms(next_day, zone).saturating_sub(1))),
+            month_ms: Added(self.zone.as_ref().map(|zone| month_bounds_ms(booked_ms, zone))),
             doubt: Added(doubt),
             batch_amount: Added(batch_amount.and_then(|sum| sum.try_into().ok()).filter(|_| self.zone.is_some())),
         };
@@ -285,4 +286,11 @@ pub(super) fn plan(state: &State, organization: OrganizationId, lines: &[Line]) 
             Batch::Lines(ImportStatement { organization, credit_count, lines: lines.to_vec() })
         })
         .collect()
+}
+
+/// The start and the end in `zone` of the month that has a booking day.
+fn month_bounds_ms(booked_ms: u64, zone: &TimeZone) -> (u64, u64) {
+    let day = time::date_of(booked_ms, &TimeZone::UTC);
+    let next = day.last_of_month().tomorrow().unwrap_or(day);
+    (time::day_start_ms(day.first_of_month(), zone), time::day_start_ms(next, zone))
 }

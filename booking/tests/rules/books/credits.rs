@@ -31,7 +31,13 @@ impl BoxOffice {
     }
 
     pub(super) fn correct_credit(&mut self, id: u128, correction: CreditCorrection) -> Result<(), Rejection> {
-        let correct = CorrectCredit { organization: SHOP, credit: CreditId(id), correction, reason: "Mistake".into() };
+        let correct = CorrectCredit {
+            organization: SHOP,
+            credit: CreditId(id),
+            correction,
+            reason: "Mistake".into(),
+            reversal: Added(None),
+        };
         self.apply(Command::CorrectCredit(correct.into())).map(drop)
     }
 
@@ -44,6 +50,7 @@ impl BoxOffice {
             day_end_ms: Added(None),
             doubt: Added(None),
             batch_amount: Added(None),
+            month_ms: Added(None),
         };
         let lines = vec![StatementLine { credit, source, verdict }];
         self.apply(Command::ImportStatement(ImportStatement { organization: SHOP, credit_count, lines })).map(drop)

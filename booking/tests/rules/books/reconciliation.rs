@@ -4,9 +4,9 @@ use booking::bank::statements::{Doubt, Source};
 use booking::bank::transfers::TransferMessage;
 use booking::books::months::Month;
 use booking::books::receipts::ReceiptKind;
-use booking::books::tenders::Method::{Invoice, Transfer};
+use booking::books::tenders::Method::{Cash, Invoice, Transfer};
 use booking::command::CreditCorrection::{Reverse, Unassign};
-use booking::command::{Decision, ImportStatement, RecordStatementEnd, StatementLine, Verdict};
+use booking::command::{CorrectCredit, Decision, ImportStatement, RecordStatementEnd, StatementLine, Verdict};
 use booking::ids::{CreditId, OrderId};
 use booking::limits::DAY_MS;
 use booking::messages::MessageKind;
@@ -14,7 +14,7 @@ use booking::{Added, Command, invariants};
 
 use super::months::MONTH_MS;
 use super::transfers::bank_credit;
-use super::{BoxOffice, TICKET_PRICE, all_by, euros, paying};
+use super::{BoxOffice, SHOW, TICKET_PRICE, all_by, euros, paying};
 use crate::fixture::SHOP;
 use crate::random::{Rng, env_number};
 
@@ -38,6 +38,7 @@ impl BoxOffice {
 
     fn import_booked(&mut self, id: CreditId, amount: i64, order: OrderId, doubt: Option<Doubt>) {
         let (day_end_ms, doubt) = (Added(Some(day_ms(id) + DAY_MS - 1)), Added(doubt));
+        let start_ms = day_ms(id) / MONTH_MS * MONTH_MS;
         let source = Source {
             layout: 1,
             bank_reference: None,
@@ -46,10 +47,17 @@ impl BoxOffice {
             day_end_ms,
             doubt,
             batch_amount: Added(None),
+            month_ms: Added(Some((start_ms, start_ms + MONTH_MS))),
         };
         let lines = vec![StatementLine { credit: bank_credit(id.0, amount, &[order]), source, verdict: Verdict::New }];
         let credit_count = self.fixture.state.credit_count(SHOP);
         self.apply(Command::ImportStatement(ImportStatement { organization: SHOP, credit_count, lines })).unwrap();
+    }
+
+    fn book_reversal(&mut self, credit: CreditId, reversal: CreditId) {
+        let (reason, reversal) = ("Taken back".into(), Added(Some(reversal)));
+        let correct = CorrectCredit { organization: SHOP, credit, correction: Unassign, reason, reversal };
+        self.apply(Command::CorrectCredit(correct.into())).unwrap();
     }
 
     /// A month's takings, its unpaid invoices and its difference from the statements.
@@ -130,6 +138,78 @@ fn a_returned_refund_is_owed_again_and_confirms_no_payment() {
     assert_eq!((office.credit_status(line.0).1, office.fixture.state.manual_records(order).count()), (TICKET_PRICE, 1));
 }
 
+#[test]
+fn a_transfer_recorded_by_hand_moves_to_the_month_in_which_the_bank_booked_it() {
+    for is_payment in [false, true] {
+        let mut office = BoxOffice::at_month_start();
+        office.advance(29 * DAY_MS);
+        let (month, line, order) = (office.this_month(), office.line_id(), office.sell(1, all_by(Invoice)).unwrap().id);
+        office.advance(2 * DAY_MS);
+        if is_payment {
+            office.pay_invoice(order, all_by(Transfer)).unwrap();
+        } else {
+            office.record_credit(1, order, TICKET_PRICE).unwrap();
+        }
+        office.import_booked(line, TICKET_PRICE, order, None);
+        assert_eq!([month, month.next()].map(|month| office.bank_figures(month)), [(TICKET_PRICE, 0, 0), (0, 0, 0)]);
+    }
+}
+
+#[test]
+fn a_reversal_by_the_bank_counts_on_its_own_day() {
+    for is_closed in [false, true] {
+        let mut office = BoxOffice::at_month_start();
+        let (month, line, order) = (office.this_month(), office.line_id(), office.sell(1, all_by(Invoice)).unwrap().id);
+        office.import_booked(line, TICKET_PRICE, order, None);
+        office.advance(MONTH_MS);
+        if is_closed {
+            office.close_month(office.month_report(month)).unwrap();
+        }
+        let reversal = office.line_id();
+        office.import_booked(reversal, TICKET_PRICE, order, Some(Doubt::Reversal));
+        office.book_reversal(line, reversal);
+        assert_eq!(office.bank_figures(month), (TICKET_PRICE, 0, 0));
+        assert_eq!(office.bank_figures(month.next()), (-TICKET_PRICE, TICKET_PRICE, 0));
+        assert_eq!(office.month_report(month.next()).checks.undecided_credits, 0);
+    }
+}
+
+#[test]
+fn a_buyer_gets_two_reminders_after_a_reversal() {
+    let mut office = BoxOffice::at_month_start();
+    let (line, order) = (office.line_id(), office.order_by_transfer(1).unwrap());
+    office.import_booked(line, TICKET_PRICE, order, None);
+    office.correct_credit(line.0, Unassign).unwrap();
+    let mut reminders = std::collections::BTreeSet::new();
+    for _ in 0..12 {
+        office.advance(DAY_MS);
+        let kind = MessageKind::BankTransfer(order, TransferMessage::Outstanding);
+        reminders
+            .extend(office.fixture.state.messages_of_order(order).filter(|sent| sent.kind == kind).map(|sent| sent.id));
+    }
+    assert_eq!(reminders.len(), 2);
+}
+
+#[test]
+fn a_refund_of_a_cash_sale_that_comes_back_is_owed_again() {
+    let mut office = BoxOffice::at_month_start();
+    let (order, line) = (office.sell(1, all_by(Cash)).unwrap(), office.line_id());
+    let refund = office.refund(&order, &[], false).unwrap();
+    office.pay_out(order.id, refund, all_by(Transfer)).unwrap();
+    office.import_booked(line, TICKET_PRICE, order.id, Some(Doubt::Returned));
+    office.decide(line, Decision::Assign(order.id)).unwrap();
+    assert_eq!(office.credit_status(line.0).1, TICKET_PRICE);
+}
+
+#[test]
+fn a_levy_without_vat_is_no_vat() {
+    let mut office = BoxOffice::at_month_start();
+    office.reprice(SHOW, |prices| prices.taxes[0].name = "City levy".into());
+    office.sell(1, all_by(Cash)).unwrap();
+    let figures = office.month_figures(office.this_month());
+    assert_eq!((figures.tax(), figures.details.unwrap().levies), (0, 311));
+}
+
 /// A transfer as the bank knows it.
 struct Booked {
     id: CreditId,
@@ -166,7 +246,8 @@ impl Model {
                 id: office.line_id(),
                 order,
                 amount,
-                reversal: is_reversed.then(|| office.line_id()),
+                reversal: is_reversed
+                    .then(|| CreditId::mint(office.today_ms() + rng.below(20) * DAY_MS, office.next_id())),
             });
         }
         if self.rng.one_in(7) {
@@ -179,17 +260,15 @@ impl Model {
     fn import(&mut self, days_late: u64) {
         let office = &mut self.office;
         let period_ms = self.imported_until_ms.saturating_sub(7 * DAY_MS)..=office.today_ms() - days_late * DAY_MS;
-        for &Booked { id, order, amount, reversal } in
-            self.transfers.iter().filter(|one| period_ms.contains(&day_ms(one.id)))
-        {
-            office.import_booked(id, amount, order, None);
-            let Some(reversal) = reversal else { continue };
+        for &Booked { id, order, amount, reversal } in &self.transfers {
+            if period_ms.contains(&day_ms(id)) {
+                office.import_booked(id, amount, order, None);
+            }
+            let Some(reversal) = reversal.filter(|id| period_ms.contains(&day_ms(*id))) else { continue };
             office.import_booked(reversal, amount, order, Some(Doubt::Reversal));
             if day_ms(reversal) > self.imported_until_ms {
                 assert!(office.decide(reversal, Decision::Assign(order)).is_err());
-                office.correct_credit(id.0, Unassign).unwrap();
-                office.decide(id, Decision::Ignore).unwrap();
-                office.decide(reversal, Decision::Ignore).unwrap();
+                office.book_reversal(id, reversal);
             }
         }
         let day_ms = *period_ms.end();
@@ -204,8 +283,8 @@ impl Model {
         }
         let (report, figures) = (self.office.month_report(month), self.office.month_figures(month));
         let at_bank = |until_ms: u64| -> i64 {
-            let kept = self.transfers.iter().filter(|one| one.reversal.is_none() && day_ms(one.id) <= until_ms);
-            kept.filter(|one| report.period.time_ms().contains(&day_ms(one.id))).map(|one| one.amount).sum()
+            let counts = |id| i64::from(day_ms(id) <= until_ms && report.period.time_ms().contains(&day_ms(id)));
+            self.transfers.iter().map(|one| one.amount * (counts(one.id) - one.reversal.map_or(0, counts))).sum()
         };
         let named = figures.details.unwrap().unconfirmed + figures.bank_difference().unwrap();
         assert_eq!(figures.takings() - named, at_bank(report.checks.statement_until_ms.unwrap_or(0)));

@@ -28,6 +28,7 @@ pub(super) const SOURCE: Source = Source {
     day_end_ms: Added(None),
     doubt: Added(None),
     batch_amount: Added(None),
+    month_ms: Added(None),
 };
 
 fn mapping() -> ColumnMapping {
@@ -44,7 +45,10 @@ pub(super) fn commands() -> Vec<Command> {
     let answers = [Answer::Same, Answer::Another, Answer::Part, Answer::AmountIsRight]
         .map(|answer| Command::AnswerCredit(AnswerCredit { organization, credit: CREDIT, answer }.into()));
     let corrections = [Reverse, Unassign, UndoReturn, UndoIgnore, UndoSame].map(|correction| {
-        Command::CorrectCredit(CorrectCredit { organization, credit: CREDIT, correction, reason: "r".into() }.into())
+        Command::CorrectCredit(
+            CorrectCredit { organization, credit: CREDIT, correction, reason: "r".into(), reversal: Added(None) }
+                .into(),
+        )
     });
     let others = [
         Command::ImportStatement(ImportStatement { organization, credit_count: 1, lines: lines.into() }),
@@ -62,6 +66,7 @@ pub(super) fn records() -> Vec<(RecordKey, Record)> {
     ];
     let credits = states.map(|(state, other)| {
         let details = CreditDetails {
+            taken_back: Added(None),
             source: Some(SOURCE),
             same_as: Some(CREDIT),
             question: Some(Question { other, orders: vec![ORDER] }),
