@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::backups::lost_sales;
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention};
 use crate::contacts::{self, ContactId};
 use crate::ids::{EntryId, OrderId, OrganizationId, ShowtimeId};
@@ -101,6 +102,7 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
         erase_entries_and_messages(state, cx, c)?;
     }
     leave_lists(state, cx, c)?;
+    lost_sales::erase(state, cx, c.organization, &c.email);
     reservations::erase(state, cx, c.organization, &c.email);
     Ok(Erased { upto: None })
 }

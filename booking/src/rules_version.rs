@@ -70,3 +70,5 @@ pub const RECONCILIATION: u32 = 10;
 pub const INVOICE_LINES: u32 = 10;
 /// A till's float can be corrected.
 pub const FLOAT_CORRECTIONS: u32 = 10;
+/// A restored cluster replaces the old one, lists the sales that it has lost, and numbers its closings in a new series.
+pub const LOST_SALES: u32 = 10;

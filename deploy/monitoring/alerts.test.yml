@@ -294,6 +294,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="UsherBackupUnverified"}', value: 1}
 
+  - name: a cluster is replaced, takes over again, and has lost sales
+    interval: 1m
+    input_series:
+      - {series: 'usher_cluster_replaced{job="usher", instance="a"}', values: 1x5 0x40}
+      - {series: 'usher_lost_sales{job="usher", instance="a"}', values: 0x5 3x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="UsherClusterReplaced"}', value: 1}
+      - expr: *firing
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="UsherLostSales"}', value: 1}
+
   - name: no backup is set up for more than a day
     interval: 1m
     input_series:

@@ -231,7 +231,23 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Sales are still closed after a restore, and nothing is backed up
-          description: Block the seats that were sold after the backup, then run `usher backup open-sales`.
+          description: Check Lost sales in the staff pages, then run `usher backup open-sales`.
+
+      - alert: UsherClusterReplaced
+        expr: max by (job) (usher_cluster_replaced) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: A restored cluster has replaced this one, which has stopped its sales, messages and payments
+          description: Switch these machines off once `usher backup status` says ok.
+
+      - alert: UsherLostSales
+        expr: max by (job) (usher_lost_sales) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: Sales that a restore has lost wait for a decision
+          description: Restore or refund them under Lost sales in the staff pages.
 
       - alert: UsherCertificateExpires
         expr: >-

@@ -35,6 +35,7 @@ use crate::timeline::{self, EntryTimes, ProposalTiming};
 const DIGEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// [`Cluster::query_app`] returns `None` if the other node has not responded by then.
 const APP_QUERY_TIMEOUT: Duration = Duration::from_secs(1);
+const STANDBY_POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// If more set-up requests are waiting, the caller's stream is closed.
 const SETUP_REQUESTS_MAX: usize = 16;
 
@@ -113,6 +114,9 @@ impl Cluster {
         tenant: Option<OrganizationId>,
         request: &Request,
     ) -> Result<CommandResult, Error> {
+        if request.command.sells() && *self.0.standby.borrow() {
+            Box::pin(self.wait_to_sell()).await?;
+        }
         let began = self.0.timeline.now();
         let proposed = self.0.propose(tenant, request).await;
         if let Some(took) = began.zip(self.0.timeline.now()) {
@@ -120,6 +124,30 @@ impl Cluster {
             timeline::record_proposal(|| ProposalTiming { took, index, leader: self.0.leadership.borrow().leader });
         }
         proposed
+    }
+
+    /// A node stands by while another cluster has, or may have, replaced this one. Its sales wait meanwhile, and
+    /// nothing is sent from its outbox.
+    pub fn set_standby(&self, wanted: bool) {
+        self.0.standby.send_if_modified(|current| std::mem::replace(current, wanted) != wanted);
+    }
+
+    pub async fn wait_for_standby(&self, wanted: bool) {
+        if self.0.standby.subscribe().wait_for(|current| *current == wanted).await.is_err() {
+            std::future::pending::<()>().await;
+        }
+    }
+
+    /// Waits until the node no longer stands by, or until the rules would refuse a sale anyway.
+    async fn wait_to_sell(&self) -> Result<(), Error> {
+        self.linearizable().await?;
+        let decided = async {
+            while !self.state().are_sales_closed()
+                && tokio::time::timeout(STANDBY_POLL_INTERVAL, self.wait_for_standby(false)).await.is_err()
+            {
+            }
+        };
+        tokio::time::timeout(self.0.options.request_deadline, decided).await.map_err(|_| Error::NoLeader)
     }
 
     /// Starts recording the timings that traces are built from.

@@ -5,6 +5,7 @@ use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
+use booking::command::ENTRY_WEIGHT_MAX;
 use booking::{Applied, Command, Position, Proposal, Request, State};
 use storage::{Disk, Entry};
 
@@ -68,7 +69,7 @@ impl DetachedState {
     }
 
     /// Creates a single-node cluster on a disk that does not belong to one. The state gets a new epoch, and `commands`
-    /// are applied to it first, as one more log entry at the backup's time. Blocks.
+    /// are applied to it first, as further log entries at the backup's time. Blocks.
     pub fn restore(
         self,
         commands: Vec<Command>,
@@ -79,9 +80,12 @@ impl DetachedState {
         let (index, mut restored) = (self.index(), self.0);
         restored.state.begin_epoch();
         if let Some(last) = restored.applied.filter(|_| !commands.is_empty()) {
-            let at = Position { index: index + 1, offset: 0 };
+            let mut at = Position { index: index + 1, offset: 0 };
             let at_ms = restored.state.stamp_at(restored.state.now_ms());
-            for command in commands {
+            for (nth, command) in (0_u32..).zip(commands) {
+                // Rules derive ids from the position, so each command needs its own.
+                let per_entry = u32::from(ENTRY_WEIGHT_MAX);
+                at = Position { index: index + 1 + u64::from(nth / per_entry), offset: nth % per_entry };
                 let applied = restored.state.apply(at, &Proposal { at_ms, request: Request::from_node(command) });
                 applied.reply.map_err(|rejection| Error::Io(format!("cannot restore the backup: {rejection:?}")))?;
             }

@@ -72,6 +72,7 @@ mod write_behind;
 pub use blocking::{BlockingExecutor, Job, ThreadExecutor};
 pub use clock::{Clock, ManualClock, SystemClock, clock_offset_ms};
 pub use cluster::{Cluster, recover, restore};
+pub use codec::{DecodeError, decode, encode};
 pub use command_result::CommandResult;
 pub use detached::{DetachedState, entry_stamp_ms};
 pub use error::{Error, is_disk_full};

@@ -132,6 +132,8 @@ pub(crate) struct Node {
     pub(crate) counters: Counters,
     pub(crate) timeline: Arc<Timeline>,
     pub(crate) leadership: watched::Sender<Leadership>,
+    /// See [`crate::Cluster::set_standby`].
+    pub(crate) standby: watched::Sender<bool>,
     /// The boot-clock time at which a leader was last heard.
     leader_heard_ms: AtomicU64,
     /// The boot-clock time at which Raft started on this node. Time without a leader is counted from here at the
@@ -187,6 +189,7 @@ impl Node {
             counters: Counters::default(),
             timeline: Arc::default(),
             leadership: watched::Sender::new(Leadership::default()),
+            standby: watched::Sender::new(false),
             leader_heard_ms: AtomicU64::new(0),
             started_ms: AtomicU64::new(0),
             identity: OnceLock::new(),

@@ -434,7 +434,7 @@ class MemoryStripe(FakeStripe):
         if not id:
             id = f"{'re' if kind == 'refunds' else 'pi'}_{secrets.token_hex(8)}"
             fields = {"id": id, "amount": int(body["amount"]), "status": "succeeded", "created": int(time.time())}
-            self.objects[id] = body | fields | {"last_payment_error": None, "latest_charge": None}
+            self.objects[id] = {"currency": "eur"} | body | fields | {"last_payment_error": None, "latest_charge": None}
         found = self.objects[id]
         if verb:
             confirmed = "requires_capture" if found["capture_method"] == "manual" else "succeeded"

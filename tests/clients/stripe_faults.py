@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """One node with a live Stripe account, and what may go wrong there on a real day: an account that cannot charge, refused
-sessions, payments that arrive already captured, an empty balance, and server errors that Stripe stores. Then its
-fees and a payout are imported.
+sessions, payments that arrive already captured, an empty balance, server errors that Stripe stores, and a restore that
+forgets a sale. Then its fees and a payout are imported.
 Usage: stripe_faults.py USHER. Needs: stripe; faketime. Run by `cargo xtask nightly stripe`."""
 
 import contextlib
 import json
 import os
 import re
+import shutil
 import tempfile
 import time
 
@@ -140,8 +141,7 @@ def refund_meets_a_stored_error(shop):
     for errors in ([False], [False, False], [True], [False, True]):
         order = paid_order(shop)
         shop.fake.server_errors["POST /v1/refunds"] = errors[:]
-        shop.ask("POST", f"/api/v1/orders/{order['id']}/refunds", {"tickets": [order["tickets"][0]["id"]]})
-        shop.order(order["id"], "the refund", lambda order: order["refunds"][0]["state"] == "done")
+        refund_first_ticket(shop, order)
         made = [refund["amount"] for refund in shop.fake.refunds.values() if refund["metadata"]["order"] == order["id"]]
         expect([PRICE], made, f"refunds after the errors {errors}")
 
@@ -152,6 +152,37 @@ def token_meets_a_stored_error(shop):
     shop.order(order, "the end of the payment", lambda order: order["payments"][0]["state"] == "voided")
     expect(before, len(shop.fake.intents), "payment intents after a failed order")
     expect([], shop.all("/api/v1/tasks?"), "tasks that could charge it later")
+
+
+def refund_first_ticket(shop, order):
+    shop.ask("POST", f"/api/v1/orders/{order['id']}/refunds", {"tickets": [order["tickets"][0]["id"]]})
+    shop.order(order["id"], "the refund", lambda order: order["refunds"][0]["state"] == "done")
+
+
+def restore_forgets_a_sale(shop):
+    node, kept = shop.run.nodes[0], paid_order(shop)
+    data = node.config.removesuffix(".toml")
+
+    def cluster(*arguments):
+        command = shop.run.usher("cluster", *arguments, "--config", node.config)
+        said = command.communicate()[0]
+        expect(0, command.returncode, said)
+
+    cluster("backup", data + ".backup")
+    lost, unwanted = paid_order(shop), paid_order(shop, "ideal")
+    for order in (kept, lost):
+        refund_first_ticket(shop, order)
+    refunds = len(shop.fake.refunds)
+    node.kill()
+    shutil.rmtree(data)
+    cluster("restore", "--from", data + ".backup")
+    node.start()
+    wait_for(shop, kept["id"], "partly_refunded")
+    until("the lost sales", lambda: {sale["id"] for sale in shop.all("/api/v1/lost-sales?")} == {lost["id"], unwanted["id"]})
+    for order, decision, state in ((lost, "restore", "partly_refunded"), (unwanted, "refund", "refunded")):
+        shop.ask("POST", f"/api/v1/lost-sales/{order['id']}/decision", {"decision": decision})
+        shop.order(order["id"], state, lambda order: order["state"] == state and order["refunds"][0]["state"] == "done")
+    expect([2 * PRICE], [refund["amount"] for refund in shop.fake.refunds.values()][refunds:], "refunds after the restore")
 
 
 def going_live(shop):
@@ -209,6 +240,7 @@ if __name__ == "__main__":
             refund_meets_a_stored_error,
             token_meets_a_stored_error,
             going_live,
+            restore_forgets_a_sale,
             fees_and_payouts_are_imported,
         ):
             check(shop)

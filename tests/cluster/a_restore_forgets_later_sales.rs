@@ -104,14 +104,13 @@ async fn from_the_continuous_backup() {
     assert!(doctor_on_backup(&cluster, &config).await.contains("sales are closed"));
     let health = cluster.call_as_staff(Call::get("/api/v1/cluster/health")).await.expect(200);
     assert_eq!(health["conditions"][0]["kind"], "sales_closed");
-    let (address, provider_key) = (format!("http://{}", provider.address), provider.key_file.to_str().unwrap());
-    let compared =
-        cluster.cli(1, &["payments", "compare", "--provider", &address, "--provider-key-file", provider_key]).await;
-    let compared: Value = serde_json::from_slice(&compared.stdout).unwrap();
+    let compared = provider.compare(&cluster).await;
     let [payment] = &compared["differences"].as_array().unwrap()[..] else { panic!("{compared}") };
     assert!(payment["buyer"] == "Grace <buyer@example.org>" && text(payment, "places").ends_with(&seat), "{payment}");
     assert_eq!(verdict(&mut cluster, &stage, &kept).await, "admitted");
     assert_eq!(verdict(&mut cluster, &stage, &lost).await, "issued_after_backup");
+    backups::decide(&mut cluster, &lost.order, "restore").await;
+    assert_eq!(verdict(&mut cluster, &stage, &lost).await, "admitted");
 
     cluster.cli_ok(1, &["backup", "open-sales"]).await;
     let next = buy(&mut cluster, &stage, 20, "Edith").await;
@@ -131,10 +130,17 @@ async fn from_a_backup_file() {
     let mut cluster = Cluster::start(provider.configure(Setup::nodes(1))).await;
     provider.start(&[cluster.node(1).http]).await;
     let (stage, config) = (open_house(&mut cluster).await, cluster.node(1).config.to_str().unwrap().to_owned());
-    buy(&mut cluster, &stage, 0, "Ada").await;
+    let refunded = buy(&mut cluster, &stage, 0, "Ada").await;
     let (file, secret) = (cluster.folder().join("file.backup"), cluster.folder().join("cluster.secret"));
     cluster.cli_ok(1, &["cluster", "backup", file.to_str().unwrap()]).await;
     let lost = buy(&mut cluster, &stage, 10, "Grace").await;
+    let [refunded_path, lost_path] =
+        [&refunded, &lost].map(|sale| format!("/api/v1/orders/{}", text(&sale.order, "id")));
+    cluster.call_as_staff(Call::post(&format!("{refunded_path}/refunds"), &json!({}))).await.expect(201);
+    until("the refund is paid", WAIT_TIMEOUT, async || {
+        (provider.compare(&cluster).await["refunded"] != 0).then_some(())
+    })
+    .await;
     let right_secret = std::fs::read_to_string(&secret).unwrap();
     backups::destroy(&mut cluster);
 
@@ -148,4 +154,16 @@ async fn from_a_backup_file() {
     assert_ne!(buy(&mut cluster, &stage, 20, "Edith").await.invoice["number"], lost.invoice["number"]);
     assert_eq!(cluster.cli_ok(1, &["backup", "send-set-aside"]).await["queued"], 2);
     assert_eq!(backups::status(&mut cluster).await["restore"]["messages_set_aside"], 0);
+
+    let [listed] = &backups::lost_sales(&mut cluster).await[..] else { panic!("one sale was lost") };
+    let seat = &lost.order["tickets"][0]["label"];
+    assert_eq!(
+        json!([listed["name"], listed["blocked"], listed["showtimes"][0]["places"]]),
+        json!(["Grace", true, [seat]])
+    );
+    assert_eq!(cluster.call(1, &Call::get(&lost_path)).await.unwrap().expect(404)["reason"], "lost-sale");
+    backups::decide(&mut cluster, listed, "restore").await;
+    assert_eq!(cluster.call_as_staff(Call::get(&lost_path)).await.expect(200)["tickets"][0]["label"], *seat);
+    assert_eq!(cluster.call_as_staff(Call::get(&refunded_path)).await.expect(200)["state"], "refunded");
+    assert_eq!(provider.compare(&cluster).await["differences"], json!([]));
 }

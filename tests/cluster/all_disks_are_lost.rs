@@ -1,19 +1,21 @@
 //! The drill: three machines are set up with `usher setup` and a domain, sell and back up to a bucket, lose their
-//! leader, and are then all destroyed with their disks, configuration and secret. `usher setup` restores the first from
-//! the bucket and the recovery key, and joins the others. `USHER_FAULTS=long` makes it longer.
+//! leader, and then all lose power. `usher setup` restores three other machines from the bucket and the recovery key
+//! alone. The old ones come back, and staff work through the lost sales. `USHER_FAULTS=long` makes it longer.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use serde_json::{Value, json};
 use tests::backups::{self, BackupTarget};
-use tests::fixture::{FixtureSpec, SalesFixture, hold_area, sell, text};
+use tests::fixture::{FixtureSpec, SalesFixture, hold, hold_area, sell, text};
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT, free_port, unique_key};
 use tests::http::{Call, Client};
 use tests::machines;
 use tests::pebble::Pebble;
 use tests::process::Node;
+use tests::provider::Provider;
 use tests::waiting::{load_duration, never, until};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, MissedTickBehavior, interval};
@@ -44,6 +46,78 @@ async fn keep_selling(node: SocketAddr, stage: Arc<SalesFixture>, key: String, s
     }
 }
 
+/// Returns the order once it is paid.
+async fn buy_by_card(client: &mut Client, stage: &SalesFixture, seat: usize) -> Option<String> {
+    let held = client.send(&hold(&stage.showtimes[0], &[&stage.places[seat]], &unique_key())).await.ok()?;
+    let held = (held.status == 201).then(|| held.json())?;
+    let body = json!({ "holds": [held["id"]], "buyer": { "name": "Ada", "email": "ada@example.org" },
+        "payment": { "method": "mock", "token": "tok_4242424242424242" } });
+    let token = text(&held, "token");
+    let placed =
+        client.send(&Call::post("/api/v1/orders", &body).bearer(&token).idempotency_key(&unique_key())).await.ok()?;
+    let id = (placed.status == 201).then(|| text(&placed.json(), "id"))?;
+    let read = Call::get(&format!("/api/v1/orders/{id}")).bearer(&token);
+    until("the order is paid", WAIT_TIMEOUT, async || {
+        (client.send(&read).await.ok()?.json()["state"] == "paid").then_some(())
+    })
+    .await;
+    Some(id)
+}
+
+/// Leaves the first row for the time after the restore.
+async fn keep_buying(node: SocketAddr, stage: Arc<SalesFixture>, sales: Sales) {
+    let (mut client, mut ticks) = (Client::new(node), interval(5 * SALE_INTERVAL));
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    for seat in 50..stage.places.len() {
+        ticks.tick().await;
+        if let Some(order) = buy_by_card(&mut client, &stage, seat).await {
+            sales.lock().unwrap().push((order, Instant::now()));
+        }
+    }
+}
+
+/// Power returns while the bucket hangs, so the old cluster sells a seat that the new one has sold, and another one.
+/// Returns those orders once it has stopped.
+async fn bring_back(old: &mut Cluster, site: &Site, target: &BackupTarget, stage: &SalesFixture) -> Vec<String> {
+    let is_away = target.set_paused(true);
+    for node in &mut old.nodes {
+        // The new machines have the same addresses here, and use these ports.
+        let moved = |config: String, port| config.replace(&format!(":{port}"), &format!(":{}", free_port()));
+        let config = std::fs::read_to_string(&node.config).unwrap();
+        std::fs::write(&node.config, [site.https_port, site.redirect_port].into_iter().fold(config, moved)).unwrap();
+        node.start();
+    }
+    old.settle().await;
+    let (mut client, mut orders) = (Client::new(old.node(1).http), Vec::new());
+    for seat in [0, 10].into_iter().filter(|_| is_away) {
+        orders.push(
+            until("the old cluster sells", WAIT_TIMEOUT, async || buy_by_card(&mut client, stage, seat).await).await,
+        );
+    }
+    target.set_paused(false);
+    until("the operator is told", 2 * WAIT_TIMEOUT, async || {
+        let health = old.call_as_staff(Call::get("/api/v1/cluster/health")).await.expect(200);
+        health["conditions"].as_array()?.iter().any(|found| found["kind"] == "cluster_replaced").then_some(())
+    })
+    .await;
+    assert_eq!(buy_by_card(&mut client, stage, 20).await, None);
+    backups::wait_until_shipped(old).await;
+    old.nodes.iter_mut().for_each(Node::kill);
+    orders
+}
+
+/// Restores every lost sale whose seats are still there, and refunds the others.
+async fn empty_the_list(cluster: &mut Cluster, provider: &Provider) {
+    until("the list is empty and the provider's ledger equals the books", 4 * WAIT_TIMEOUT, async || {
+        let lost = backups::lost_sales(cluster).await;
+        for sale in &lost {
+            backups::decide(cluster, sale, if sale["obstacle"].is_null() { "restore" } else { "refund" }).await;
+        }
+        (lost.is_empty() && provider.compare(cluster).await["differences"] == json!([])).then_some(())
+    })
+    .await;
+}
+
 /// Lets the sale run, and returns the furthest that the backup was behind, in seconds.
 async fn watch_backup(cluster: &mut Cluster, span: Duration) -> u64 {
     let mut worst_s = 0;
@@ -56,11 +130,11 @@ async fn watch_backup(cluster: &mut Cluster, span: Duration) -> u64 {
     worst_s
 }
 
-async fn order_ids(cluster: &mut Cluster) -> BTreeSet<String> {
-    let (mut all, mut cursor) = (BTreeSet::new(), String::new());
+async fn orders(cluster: &mut Cluster) -> BTreeMap<String, Value> {
+    let (mut all, mut cursor) = (BTreeMap::new(), String::new());
     loop {
         let page = cluster.call_as_staff(Call::get(&format!("/api/v1/orders?limit=100{cursor}"))).await.expect(200);
-        all.extend(page["items"].as_array().unwrap().iter().map(|order| text(order, "id")));
+        all.extend(page["items"].as_array().unwrap().iter().map(|order| (text(order, "id"), order.clone())));
         let Some(next) = page["next_cursor"].as_str() else { return all };
         cursor = format!("&cursor={next}");
     }
@@ -81,15 +155,16 @@ async fn survive_a_hanging_bucket(cluster: &mut Cluster, target: &BackupTarget, 
     }
 }
 
-/// The domain, which leads to all three machines, and its certificate authority.
+/// The domain, which leads to all three machines, its certificate authority, and the payment provider.
 struct Site {
     pebble: Pebble,
     https_port: u16,
     redirect_port: u16,
+    provider: Provider,
 }
 
 impl Site {
-    async fn start(cluster: &mut Cluster) -> Self {
+    async fn start(cluster: &mut Cluster, spare: &mut Cluster) -> Self {
         let (https_port, redirect_port) = (free_port(), free_port());
         let challenges_to = (cluster.node(1).peer.ip(), redirect_port).into();
         let pebble = Pebble::start(Ipv4Addr::LOCALHOST, challenges_to, Duration::from_hours(90 * 24)).await;
@@ -99,21 +174,23 @@ impl Site {
             "for file in hosts nsswitch.conf; do mount --bind '{}'/$file /etc/$file; done",
             cluster.folder().display()
         );
-        for node in &mut cluster.nodes {
+        for node in cluster.nodes.iter_mut().chain(&mut spare.nodes) {
             node.command_prefix = machines::with_mounts(&mounts);
             node.http.set_ip(Ipv4Addr::LOCALHOST.into());
         }
-        Self { pebble, https_port, redirect_port }
+        let mut provider = Provider::prepare();
+        provider.start(&[spare.node(1).http]).await;
+        Self { pebble, https_port, redirect_port, provider }
     }
 
     /// Wipes all machines. Then runs `usher setup` with these arguments on the first, and its join line on the others.
     async fn set_up(&self, cluster: &mut Cluster, arguments: &[&str]) {
-        let Self { pebble, https_port, redirect_port } = self;
+        let Self { pebble, https_port, redirect_port, provider } = self;
         let (directory, ca) = (&pebble.directory, pebble.ca_file.display());
         // The other machines get these when they join.
         let shared = format!(
-            "acme_directory = '{directory}'\nacme_ca = '{ca}'\n[rates]\naddress = [0, 1]\nholds = [0, 1]\ncaller = [0, 1]"
-        );
+            "acme_directory = '{directory}'\nacme_ca = '{ca}'\n[rates]\naddress = [0, 1]\nholds = [0, 1]\ncaller = [0, 1]\n"
+        ) + &provider.config_section();
         for node in &mut cluster.nodes {
             let (ip, more) = (node.peer.ip(), if node.number == 1 { shared.as_str() } else { "" });
             let https =
@@ -142,15 +219,17 @@ impl Site {
 async fn the_cluster_is_restored_from_its_bucket() {
     let target = BackupTarget::bucket().await;
     let mut cluster = machines::fresh(Setup::nodes(3).exclusive()).await;
-    let site = Site::start(&mut cluster).await;
+    let mut spare = machines::fresh(Setup::nodes(3).secondary()).await;
+    let site = Site::start(&mut cluster, &mut spare).await;
     site.set_up(&mut cluster, &["--name", "City Theatre", "--owner", "ada@example.org"]).await;
-    let spec = FixtureSpec { rows: 1, capacity: 50_000, ..FixtureSpec::default() };
+    let spec = FixtureSpec { rows: 20, capacity: 50_000, ..FixtureSpec::default() };
     let stage = Arc::new(SalesFixture::create(&mut cluster, spec).await);
     let key_file = target.set_up(&mut cluster).await;
     let (sales, mut sellers) = (Sales::default(), JoinSet::new());
     for node in cluster.nodes.iter().chain(&cluster.nodes) {
         sellers.spawn(keep_selling(node.http, stage.clone(), cluster.key.clone(), sales.clone()));
     }
+    sellers.spawn(keep_buying(cluster.node(2).http, stage.clone(), sales.clone()));
     survive_a_hanging_bucket(&mut cluster, &target, &sales).await;
     let mut worst_s = watch_backup(&mut cluster, load_duration(3)).await;
     let leader = cluster.leader().await;
@@ -162,6 +241,7 @@ async fn the_cluster_is_restored_from_its_bucket() {
     let destroyed_at = Instant::now();
     cluster.nodes.iter_mut().for_each(Node::kill);
     sellers.shutdown().await;
+    let (mut old, mut cluster) = (cluster, spare);
     let mut restore = vec!["--recovery-key-file", &key_file, "--restore"];
     restore.extend(target.arguments.iter().map(String::as_str));
     site.set_up(&mut cluster, &restore).await;
@@ -173,8 +253,8 @@ async fn the_cluster_is_restored_from_its_bucket() {
     until("a ticket is sold", WAIT_TIMEOUT, async || sell_one(&mut client, &stage, &cluster.key).await).await;
     let back_after = destroyed_at.elapsed();
 
-    let (restored, sales) = (order_ids(&mut cluster).await, std::mem::take(&mut *sales.lock().unwrap()));
-    let missing: Vec<Instant> = sales.iter().filter(|(id, _)| !restored.contains(id)).map(|(_, at)| *at).collect();
+    let (restored, sales) = (orders(&mut cluster).await, std::mem::take(&mut *sales.lock().unwrap()));
+    let missing: Vec<Instant> = sales.iter().filter(|(id, _)| !restored.contains_key(id)).map(|(_, at)| *at).collect();
     let loss = missing.iter().min().map_or(Duration::ZERO, |first| destroyed_at - *first);
     println!(
         "drill: {} of {} orders lost, those of the last {loss:.1?}; the backup was at most {worst_s} s behind; tickets \
@@ -185,15 +265,28 @@ async fn the_cluster_is_restored_from_its_bucket() {
     assert!(loss <= LOSS_MAX && sales.len() > missing.len());
     machines::set_up(cluster.node(1), &restore).await.refuses("so nothing was restored");
 
+    let resold = buy_by_card(&mut client, &stage, 0).await.unwrap();
     backups::wait_until_shipped(&mut cluster).await;
-    let histories = cluster.cli_ok(1, &target.command("list", &["--recovery-key-file", &key_file])).await;
-    let mut paid = 0;
-    for history in histories.as_array().unwrap().iter().map(|history| text(history, "history")) {
-        let report = cluster
-            .cli_ok(1, &target.command("verify", &["--recovery-key-file", &key_file, "--history", &history]))
-            .await;
-        assert_eq!(report["gaps"], serde_json::json!([]), "{report}");
-        paid += report["orders_paid"].as_u64().unwrap();
+    let meanwhile = bring_back(&mut old, &site, &target, &stage).await;
+    empty_the_list(&mut cluster, &site.provider).await;
+    let (all, mut seats) = (orders(&mut cluster).await, BTreeSet::new());
+    for id in sales.iter().map(|(id, _)| id).chain(&meanwhile).chain([&resold]) {
+        assert_eq!(all[id]["state"], if meanwhile.first() == Some(id) { "refunded" } else { "paid" }, "{}", all[id]);
     }
-    assert!(paid + 1 >= restored.len() as u64, "{paid} of {} sales were replayed", restored.len());
+    for order in all.values().filter(|order| order["state"] == "paid" && order["payments"][0]["id"].is_string()) {
+        assert!(seats.insert(text(&order["tickets"][0], "label")), "a seat has two owners: {order}");
+    }
+    verify_histories(&mut cluster, &target, &key_file, sales.len()).await;
+}
+
+async fn verify_histories(cluster: &mut Cluster, target: &BackupTarget, key_file: &str, sales: usize) {
+    backups::wait_until_shipped(cluster).await;
+    let newest = cluster.cli_ok(1, &target.command("verify", &["--recovery-key-file", key_file])).await;
+    let histories = cluster.cli_ok(1, &target.command("list", &["--recovery-key-file", key_file])).await;
+    let first = text(histories.as_array().unwrap().iter().min_by_key(|one| text(one, "from")).unwrap(), "history");
+    let old =
+        cluster.cli_ok(1, &target.command("verify", &["--recovery-key-file", key_file, "--history", &first])).await;
+    assert_ne!(newest["history"], old["history"]);
+    assert_eq!(json!([newest["gaps"], old["gaps"]]), json!([[], []]));
+    assert!(old["orders_paid"].as_u64().unwrap() >= sales as u64, "not all {sales} sales were replayed: {old}");
 }

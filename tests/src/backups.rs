@@ -132,6 +132,25 @@ pub async fn wait_until_shipped(cluster: &mut Cluster) {
     .await;
 }
 
+/// Searches for lost sales, waits until every source has been read, and returns the first page of them.
+pub async fn lost_sales(cluster: &mut Cluster) -> Vec<Value> {
+    const SEARCH: &str = "/api/v1/lost-sales-search";
+    assert_eq!(cluster.call_as_staff(Call::new("POST", SEARCH)).await.status, 204);
+    until("every source is read", WAIT_TIMEOUT, async || {
+        let search = cluster.call_as_staff(Call::get(SEARCH)).await.expect(200);
+        search["sources"].as_array()?.iter().all(|source| source["read_at"].is_string()).then_some(())
+    })
+    .await;
+    let page = cluster.call_as_staff(Call::get("/api/v1/lost-sales?limit=100")).await.expect(200);
+    page["items"].as_array().unwrap().clone()
+}
+
+pub async fn decide(cluster: &mut Cluster, sale: &Value, decision: &str) {
+    let path = format!("/api/v1/lost-sales/{}/decision", text(sale, "id"));
+    let response = cluster.call_as_staff(Call::post(&path, &serde_json::json!({ "decision": decision }))).await;
+    assert_eq!(response.status, 204, "{decision} {sale}");
+}
+
 /// Kills every node, and deletes its data and the cluster secret.
 pub fn destroy(cluster: &mut Cluster) {
     cluster.nodes.iter_mut().for_each(crate::process::Node::kill);

@@ -8,7 +8,7 @@ use std::process::{Child, Command, Stdio};
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::harness::{Setup, WAIT_TIMEOUT, free_port, write_private_file};
+use crate::harness::{Cluster, Setup, WAIT_TIMEOUT, free_port, write_private_file};
 use crate::http::{Call, call};
 use crate::process::binary;
 use crate::waiting::until;
@@ -51,6 +51,22 @@ impl Provider {
             .with("payments", "provider_url", format!("http://{}", self.address))
             .with("payments", "provider_key_file", text(&self.key_file))
             .with("payments", "webhook_secret_file", text(&self.secret_file))
+    }
+
+    /// The section of `config.toml` for this provider.
+    pub fn config_section(&self) -> String {
+        let (address, key, secret) = (self.address, self.key_file.display(), self.secret_file.display());
+        format!(
+            "[payments]\nprovider_url = 'http://{address}'\nprovider_key_file = '{key}'\nwebhook_secret_file = '{secret}'"
+        )
+    }
+
+    /// The result of `usher payments compare`.
+    pub async fn compare(&self, cluster: &Cluster) -> serde_json::Value {
+        let (address, key) = (format!("http://{}", self.address), self.key_file.to_str().unwrap());
+        let compared =
+            cluster.cli(1, &["payments", "compare", "--provider", &address, "--provider-key-file", key]).await;
+        serde_json::from_slice(&compared.stdout).unwrap()
     }
 
     /// Starts the provider, which may send its webhooks to any of `nodes`.

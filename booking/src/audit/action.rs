@@ -228,4 +228,10 @@ actions! {
     MailServerSet = "mail_server_set",
     MailServerTurnedOff = "mail_server_turned_off",
     HoldChanged = "hold_changed",
+    /// The cluster found its successor in the backup, and stopped selling.
+    ClusterReplaced = "cluster_replaced",
+    LostSaleRestored = "lost_sale_restored",
+    LostSaleRefunded = "lost_sale_refunded",
+    LostSaleDismissed = "lost_sale_dismissed",
+    LostSaleReopened = "lost_sale_reopened",
 }

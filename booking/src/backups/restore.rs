@@ -6,14 +6,15 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::lost_sales;
 use crate::command::{Command, MarkRestored, RetryMessage};
 use crate::ids::{self, MessageId, TicketId};
-use crate::limits;
 use crate::messages::{self, DeliveryStatus};
 use crate::orders::OrderPart;
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::waitlist::allocation;
+use crate::{limits, rules_version};
 
 /// The failure that a message is given if it waited in a backup, and nothing says whether it was sent afterwards.
 pub const SET_ASIDE: &str = "set aside by a restore, because it may have been sent already";
@@ -35,8 +36,8 @@ pub struct Restore {
 }
 
 impl Restore {
-    /// Part of every invoice number from now on. Nobody knows how many numbers were used after the backup, or by an
-    /// earlier restore of the same backup, so no jump would be safe. A series that is named after the time is.
+    /// Part of every invoice and closing number from now on. Nobody knows how many numbers were used after the backup,
+    /// or by an earlier restore of it, so no jump would be safe. A series that is named after the time is.
     pub fn invoice_series(&self) -> Box<str> {
         let digit = |nth: u64| SERIES_ALPHABET.get(((self.restored_at_ms / 1_000) >> (5 * nth)) as usize % 32);
         (0..SERIES_CHARS).rev().filter_map(digit).map(|byte| char::from(*byte)).collect()
@@ -52,6 +53,10 @@ pub(crate) fn mark(state: &mut State, cx: &mut Context, c: &MarkRestored) {
         complete_until_ms: earlier.map_or(cx.now_ms, |earlier| earlier.complete_until_ms.min(cx.now_ms)),
         sales_closed: c.close_sales || state.are_sales_closed(),
     };
+    if state.follows(rules_version::LOST_SALES) {
+        state.backups.succession.remove(&mut cx.journal, ());
+        lost_sales::search::begin(state, cx, cx.now_ms, restore.restored_at_ms);
+    }
     state.backups.restore.insert(&mut cx.journal, (), Arc::new(restore));
     restart_verification(state, cx);
 }
@@ -63,29 +68,57 @@ fn restart_verification(state: &mut State, cx: &mut Context) {
 }
 
 pub(crate) fn open_sales(state: &mut State, cx: &mut Context) -> Result<(), Rejection> {
-    if !state.are_sales_closed() {
-        return Err(Conflict::SalesAlreadyOpen.into());
-    }
-    state.backups.restore.update(&mut cx.journal, (), |restore| restore.sales_closed = false);
-    restart_verification(state, cx);
-    allocation::resume_all(state, cx);
+    check_closed(state)?;
+    resume_sales(state, cx);
     Ok(())
 }
 
-/// Refuses the commands that sell or promise something while sales are closed. Payments that were under way finish,
-/// and staff can block seats, refund and scan.
+/// Checks that sales are closed because of a restore.
+pub(super) fn check_closed(state: &State) -> Result<(), Rejection> {
+    if state.replaced_by().is_some() {
+        return Err(Conflict::ClusterReplaced.into());
+    }
+    if state.are_sales_closed() { Ok(()) } else { Err(Conflict::SalesAlreadyOpen.into()) }
+}
+
+pub(super) fn resume_sales(state: &mut State, cx: &mut Context) {
+    state.backups.restore.update(&mut cx.journal, (), |restore| restore.sales_closed = false);
+    lost_sales::block_freed_places(state, cx);
+    restart_verification(state, cx);
+    allocation::resume_all(state, cx);
+}
+
+impl Command {
+    /// Whether the command sells or promises something.
+    pub const fn sells(&self) -> bool {
+        matches!(
+            self,
+            Self::PlaceHold(_)
+                | Self::ChangeHold(_)
+                | Self::PlaceOrder(_)
+                | Self::Reserve(_)
+                | Self::OfferSeats(_)
+                | Self::SellGift(_)
+                | Self::OrderGift(_)
+        )
+    }
+}
+
+/// Refuses to sell while sales are closed. After a restore, payments that were under way finish, and staff can block
+/// seats, refund and scan. A replaced cluster also refuses refunds, because it would never pay them.
 pub(crate) fn check_open(state: &State, command: &Command) -> Result<(), Rejection> {
-    let sells = matches!(
+    let refunds = matches!(
         command,
-        Command::PlaceHold(_)
-            | Command::ChangeHold(_)
-            | Command::PlaceOrder(_)
-            | Command::Reserve(_)
-            | Command::OfferSeats(_)
-            | Command::SellGift(_)
-            | Command::OrderGift(_)
+        Command::RefundOrder(_)
+            | Command::CancelOrder(_)
+            | Command::RefundShowtime(_)
+            | Command::WithdrawOrder(_)
+            | Command::DecideLostSale(_)
     );
-    if sells && state.are_sales_closed() { Err(Conflict::SalesClosed.into()) } else { Ok(()) }
+    if refunds && state.replaced_by().is_some() {
+        return Err(Conflict::ClusterReplaced.into());
+    }
+    if command.sells() && state.are_sales_closed() { Err(Conflict::SalesClosed.into()) } else { Ok(()) }
 }
 
 pub(crate) fn send_set_aside(state: &mut State, cx: &mut Context) -> Result<(), Rejection> {
@@ -104,8 +137,12 @@ impl State {
         self.backups.restore.get(&())
     }
 
-    /// Whether the cluster was restored, and no operator has opened sales since.
     pub fn are_sales_closed(&self) -> bool {
+        self.awaits_opening() || self.replaced_by().is_some()
+    }
+
+    /// Whether the cluster was restored, and no operator has opened sales since.
+    pub fn awaits_opening(&self) -> bool {
         self.last_restore().is_some_and(|restore| restore.sales_closed)
     }
 

@@ -10,7 +10,7 @@ use crate::books::ledger::PostingKind;
 use crate::books::month_report::{MonthDetails, MonthFigures};
 use crate::books::months::MonthPeriod;
 use crate::books::tenders::Method;
-use crate::ids::{OrderId, OrganizationId};
+use crate::ids::{self, OrderId, OrganizationId};
 use crate::limits::DAY_MS;
 use crate::merchants::AccountId;
 use crate::money::{Currency, Money};
@@ -29,6 +29,8 @@ pub struct Reconciliation {
     pub unconfirmed: Vec<(OrderId, Money)>,
     /// How far all of the organization's own accounts at the provider have been read; `None` if it used none.
     pub provider_until_ms: Option<u64>,
+    /// How many lost sales of this or an earlier month wait for a decision.
+    pub lost_sales: u32,
 }
 
 struct Comparison<'a> {
@@ -50,11 +52,13 @@ pub(super) fn compare(
     let mut unconfirmed = comparison.add_unconfirmed();
     let unconfirmed_count = unconfirmed.len() as u32;
     unconfirmed.truncate(UNCONFIRMED_LISTED_MAX);
+    let lost = state.open_lost_sales().filter(|sale| sale.organization == organization);
     Reconciliation {
         uses_bank: state.bank_account(organization).is_some() || state.statement_until_ms(organization).is_some(),
         unconfirmed_count,
         unconfirmed,
         provider_until_ms: comparison.add_provider(),
+        lost_sales: lost.filter(|sale| ids::time_of(sale.id.0) < period.ends_at_ms).count() as u32,
     }
 }
 
@@ -78,9 +82,10 @@ impl Comparison<'_> {
         {
             // A line that confirms a record by hand is stored as its duplicate, once for each file that lists it.
             let record = line.details.as_ref().and_then(|details| state.credit(details.same_as?));
-            let record = record.filter(|record| record.was_recorded_by_hand() && is_in_ledger(record));
-            if is_in_ledger(line) || record.is_some_and(|record| confirmed.insert(record.id)) {
-                let amount = line.source().map_or(line.amount.amount, |source| source.amount);
+            let record = record.filter(|record| record.was_recorded_by_hand());
+            let credit = record.filter(|record| confirmed.insert(record.id)).unwrap_or(line);
+            let listed = line.source().map_or(line.amount.amount, |source| source.amount);
+            if let Some(amount) = is_in_ledger(credit).then_some(listed).or(credit.taken_back()) {
                 self.details(line.amount.currency).on_statements += amount;
             }
         }

@@ -100,6 +100,8 @@ pub struct DenominationCount {
 pub struct Closing {
     /// Consecutive within the organization, starting at 1.
     pub number: u32,
+    /// After a restore, the series that keeps the number from repeating a lost one.
+    pub series: Added<Box<str>, 10>,
     pub at_ms: u64,
     pub index: u64,
     /// The name of the person who closed the till.
@@ -114,6 +116,13 @@ pub struct Closing {
     pub card_reason: Added<Box<str>, 9>,
     /// The cash that stays in the drawer as the next float.
     pub next_float: i64,
+}
+
+impl Closing {
+    /// The number as it is printed, such as `3` or `NMKMG0-3`.
+    pub fn full_number(&self) -> String {
+        self.series.as_ref().map_or_else(|| self.number.to_string(), |series| format!("{series}-{}", self.number))
+    }
 }
 
 impl Till {
@@ -274,8 +283,10 @@ pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &Close
         post_closing(state, cx, actor, &till, c, cash);
     }
     let last = state.closed_tills(c.organization, u32::MAX).next().and_then(|till| till.closing.as_ref());
+    let restore = state.last_restore().filter(|_| state.follows(rules_version::LOST_SALES));
     let closing = Closing {
         number: last.map_or(1, |last| last.number + 1),
+        series: Added(restore.map(|restore| restore.invoice_series())),
         at_ms: cx.now_ms,
         index: cx.at.index,
         by: state.actor_name(actor).unwrap_or_default().into(),

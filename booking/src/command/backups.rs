@@ -2,7 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::backups::lost_sales::LostSale;
+use crate::backups::lost_sales::search::Source;
+use crate::backups::succession::{Successor, Takeover};
 use crate::backups::{BackupSettings, Verification};
+use crate::command::NewGift;
+use crate::ids::{OrderId, OrganizationId};
 use crate::merchants::Sealed;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,3 +40,63 @@ pub struct OpenSales;
 /// Queues a batch of the messages that a restore has set aside.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SendSetAside;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeSuccession(pub SuccessionChange);
+
+/// Append-only.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SuccessionChange {
+    /// Opens sales as the successor. Unless it is confirmed, this is refused if another cluster seems to be selling.
+    TakeOver {
+        is_confirmed: bool,
+    },
+    /// Opens sales and turns the backup off, so that no other cluster notices.
+    OpenAsCopy,
+    Replaced {
+        by: Successor,
+        takeover_seen: Option<Takeover>,
+    },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AddLostSale(pub LostSale);
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DecideLostSale {
+    pub organization: OrganizationId,
+    pub order: OrderId,
+    pub decision: LostSaleDecision,
+    /// For a gift voucher whose code is lost.
+    pub gift: NewGift,
+}
+
+/// Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LostSaleDecision {
+    Restore,
+    Refund,
+    /// Takes it off the list and frees its places, without booking anything.
+    Dismiss,
+    Reopen,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeLostSalesSearch(pub SearchChange);
+
+/// Append-only.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SearchChange {
+    Restart,
+    /// `result` is the time at which the reading began, or why it failed.
+    Checked {
+        requested_at_ms: u64,
+        source: Source,
+        result: Result<u64, Box<str>>,
+    },
+    HistoryRead {
+        history: Box<str>,
+        index: u64,
+    },
+    OtherClusterSeen,
+}

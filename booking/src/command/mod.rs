@@ -52,7 +52,10 @@ pub use accounts::{
     AddPasskey, AskLink, BeginSession, DeleteUser, EndSessions, FollowLink, Invite, RemovePasskey, RemoveSecondFactor,
     ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole, SetSecondFactor, TransferOwnership, UpdateUser,
 };
-pub use backups::{BackupChange, ChangeBackup, MarkRestored, OpenSales, SendSetAside};
+pub use backups::{
+    AddLostSale, BackupChange, ChangeBackup, ChangeLostSalesSearch, ChangeSuccession, DecideLostSale, LostSaleDecision,
+    MarkRestored, OpenSales, SearchChange, SendSetAside, SuccessionChange,
+};
 pub use balance::{BalanceEntry, BalanceEntryKind, ImportBalance};
 pub use bank::{
     Answer, AnswerCredit, CorrectCredit, CreditCorrection, DecideCredit, Decision, ImportCredits, ImportStatement,

@@ -40,8 +40,8 @@ use crate::queues::JoinOutcome;
 use crate::reply::{Erased, GrantStatus, ImportTotals, LinkOutcome, NewVouchers, Reserved, SendProgress, Ticked};
 use crate::rules_version::{
     BACKUPS, BOOKS, BRIEFINGS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES,
-    HOLDER_TRANSFERS, MAIL_SERVER, MERCHANTS, MESSAGES, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES,
-    SET_TIME, WAITLISTS, WITHDRAWALS,
+    HOLDER_TRANSFERS, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES, QUEUES, RECONCILIATION, REMOTE_PAYMENTS,
+    SENDING_PAUSES, SET_TIME, WAITLISTS, WITHDRAWALS,
 };
 use crate::tasks::Task;
 use crate::tick;
@@ -954,6 +954,30 @@ commands! {
     159 RecordStatementEnd(RecordStatementEnd) -> () {
         rule: bank::statements::record_end(state, cx, c)?,
         since: RECONCILIATION, priority: New, weight: 1,
+        audit: None,
+    }
+    /// Opens sales as the successor of other clusters or as a copy, or records that this cluster was replaced.
+    160 ChangeSuccession(Box<ChangeSuccession>) -> () {
+        rule: backups::succession::change(state, cx, c)?,
+        since: LOST_SALES, priority: InProgress, weight: ALONE,
+        audit: backups::succession::audit(c),
+    }
+    /// Lists an order or refunds that a restore has lost.
+    161 AddLostSale(Box<AddLostSale>) -> () {
+        rule: backups::lost_sales::add(state, cx, c)?,
+        since: LOST_SALES, priority: InProgress, weight: 16,
+        audit: None,
+    }
+    /// Restores, refunds or dismisses a lost sale.
+    162 DecideLostSale(Box<DecideLostSale>) -> () {
+        rule: backups::lost_sales::deciding::decide(state, cx, actor, c)?,
+        since: LOST_SALES, priority: InProgress, weight: 16,
+        audit: entry(c.organization, backups::lost_sales::deciding::action(c.decision), c.order),
+    }
+    /// Starts the search for lost sales again, or records its progress.
+    163 ChangeLostSalesSearch(Box<ChangeLostSalesSearch>) -> () {
+        rule: backups::lost_sales::search::change(state, cx, c)?,
+        since: LOST_SALES, priority: InProgress, weight: 1,
         audit: None,
     }
 }

@@ -111,6 +111,7 @@ impl OrderDraft<'_> {
         PaymentReference {
             buyer: shorten(&format!("{} <{}>", self.buyer.name, self.buyer.email)),
             places: shorten(&state.describe_places(&self.parts)),
+            contents: Added(None),
         }
     }
 
@@ -127,6 +128,10 @@ impl OrderDraft<'_> {
 
     /// Builds the order in the pending state.
     pub(crate) fn into_order(self, cx: &Context, actor: Actor, payment: Payment) -> Order {
+        Order { version: cx.at.index, ..self.into_order_at(cx.now_ms, actor, payment) }
+    }
+
+    pub(crate) fn into_order_at(self, placed_at_ms: u64, actor: Actor, payment: Payment) -> Order {
         Order {
             id: self.id,
             organization: self.organization,
@@ -137,9 +142,9 @@ impl OrderDraft<'_> {
             payment,
             tickets: Shared::default(),
             refunds: Vec::new(),
-            placed_at_ms: cx.now_ms,
-            history: [(cx.now_ms, actor, OrderStep::Placed)].into(),
-            version: cx.at.index,
+            placed_at_ms,
+            history: [(placed_at_ms, actor, OrderStep::Placed)].into(),
+            version: 0,
             note: Box::default(),
             questions: Box::default(),
             account: None,

@@ -114,6 +114,9 @@ pub enum OrderState {
     Failed,
 }
 
+/// The serial number of a part that has never owned its places: that of a lost order while it is being booked.
+pub(crate) const NO_SERIAL: u64 = 0;
+
 /// The part of an order that came from one hold.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct OrderPart {
@@ -179,6 +182,8 @@ pub enum OrderStep {
     MethodChanged,
     /// The buyer withdrew from the purchase of a gift voucher.
     Withdrawn,
+    /// The order was booked again, after a restore had lost it.
+    Restored,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -276,6 +281,16 @@ impl Order {
     /// The sum of all refunds, including unfinished ones, in minor units.
     pub fn refunded_amount(&self) -> i64 {
         self.refunds.iter().map(|refund| refund.amount).sum()
+    }
+
+    /// Whether a restore had lost the order, and it was booked again.
+    pub fn was_restored(&self) -> bool {
+        self.history.iter().any(|(.., step)| *step == OrderStep::Restored)
+    }
+
+    /// Whether staff made the refund instead of restoring the order.
+    pub fn is_refund_of_lost_sale(&self, refund: &Refund) -> bool {
+        self.history.iter().any(|(at_ms, _, step)| *step == OrderStep::Restored && *at_ms == refund.requested_at_ms)
     }
 
     pub fn ticket(&self, id: TicketId) -> Option<&Ticket> {

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use crate::backups::lost_sales::sources::OrderContents;
 use crate::bank::transfers;
 use crate::catalogue::ShowtimeState;
 use crate::change::Change;
@@ -90,6 +91,11 @@ pub(crate) fn place(
 /// Stores a new order, and sends the buyer the tickets or the bank transfer instructions.
 pub(crate) fn store_new(state: &mut State, cx: &mut Context, mut order: Order) -> Arc<Order> {
     *order.payee = order.online().and_then(|_| state.selling_account(order.organization)).map(|(id, _)| id.number);
+    let contents =
+        order.online().filter(|_| state.follows(rules_version::LOST_SALES)).map(|_| OrderContents::of(&order));
+    if let Some(reference) = order.online_mut().and_then(|online| online.reference.as_mut()) {
+        *reference.contents = contents;
+    }
     let (id, order) = (order.id, super::insert(state, cx, order));
     if order.state == OrderState::Paid {
         cx.changes.push(Change::OrderPaid(id));

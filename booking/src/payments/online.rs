@@ -8,6 +8,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
+use crate::backups::lost_sales::sources::OrderContents;
 use crate::ids::{PaymentId, TaskId};
 
 /// The state of a payment through the provider. Append-only.
@@ -87,6 +88,7 @@ pub struct PaymentReference {
     pub buyer: Box<str>,
     /// Empty for a gift voucher.
     pub places: Box<str>,
+    pub contents: Added<OrderContents, 10>,
 }
 
 /// Details that a report adds to a payment without changing its state.
@@ -113,6 +115,13 @@ impl OnlinePayment {
             task: Some(task),
             reference: Added(None),
         }
+    }
+
+    /// A payment that the provider captured for an order which a restore has lost.
+    pub(crate) fn already_captured(id: PaymentId, intent: Box<str>, amount: i64, at_ms: u64) -> Self {
+        let mut payment = Self { intent: Some(intent), ..Self::new(id, at_ms, IntentRequest::default(), TaskId(0)) };
+        payment.enter(Phase::Captured(amount));
+        payment
     }
 
     pub fn state(&self) -> OnlineState {

@@ -15,13 +15,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::backups::lost_sales::refunds as lost_refunds;
 use crate::books::{chargebacks, order_postings, shop};
 use crate::command::{Actor, CancelOrder, NewGift, RefundOrder};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId, TicketId};
 use crate::inventory::{PlaceState, Transition};
 use crate::messages::{self, MessageKind};
 use crate::orders::tickets::derive_id;
-use crate::orders::{Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, add_step, change, ownership};
+use crate::orders::{
+    NO_SERIAL, Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, add_step, change, ownership,
+};
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
 use crate::tasks::{self, Operation};
@@ -100,7 +103,15 @@ pub(crate) fn refund(
     if let Some(new) = as_gift {
         shop::check_refund_to_gift(state, &order, new)?;
     }
-    start_refund(state, cx, actor, &order, &tickets, NewRefund { id: c.id, keeps_fees, reason: &c.reason }, as_gift);
+    let new = NewRefund { id: c.id, keeps_fees, reason: &c.reason };
+    if let Some(id) =
+        lost_refunds::listed_with_amount(state, &order, refund_amount(state, &order, &tickets, keeps_fees))
+    {
+        record_refund(state, cx, actor, &order, &tickets, NewRefund { id, ..new }, None);
+        lost_refunds::settle(state, cx, order.id, id);
+    } else {
+        start_refund(state, cx, actor, &order, &tickets, new, as_gift);
+    }
     if reduces_invoice(state, &order) {
         // Post now instead of after the command, so that the reply shows the refund as set off.
         order_postings::post_order(state, cx, order.id, Some(actor));
@@ -247,9 +258,24 @@ pub(crate) fn start_refund(
     actor: Actor,
     order: &Order,
     tickets: &[Ticket],
-    NewRefund { id, keeps_fees, reason }: NewRefund<'_>,
+    new: NewRefund<'_>,
     as_gift: Option<&NewGift>,
 ) {
+    let kind = record_refund(state, cx, actor, order, tickets, new, as_gift);
+    messages::orders::notify_buyer(state, cx, order.id, kind);
+    messages::orders::notify_voided(state, cx, order.id, new.id);
+}
+
+/// Starts a refund without telling anybody. Returns the message that would tell the buyer.
+pub(crate) fn record_refund(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    order: &Order,
+    tickets: &[Ticket],
+    NewRefund { id, keeps_fees, reason }: NewRefund<'_>,
+    as_gift: Option<&NewGift>,
+) -> MessageKind {
     let amount = refund_amount(state, order, tickets, keeps_fees);
     let charged_back = state.open_chargeback(order.id).min(amount);
     let credits = shop::refund_tenders(state, cx, order, amount - charged_back, as_gift);
@@ -308,18 +334,16 @@ pub(crate) fn start_refund(
     if charged_back > 0 {
         chargebacks::set_off(state, cx, actor, order, id, charged_back);
     }
-    let kind = if is_plain && charged_back == 0 {
+    if is_plain && charged_back == 0 {
         MessageKind::Refund(order.id, id)
     } else {
         MessageKind::RefundByGiftOrBank(order.id, id)
-    };
-    messages::orders::notify_buyer(state, cx, order.id, kind);
-    messages::orders::notify_voided(state, cx, order.id, id);
+    }
 }
 
 /// Frees the place of a ticket, or puts it back into the block that it came from.
 pub(crate) fn release_place(state: &mut State, cx: &mut Context, parts: &mut [OrderPart], ticket: &Ticket) {
-    let Some(part) = parts.get_mut(usize::from(ticket.part)) else { return };
+    let Some(part) = parts.get_mut(usize::from(ticket.part)).filter(|part| part.serial != NO_SERIAL) else { return };
     if let Some(from) = blocks::split_off(&mut part.from_block, ticket.place) {
         blocks::return_places(state, cx, part.showtime, &from, PlaceState::Sold);
     } else {
@@ -338,8 +362,20 @@ pub(crate) fn refund_unfulfilled(state: &mut State, cx: &mut Context, actor: Act
     }
     let refund = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));
     cx.refunds_created += 1;
-    let task = tasks::add(state, cx, order.organization, id, Operation::Refund(refund));
-    change(state, cx, id, |order, now_ms| {
+    request_without_tickets(state, cx, actor, &order, NewRefund { id: refund, keeps_fees: false, reason }, amount);
+    messages::orders::notify_buyer(state, cx, id, MessageKind::Refund(id, refund));
+}
+
+pub(crate) fn request_without_tickets(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    order: &Order,
+    NewRefund { id: refund, reason, .. }: NewRefund<'_>,
+    amount: i64,
+) {
+    let task = tasks::add(state, cx, order.organization, order.id, Operation::Refund(refund));
+    change(state, cx, order.id, |order, now_ms| {
         order.refunds.push(Refund {
             id: refund,
             state: RefundState::Pending,
@@ -355,5 +391,4 @@ pub(crate) fn refund_unfulfilled(state: &mut State, cx: &mut Context, actor: Act
         });
         add_step(order, now_ms, actor, OrderStep::Refunding(refund));
     });
-    messages::orders::notify_buyer(state, cx, id, MessageKind::Refund(id, refund));
 }

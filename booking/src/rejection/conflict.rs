@@ -227,4 +227,9 @@ reasons! {
     NothingToWithdraw => "this order has already been cancelled or refunded",
     WithdrawalTooLate => "the period for withdrawing from this purchase is over",
     CreditIsReversal => "the bank took this money back, so it cannot pay an order: undo the assignment of the credit",
+    ClusterReplaced => "this cluster has been replaced by one that was restored from its backup: use that one",
+    OtherClusterRunning => "the old cluster has run since the restore: open sales with --replace, or with --copy",
+    NotRestored => "this cluster has not been restored from a backup",
+    LostSaleNotRestorable => "this sale cannot be restored now: the list of lost sales says why",
+    LostSaleNotRefundable => "this sale cannot be refunded from the list: restore it first, or dismiss it",
 }

@@ -279,4 +279,9 @@ records! {
     MailSettings(only: ()) => messages: messages::mail_server::MailSettings,
     StatementEnd(id: OrganizationId) => bank: bank::statements::StatementEnd,
     BalanceChange(account: merchants::AccountId, at_ms: u64) => merchants: merchants::balance::BalanceChange,
+    /// Whether the cluster has replaced others, or has been replaced. There is at most one such record.
+    Succession(only: ()) => backups: backups::succession::Succession,
+    LostSale(id: OrderId) => backups: backups::lost_sales::LostSale,
+    /// There is at most one such record.
+    LostSalesSearch(only: ()) => backups: backups::lost_sales::search::LostSalesSearch,
 }

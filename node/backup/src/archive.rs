@@ -128,13 +128,13 @@ impl Archive {
         if header.key_id == self.key_id() { Ok(()) } else { Err(Error::WrongKey(location())) }
     }
 
-    async fn put(&self, name: &str, content: Vec<u8>) -> Result<(), Error> {
+    pub(crate) async fn put(&self, name: &str, content: Vec<u8>) -> Result<(), Error> {
         let (key, owned_name) = (self.key.clone(), name.to_owned());
         let sealed = blocking::run(move || key.seal(&owned_name, content)).await??;
         self.store.put(name, sealed).await
     }
 
-    async fn get(&self, name: &str) -> Result<Vec<u8>, Error> {
+    pub(crate) async fn get(&self, name: &str) -> Result<Vec<u8>, Error> {
         let sealed = self.store.get(name).await?.ok_or_else(|| Error::Damaged(format!("{name} is missing")))?;
         let (key, name) = (self.key.clone(), name.to_owned());
         blocking::run(move || key.open(&name, sealed)).await?
@@ -273,10 +273,10 @@ pub(crate) fn digest_text(state: &DetachedState) -> String {
     format!("{:032x}", state.state().digest())
 }
 
-fn to_json(value: &impl Serialize) -> Result<Vec<u8>, Error> {
+pub(crate) fn to_json(value: &impl Serialize) -> Result<Vec<u8>, Error> {
     Ok(serde_json::to_vec(value).map_err(std::io::Error::other)?)
 }
 
-fn from_json<T: DeserializeOwned>(name: &str, bytes: &[u8]) -> Result<T, Error> {
+pub(crate) fn from_json<T: DeserializeOwned>(name: &str, bytes: &[u8]) -> Result<T, Error> {
     serde_json::from_slice(bytes).map_err(|_| Error::Damaged(format!("{name} cannot be read")))
 }

@@ -2,7 +2,7 @@
 
 use client::timestamp;
 
-use crate::names::Snapshot;
+use crate::names::{self, Snapshot};
 use crate::{Archive, ClusterSecrets, Error};
 
 #[derive(Debug, Clone)]
@@ -20,16 +20,18 @@ impl Archive {
     pub async fn histories(&self) -> Result<Vec<History>, Error> {
         let mut all = Vec::new();
         for (id, snapshots) in self.snapshots().await? {
-            let (Some(oldest), Some(newest)) = (snapshots.first(), snapshots.last()) else { continue };
+            let (Some(from_ms), Some(newest)) = (snapshots.iter().map(|s| s.at_ms).min(), snapshots.last()) else {
+                continue;
+            };
             let until_ms = self.segments_after(&id, newest.index).await?.last().map_or(newest.at_ms, |last| last.at_ms);
-            all.push(History { from_ms: oldest.at_ms, until_ms, id, snapshots });
+            all.push(History { id, from_ms, until_ms, snapshots });
         }
         all.sort_by_key(|history| history.until_ms);
         Ok(all)
     }
 
-    /// The history that is `named`, or else the one that was being written at a moment, by default the last. Refuses to
-    /// guess if two clusters were writing at the same time, because one of them is probably a trial.
+    /// The history that is `named`, or else the one that was being written at a moment, by default the last. If two
+    /// clusters were writing at the same time and neither had replaced the other, it refuses to guess.
     pub async fn choose_history(&self, named: Option<&str>, at_ms: Option<u64>) -> Result<History, Error> {
         let all = self.histories().await?;
         let refuse = |why: &str| {
@@ -44,7 +46,13 @@ impl Archive {
         }
         let is_candidate =
             |h: &&History| named.is_none_or(|named| h.id == named) && at_ms.is_none_or(|at_ms| h.from_ms <= at_ms);
-        let mut candidates = all.iter().filter(is_candidate).rev();
+        let takeovers = self.takeovers().await?;
+        let in_force = takeovers.iter().rfind(|note| {
+            at_ms.is_none_or(|at_ms| note.takeover.at_ms <= at_ms)
+                && all.iter().filter(is_candidate).any(|history| names::cluster_of(&history.id) == note.cluster)
+        });
+        let is_current = |h: &&History| in_force.is_none_or(|note| !note.replaces.contains(names::cluster_of(&h.id)));
+        let mut candidates = all.iter().filter(is_candidate).filter(is_current).rev();
         let latest = candidates.next().ok_or_else(|| refuse("the backup does not reach back that far. It has"))?;
         let contested_from_ms = at_ms.filter(|at_ms| *at_ms <= latest.until_ms).unwrap_or(latest.from_ms);
         if candidates.any(|other| other.until_ms >= contested_from_ms) {

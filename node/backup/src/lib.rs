@@ -10,6 +10,7 @@
 //! - `shipper`: what the leader does, and the weekly verification
 //! - `prune`: deleting what is no longer needed
 //! - `histories`, `replay`: choosing a history, and replaying its log
+//! - `takeovers`: which cluster has replaced which
 //! - `restore`, `verify`: the commands of those names
 //! - `blocking`, `error`: work on other threads, and errors
 
@@ -25,6 +26,7 @@ pub mod restore;
 mod segment;
 mod shipper;
 mod store;
+mod takeovers;
 mod verify;
 
 pub use archive::{Archive, ClusterSecrets, FormerSecret};

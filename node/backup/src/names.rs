@@ -7,6 +7,7 @@
 //! log/HISTORY/GROUP/LAST-FIRST-CHAIN-TIME           a segment: the log entries from FIRST to LAST
 //! pictures/HISTORY/TAG-TIME                         a picture, under a keyed hash
 //! secrets/HISTORY/INDEX                             the cluster secrets from this index on
+//! takeovers/NUMBER-CLUSTER                          a restored cluster has opened its sales as the successor
 //! ```
 //!
 //! A history is a cluster's id and a branch number. Names that do not parse are ignored.
@@ -19,10 +20,19 @@ pub(crate) const PARTS: &str = "parts";
 pub(crate) const LOG: &str = "log";
 pub(crate) const PICTURES: &str = "pictures";
 pub(crate) const SECRETS: &str = "secrets";
+pub(crate) const TAKEOVERS: &str = "takeovers";
 /// Objects that are written and deleted again to try a target.
 pub(crate) const PROBES: &str = "probes";
 /// Segments are grouped by index, so that a folder's newest ones are found without reading the names of all.
 const GROUP_ENTRIES: u64 = 10_000;
+
+pub(crate) fn cluster(id: u128) -> String {
+    format!("{id:032x}")
+}
+
+pub(crate) fn cluster_of(history: &str) -> &str {
+    history.split_once('-').map_or(history, |(cluster, _)| cluster)
+}
 
 pub(crate) fn history(cluster_id: u128, branch: u32) -> String {
     format!("{cluster_id:032x}-{branch}")

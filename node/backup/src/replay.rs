@@ -62,6 +62,9 @@ impl Replay<'_> {
         until: Until,
         mut observe: impl FnMut(&State, &Applied),
     ) -> Result<Stop, Error> {
+        // After cluster time was set back, entries with a later time can come before the wanted moment.
+        let earlier =
+            self.segments.iter().rfind(|segment| segment.at_ms <= until.at_ms).map_or(0, |segment| segment.last);
         while state.index() < until.index {
             let index = state.index();
             let batch = self.batch(index, until);
@@ -75,7 +78,7 @@ impl Replay<'_> {
                 };
             }
             for content in join_all(batch.iter().map(|segment| self.archive.segment(self.history, *segment))).await {
-                if let Some(stop) = apply(&content?, state, until, &mut observe)? {
+                if let Some(stop) = apply(&content?, state, until, earlier, &mut observe)? {
                     return Ok(stop);
                 }
             }
@@ -85,10 +88,12 @@ impl Replay<'_> {
     }
 }
 
+/// The entries up to the index `earlier` are applied whatever their time.
 fn apply(
     content: &SegmentContent,
     state: &mut DetachedState,
     until: Until,
+    earlier: u64,
     observe: &mut impl FnMut(&State, &Applied),
 ) -> Result<Option<Stop>, Error> {
     let applied = state.index();
@@ -96,7 +101,9 @@ fn apply(
         if entry.id.index > until.index {
             return Ok(Some(Stop::Index));
         }
-        if raft::entry_stamp_ms(entry).is_some_and(|stamp_ms| state.state().time_of_stamp(stamp_ms) > until.at_ms) {
+        if entry.id.index > earlier
+            && raft::entry_stamp_ms(entry).is_some_and(|stamp_ms| state.state().time_of_stamp(stamp_ms) > until.at_ms)
+        {
             return Ok(Some(Stop::Time));
         }
         state.apply(entry, &mut *observe)?;

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use booking::backups::restore::SET_ASIDE;
-use booking::command::{MarkRestored, ReportMessage};
+use booking::command::{ChangeLostSalesSearch, MarkRestored, ReportMessage, SearchChange};
 use booking::ids::{MessageId, OrderId};
 use booking::messages::DeliveryStatus;
 use booking::orders::Order;
@@ -112,6 +112,13 @@ pub fn commands(state: &State, mark: MarkRestored, waiting: WaitingMessages<'_>)
     });
     // The new cluster's only node would raise the version within seconds anyway.
     [Command::RaiseRulesVersion(RULES_VERSION), Command::MarkRestored(mark)].into_iter().chain(reports).collect()
+}
+
+/// The commands that list what `latest`, the end of a history, has beyond the restored state. They follow [`commands`].
+pub fn lost_sales(restored: &State, history: &History, latest: &DetachedState) -> Vec<Command> {
+    let read = SearchChange::HistoryRead { history: history.id.as_str().into(), index: latest.index() };
+    let sales = restored.lost_sales_in(latest.state()).into_iter().map(|sale| Command::AddLostSale(sale.into()));
+    sales.chain([Command::ChangeLostSalesSearch(ChangeLostSalesSearch(read).into())]).collect()
 }
 
 /// An order that was paid or refunded after the moment that is restored.

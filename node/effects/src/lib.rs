@@ -18,9 +18,11 @@
 //! - `passes`: updating passes in Apple Wallet and Google Wallet
 //! - `reconcile`: polling payments whose webhook was lost, and cancelling orphaned intents
 //! - `account_checks`: asking whether the accounts in use can charge
+//! - `lost_sales`: asking the accounts for payments and refunds that a restore has lost
 //! - `pacing`: keeping one account's calls below the provider's rate limits
 
 mod account_checks;
+mod lost_sales;
 mod messages;
 mod operations;
 pub mod pacing;
@@ -46,7 +48,7 @@ use raft::Cluster;
 pub use messages::{Quota, SendError};
 pub use payees::{OpenAccountError, Payees};
 pub use provider::{
-    BuyerHints, CallError, Intent, IntentStatus, NewIntent, NewRefund, Provider, ProviderRefund, RefundStatus,
+    Activity, BuyerHints, CallError, Intent, IntentStatus, NewIntent, NewRefund, Provider, ProviderRefund, RefundStatus,
 };
 pub use webhooks::DeliveryResult;
 
@@ -169,11 +171,12 @@ pub async fn run_for<P: Provider>(cluster: Cluster, payees: Payees<P>, policy: R
                 reconcile::poll_payments(&cluster, payees, &policy),
                 reconcile::cancel_orphaned_intents(&cluster, payees, &policy),
                 account_checks::check_accounts(&cluster, payees),
+                Box::pin(lost_sales::search_accounts(&cluster, payees)),
             )
         };
         tokio::select! {
             biased;
-            () = cluster.wait_for_leadership(false) => {}
+            () = wait_to_stop(&cluster) => {}
             _ = lead => {}
         }
     }
@@ -201,7 +204,7 @@ pub async fn send_messages<S, F>(
         let sender = messages::MessageSender::new(&cluster, channel, &send, held_until, &policy);
         tokio::select! {
             biased;
-            () = cluster.wait_for_leadership(false) => {}
+            () = wait_to_stop(&cluster) => {}
             () = worker::run_jobs(&cluster, &sender, &policy) => {}
             () = sender.record_pauses() => {}
         }
@@ -235,7 +238,7 @@ async fn work_while_leading(cluster: &Cluster, kind: &impl worker::JobKind, poli
         wait_to_lead(cluster, policy).await;
         tokio::select! {
             biased;
-            () = cluster.wait_for_leadership(false) => {}
+            () = wait_to_stop(cluster) => {}
             () = worker::run_jobs(cluster, kind, policy) => {}
         }
     }
@@ -245,10 +248,19 @@ async fn work_while_leading(cluster: &Cluster, kind: &impl worker::JobKind, poli
 /// are not run again.
 async fn wait_to_lead(cluster: &Cluster, policy: &RetryPolicy) {
     loop {
+        cluster.wait_for_standby(false).await;
         cluster.wait_for_leadership(true).await;
-        if cluster.linearizable().await.is_ok() {
+        if cluster.linearizable().await.is_ok() && cluster.state().replaced_by().is_none() {
             return;
         }
         tokio::time::sleep(policy.backoff_initial).await;
+    }
+}
+
+async fn wait_to_stop(cluster: &Cluster) {
+    tokio::select! {
+        biased;
+        () = cluster.wait_for_leadership(false) => {}
+        () = cluster.wait_for_standby(true) => {}
     }
 }

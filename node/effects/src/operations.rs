@@ -165,6 +165,8 @@ async fn refund(
         attempt: refund.attempt,
         intent,
         amount: Money { amount: cluster.state().refund_money_amount(order.id, refund), ..order.total },
+        tickets: order.positions_of(refund),
+        keeps_fees: refund.keeps_fees,
     };
     let result = match &refund.reference {
         Some(known) => provider.read_refund(known).await,

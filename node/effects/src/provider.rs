@@ -4,8 +4,11 @@
 //! Promise 5 in `docs/internals/architecture.md` relies on two guarantees from every provider: a call repeated under
 //! the same key takes effect once, and an intent is never both cancelled and captured.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
+use booking::backups::lost_sales::LostRefund;
+use booking::backups::lost_sales::sources::CapturedPayment;
 use booking::command::PaymentEvent;
 use booking::ids::{OrderId, OrganizationId, PaymentId, RefundId};
 use booking::money::Money;
@@ -32,14 +35,6 @@ pub struct NewIntent {
     pub placed_at_ms: u64,
 }
 
-impl NewIntent {
-    /// The parts of the reference that are not empty, with their names in the payment's metadata.
-    pub fn reference_metadata(&self) -> impl Iterator<Item = (&'static str, &str)> {
-        let PaymentReference { buyer, places } = &self.reference;
-        [("buyer", &**buyer), ("places", &**places)].into_iter().filter(|(_, text)| !text.is_empty())
-    }
-}
-
 /// What the provider's page need not ask the buyer again.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct BuyerHints {
@@ -58,6 +53,25 @@ pub struct NewRefund {
     /// The provider's id of the intent to refund.
     pub intent: Box<str>,
     pub amount: Money,
+    /// The positions of the tickets in their order. Like `keeps_fees`, they are stored to be read after a restore.
+    pub tickets: BTreeSet<u16>,
+    pub keeps_fees: bool,
+}
+
+/// The money that has moved in an account.
+#[derive(Debug, Default)]
+pub struct Activity {
+    pub payments: Vec<CapturedPayment>,
+    /// Oldest first, without those that have failed.
+    pub refunds: Vec<MadeRefund>,
+}
+
+#[derive(Debug)]
+pub struct MadeRefund {
+    /// `None` unless Usher requested the refund.
+    pub order: Option<(OrganizationId, OrderId)>,
+    pub intent: Box<str>,
+    pub refund: LostRefund,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -185,4 +199,8 @@ pub trait Provider: Send + Sync + 'static {
     /// Lists up to 100 intents that await payment or capture, oldest first, starting after the id `after`. It may
     /// also list intents that were captured after the provider had reported them as cancelled.
     fn open_intents(&self, after: Option<&str>) -> impl Future<Output = Result<Vec<Intent>, CallError>> + Send;
+    /// Lists the captured payments of orders, and all refunds, that were created since a time.
+    fn activity_since(&self, _since_ms: u64) -> impl Future<Output = Result<Activity, CallError>> + Send {
+        std::future::ready(Err(CallError::Refused("this provider cannot list its payments".to_owned())))
+    }
 }

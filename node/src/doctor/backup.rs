@@ -32,7 +32,7 @@ fn judge(page: &str, now_s: u64) -> Vec<Finding> {
     let behind = value("usher_backup_behind_seconds").unwrap_or_default();
     let mut findings = Vec::new();
     if value("usher_sales_closed") == Some(1) {
-        let remedy = "block the seats that were sold after the backup, then run `usher backup open-sales`";
+        let remedy = "check Lost sales in the staff pages, then run `usher backup open-sales`";
         findings.push(Finding::warning(CHECK, "sales are closed after a restore, and nothing is backed up", remedy));
     }
     findings.extend(match condition {

@@ -4,13 +4,13 @@
 use std::time::Duration;
 
 use booking::ids::{PaymentId, RefundId};
-use client::{Address, HeaderMap, HttpError, InvalidHeader, Method, Response, append_header, header_map};
-use effects::{CallError, Intent, NewIntent, NewRefund, Provider, ProviderRefund};
+use client::{Address, HeaderMap, HttpError, InvalidHeader, Method, Response, append_header, header_map, items};
+use effects::{Activity, CallError, Intent, NewIntent, NewRefund, Provider, ProviderRefund, RefundStatus};
 use serde_json::{Value, json};
 
 use super::connections::ConnectionPool;
 use super::error::ParseError;
-use super::wire_format;
+use super::{metadata, wire_format};
 
 /// A call that times out may still have taken effect, so it is retried under the same idempotency key.
 const CALL_TIMEOUT: Duration = Duration::from_secs(10);
@@ -26,6 +26,28 @@ impl HttpProvider {
     pub(crate) fn new(address: Address, key: &str) -> Result<Self, InvalidHeader> {
         let headers = header_map([("authorization", format!("Bearer {key}").as_str())])?;
         Ok(Self { connections: ConnectionPool::new(address), headers })
+    }
+
+    /// Reads every page of a list. `list` is a path that ends in `?` or `&`.
+    async fn for_each_object(
+        &self,
+        list: &str,
+        mut visit: impl FnMut(&Value) -> Result<(), ParseError>,
+    ) -> Result<(), CallError> {
+        let mut after = String::new();
+        loop {
+            let read = |body: &[u8]| Ok(serde_json::from_slice::<Value>(body)?);
+            let page =
+                self.call(Method::GET, &format!("{list}limit=100{after}"), None, None, read, |_, _| None).await?;
+            items(&page, "data")
+                .iter()
+                .try_for_each(&mut visit)
+                .map_err(|why| CallError::Transient(why.to_string()))?;
+            let Some(cursor) = items(&page, "data").last().and_then(|object| object.get("id")?.as_str()) else {
+                return Ok(());
+            };
+            after = format!("&starting_after={}", path_segment(cursor)?);
+        }
     }
 
     /// Makes a call and parses a successful response with `read`. `accept` sees every response first, and can turn an
@@ -118,15 +140,18 @@ impl Provider for HttpProvider {
 
     async fn refund(&self, new: &NewRefund) -> Result<ProviderRefund, CallError> {
         let key = format!("{}-{}", new.refund, new.attempt);
-        self.call(
-            Method::POST,
-            "/v1/refunds",
-            Some(&key),
-            Some(&wire_format::new_refund(new)),
-            wire_format::refund,
-            |_, _| None,
-        )
-        .await
+        let body = wire_format::new_refund(new);
+        let is_key_used = |_, body: &[u8]| wire_format::is_idempotency_error(body).then_some(None);
+        let read = |body: &[u8]| wire_format::refund(body).map(Some);
+        if let Some(made) = self.call(Method::POST, "/v1/refunds", Some(&key), Some(&body), read, is_key_used).await? {
+            return Ok(made);
+        }
+        // During an upgrade, an older leader may have used the key with less metadata.
+        let listed = self.list_refunds(&new.intent).await?;
+        let made = listed.into_iter().rfind(|(id, _)| *id == new.refund).map(|(_, made)| made);
+        let is_this_attempt =
+            |made: &ProviderRefund| new.attempt == 0 || !matches!(made.status, RefundStatus::Failed(_));
+        made.filter(is_this_attempt).ok_or_else(|| CallError::Transient("its idempotency key is in use".to_owned()))
     }
 
     async fn read_refund(&self, refund: &str) -> Result<ProviderRefund, CallError> {
@@ -144,5 +169,25 @@ impl Provider for HttpProvider {
         let path =
             format!("/v1/payment_intents?limit=100&status={}{}", wire_format::OPEN_STATUSES, after.unwrap_or_default());
         self.call(Method::GET, &path, None, None, wire_format::intents, |_, _| None).await
+    }
+
+    async fn activity_since(&self, since_ms: u64) -> Result<Activity, CallError> {
+        let (first_second, mut activity) = (since_ms / 1_000, Activity::default());
+        self.for_each_object(&format!("/v1/payment_intents?status=succeeded&created_gte={first_second}&"), |object| {
+            let intent = wire_format::intent(object.to_string().as_bytes())?;
+            activity.payments.extend(metadata::captured_payment(intent, object));
+            Ok(())
+        })
+        .await?;
+        // This API cannot filter refunds by their time.
+        self.for_each_object("/v1/refunds?", |object| {
+            if object.get("created").and_then(Value::as_u64).is_none_or(|created_s| created_s >= first_second) {
+                let amount = object.get("amount").and_then(Value::as_i64).ok_or(ParseError::MissingField("amount"))?;
+                activity.refunds.extend(metadata::made_refund(object, amount)?);
+            }
+            Ok(())
+        })
+        .await?;
+        Ok(activity)
     }
 }

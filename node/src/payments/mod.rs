@@ -6,6 +6,7 @@
 //! - `wire_format`: its JSON
 //! - `signature`: its webhook signatures (Standard Webhooks)
 //! - `stripe`: Stripe
+//! - `metadata`: what is stored with payments and refunds, to be read after a restore
 //! - `connections`: the connection pool
 //! - `error`: the error types
 
@@ -14,6 +15,7 @@ mod error;
 #[cfg(feature = "fuzz")]
 pub(crate) mod fuzz;
 mod http;
+mod metadata;
 pub(crate) mod signature;
 pub(crate) mod stripe;
 mod wire_format;

@@ -11,6 +11,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
 
 use super::error::{AmountError, ParseError};
+use super::metadata;
 
 /// The statuses of intents that can still be paid or captured.
 pub(super) const OPEN_STATUSES: &str = "requires_payment_method,requires_action,requires_capture";
@@ -226,7 +227,7 @@ pub(super) fn new_intent(new: &NewIntent) -> Value {
         ("order", new.order.to_string()),
         ("payment", new.payment.to_string()),
     ];
-    let reference = new.reference_metadata().map(|(key, text)| (key, text.to_owned()));
+    let (ids, reference) = (ids.map(|(key, id)| (key.to_owned(), id)), metadata::of_payment(&new.reference));
     let form = json!({
         "amount": new.amount.amount,
         "currency": new.amount.currency.to_string(),
@@ -247,12 +248,7 @@ pub(super) fn new_refund(new: &NewRefund) -> Value {
     json!({
         "payment_intent": new.intent,
         "amount": new.amount.amount,
-        "metadata": {
-            "organization": new.organization.to_string(),
-            "order": new.order.to_string(),
-            "refund": new.refund.to_string(),
-            "attempt": new.attempt.to_string(),
-        },
+        "metadata": metadata::of_refund(new).into_iter().collect::<Value>(),
     })
 }
 

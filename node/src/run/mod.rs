@@ -128,6 +128,10 @@ async fn serve(config: &Config, secrets: &Secrets, args: &NodeArgs) -> anyhow::R
     let listener = TcpListener::bind(listen).await.with_context(|| format!("http.listen = {listen}"))?;
     tracing::info!(http = %listen, peers = %config.peers.listen, "the node is listening");
     let tasks = Tasks::default();
+    // This comes first, because it holds the other tasks back until it has looked for a successor.
+    if let Some(backups) = backups {
+        tasks.spawn(backups.shipper(config, secrets, cluster.clone(), api.tokens()).run());
+    }
     tasks.spawn(log_when_ready(api.clone()));
     spawn_https(&tasks, config, &cluster, &api)?;
     if let Some(provider) = provider {
@@ -146,9 +150,6 @@ async fn serve(config: &Config, secrets: &Secrets, args: &NodeArgs) -> anyhow::R
     }
     if config.wallets.send {
         tasks.spawn(wallets.run(cluster.clone(), api.tokens()));
-    }
-    if let Some(backups) = backups {
-        tasks.spawn(backups.shipper(config, secrets, cluster.clone(), api.tokens()).run());
     }
     joining::spawn(&tasks, &cluster, config, secrets);
     let (stop, stopping) = oneshot::channel::<()>();

@@ -419,12 +419,13 @@ impl<'a> OrderContext<'a> {
         let amount = if refund.amount == 0 { String::new() } else { self.format_money(refund.amount) };
         let mut content =
             self.buyer_content(self.texts.buttons.view_order, |ticket| refund.tickets.contains(&ticket.id));
+        let is_lost = self.order.is_refund_of_lost_sale(refund);
         let more: [(&'static str, TemplateValue); 4] = [
             ("amount", amount.into()),
             ("cash", self.order.online().is_none().into()),
             // A refund without tickets is for a payment that arrived too late for any to be issued.
-            ("late", refund.tickets.is_empty().into()),
-            ("reason", (&*refund.reason).into()),
+            ("late", (refund.tickets.is_empty() && !is_lost).into()),
+            ("reason", if is_lost { self.texts.refund.lost_sale } else { &*refund.reason }.into()),
         ];
         content.variables.extend(more);
         Some(content)

@@ -48,6 +48,9 @@ impl OrderContext<'_> {
         }
         let mut content = self.buyers_tickets();
         content.variables.push(("total", self.format_money(self.order.total.amount).into()));
+        if self.order.was_restored() {
+            content.tickets.note = format!("{} {}", self.texts.ticket.restored, content.tickets.note);
+        }
         self.texts.ticket.booked.clone_into(&mut content.banner.news);
         Some(EmailContent {
             totals: self.totals(),

@@ -4,6 +4,7 @@ use booking::books::double_entry::{Account, EntryLine};
 use booking::books::ledger::{Posting, PostingId, PostingKind};
 use booking::books::month_report::MonthReport;
 use booking::books::tenders::Method;
+use booking::books::tills::Closing;
 use booking::ids::{OrganizationId, ShowtimeId};
 use booking::money::Money;
 use booking::{Actor, State};
@@ -167,7 +168,7 @@ impl<'a> Journal<'a> {
                 performance.map_or(Cell::Empty, |(_, starts)| Cell::DateTime(starts)),
                 line.taxed.map_or(Cell::Empty, |sum| money(sum.gross - sum.tax)),
                 text(invoice.as_deref()),
-                closing.map_or(Cell::Empty, |closing| Cell::Count(closing.number.into())),
+                closing.map_or(Cell::Empty, |closing| closing_number(closing)),
                 text(self.provider_reference(posting, &line).as_deref()),
                 correction.map_or(Cell::Empty, |correction| Cell::Text(entry_number(correction.of))),
                 text(correction.map(|correction| &*correction.reason)),
@@ -176,4 +177,8 @@ impl<'a> Journal<'a> {
         };
         state.entry_lines(id, posting).into_iter().map(row).collect()
     }
+}
+
+pub(super) fn closing_number(closing: &Closing) -> Cell {
+    if closing.series.is_some() { Cell::Text(closing.full_number()) } else { Cell::Count(closing.number.into()) }
 }

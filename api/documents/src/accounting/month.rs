@@ -88,7 +88,13 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
         add(month.payouts, &[(&format!("{day} {}: {status}", payout.reference), payout.amount)]);
     }
     let details = figures.details.unwrap_or_default();
-    for (heading, amount) in [(month.levies, details.levies), (month.imported, details.imported)] {
+    for (heading, amount) in [
+        (month.levies, details.levies),
+        (month.imported, details.imported),
+        (month.unconfirmed, details.unconfirmed),
+        (month.bank_difference, figures.bank_difference().unwrap_or(0)),
+        (month.provider_difference, details.provider_difference.unwrap_or(0)),
+    ] {
         if amount != 0 {
             add(heading, &[(texts.total, amount)]);
         }
@@ -155,7 +161,7 @@ fn closing_list(tills: &[&Till], zone: &str, locale: Locale) -> Table {
             flows.map(|flow| flow.received - flow.paid_out).sum::<i64>()
         };
         let names = [
-            Cell::Count(closing.number.into()),
+            super::journal::closing_number(closing),
             Cell::Text(till.desk.to_string()),
             Cell::Text(till.clerk_name.to_string()),
             Cell::DateTime(time::format_wall_time(till.opened_at_ms, zone)),

@@ -46,6 +46,8 @@ pub(super) enum MonthCheckKind {
     /// In `count` currencies, the balance moved differently at Stripe: see `provider.difference`. Only once all of the
     /// month has been read.
     ProviderBalance,
+    /// `count` lost sales wait for a decision. Only if there are any.
+    LostSales,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
@@ -83,6 +85,7 @@ impl MonthCheckKind {
             Self::Bank => "check why the transfers received differ from the bank statements",
             Self::ProviderRead => "wait until Stripe has been read to the month's last day",
             Self::ProviderBalance => "check why the balance differs from Stripe's",
+            Self::LostSales => "restore or refund the lost sales",
         }
     }
 }
@@ -143,6 +146,7 @@ fn comparisons(report: &MonthReport) -> Vec<(MonthCheckKind, u64)> {
     if !differences.is_empty() {
         counts.push((Kind::ProviderBalance, differing(&differences)));
     }
+    counts.extend((found.lost_sales > 0).then_some((Kind::LostSales, found.lost_sales.into())));
     counts
 }
 

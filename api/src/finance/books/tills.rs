@@ -119,6 +119,8 @@ struct MovementJson<'a> {
 struct ClosingJson<'a> {
     /// Consecutive within the organization, without gaps.
     number: u32,
+    /// As it is printed. After a restore it starts with a series, because `number` may repeat a lost one.
+    full_number: String,
     at: Time,
     index: u64,
     by: &'a str,
@@ -176,6 +178,7 @@ pub(crate) struct CurrentJson<'a> {
 fn closing_json<'a>(till: &Till, closing: &'a Closing) -> ClosingJson<'a> {
     ClosingJson {
         number: closing.number,
+        full_number: closing.full_number(),
         at: Time(closing.at_ms),
         index: closing.index,
         by: &closing.by,

@@ -2,6 +2,7 @@
 
 use booking::State;
 use booking::backups::Verification;
+use booking::backups::succession::Successor;
 use booking::limits::DAY_MS;
 use booking::time::Span;
 
@@ -24,6 +25,7 @@ pub enum BackupFacts {
     SalesClosed {
         as_of_ms: u64,
     },
+    Replaced(Successor),
     On {
         /// Since the last verification, or since the backup was set up.
         unverified_for_ms: u64,
@@ -33,6 +35,9 @@ pub enum BackupFacts {
 
 impl BackupFacts {
     pub(super) fn read(state: &State, may_send: bool) -> Self {
+        if let Some(successor) = state.replaced_by() {
+            return Self::Replaced(successor.clone());
+        }
         if let Some(restore) = state.last_restore().filter(|restore| restore.sales_closed) {
             return Self::SalesClosed { as_of_ms: restore.as_of_ms };
         }
@@ -54,6 +59,9 @@ impl BackupFacts {
             Self::NotWanted => Vec::new(),
             Self::Off => vec![(Kind::BackupOff, "orders are stored only on the cluster's own disks".to_owned())],
             Self::SalesClosed { as_of_ms } => vec![(Kind::SalesClosed, format!("restored as of {}", Time(*as_of_ms)))],
+            Self::Replaced(by) => {
+                vec![(Kind::ClusterReplaced, format!("by {}, at {}", by.nodes.join(", "), Time(by.since_ms)))]
+            }
             Self::On { unverified_for_ms, verification_problem } => {
                 let overdue = (*unverified_for_ms > VERIFIED_WITHIN_MS)
                     .then(|| format!("no check has finished for {}", Span(*unverified_for_ms)));

@@ -30,7 +30,9 @@ use utoipa::ToSchema;
 pub enum ConditionKind {
     NoMajority,
     NodeDown,
+    ClusterReplaced,
     SalesClosed,
+    LostSales,
     ClusterTimeWrong,
     PaymentsRefused,
     PaymentsFailing,
@@ -92,7 +94,20 @@ const SALES_CLOSED: Description = urgent(
     "Sales are closed after a restore",
     "UsherSalesClosed",
     "Nobody can book, and nothing is backed up.",
-    "Block the seats that were sold after the backup, then run `usher backup open-sales`.",
+    "Check Lost sales in the staff pages, then run `usher backup open-sales`.",
+);
+const CLUSTER_REPLACED: Description = urgent(
+    "This cluster has been replaced by a restored one",
+    "UsherClusterReplaced",
+    "It has stopped its sales, messages and payments. Its last sales appear under Lost sales on the new cluster.",
+    "Switch these machines off once `usher backup status` says ok. If the other cluster is only a trial, run \
+     `usher backup open-sales --replace` here.",
+);
+const LOST_SALES: Description = soon(
+    "A restore has lost sales",
+    "UsherLostSales",
+    "Customers have paid for tickets that are in no order, and their money is not in the books.",
+    "Restore or refund them under Lost sales in the staff pages.",
 );
 const CLUSTER_TIME_WRONG: Description = urgent(
     "Usher's time differs from the machines' clocks",
@@ -175,10 +190,12 @@ const SMS_PAUSED: Description = soon(
 );
 
 impl ConditionKind {
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 18] = [
         Self::NoMajority,
         Self::NodeDown,
+        Self::ClusterReplaced,
         Self::SalesClosed,
+        Self::LostSales,
         Self::ClusterTimeWrong,
         Self::PaymentsRefused,
         Self::PaymentsFailing,
@@ -199,6 +216,8 @@ impl ConditionKind {
             Self::NoMajority => NO_MAJORITY,
             Self::NodeDown => NODE_DOWN,
             Self::SalesClosed => SALES_CLOSED,
+            Self::ClusterReplaced => CLUSTER_REPLACED,
+            Self::LostSales => LOST_SALES,
             Self::ClusterTimeWrong => CLUSTER_TIME_WRONG,
             Self::BackupBehind => BACKUP_BEHIND,
             Self::BackupDamaged => BACKUP_DAMAGED,

@@ -74,6 +74,7 @@ pub struct Observation {
     pub refused_organizations: usize,
     pub failing_payment_tasks: u64,
     pub backup: BackupFacts,
+    pub lost_sales: usize,
     /// Why the cluster lacks a certificate for its domain or cannot renew it, and the remedy if one is known.
     pub certificate_failure: Option<(String, Option<String>)>,
 }
@@ -127,6 +128,7 @@ pub(crate) async fn observe(app: &App) -> Observation {
         refused_organizations: state.merchants_with_alerts().count(),
         failing_payment_tasks,
         backup: BackupFacts::read(&state, app.config.backup.is_some()),
+        lost_sales: state.open_lost_sales().count(),
         certificate_failure: is_failing.then_some((reason, https.remedy)),
     }
 }
@@ -182,6 +184,8 @@ impl Observation {
             Kind::BackupBehind => self.has_majority() && self.leader_facts().is_some(),
             Kind::NodeDown
             | Kind::SalesClosed
+            | Kind::ClusterReplaced
+            | Kind::LostSales
             | Kind::BackupOff
             | Kind::BackupDamaged
             | Kind::CertificateFailing
@@ -226,6 +230,7 @@ impl Observation {
         let (refused, failing) = (self.refused_organizations, self.failing_payment_tasks);
         add(Kind::PaymentsRefused, (refused > 0).then(|| format!("organisations that are affected: {refused}")));
         add(Kind::PaymentsFailing, (failing > 0).then(|| format!("payments and refunds that are waiting: {failing}")));
+        add(Kind::LostSales, (self.lost_sales > 0).then(|| format!("waiting for a decision: {}", self.lost_sales)));
         for (kind, detail) in self.backup.conditions(self.leader_facts().and_then(|facts| facts.backup.as_ref())) {
             add(kind, Some(detail));
         }

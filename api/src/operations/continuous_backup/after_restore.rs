@@ -1,7 +1,9 @@
 //! What an operator decides after a restore.
 
 use axum::extract::State as AxumState;
-use booking::command::{OpenSales, SendSetAside};
+use booking::command::{ChangeSuccession, OpenSales, SendSetAside, SuccessionChange};
+use booking::rules_version;
+use serde::Deserialize;
 
 use crate::app::App;
 use crate::http::outcome::CommandResultExt as _;
@@ -9,13 +11,36 @@ use crate::http::problem::Problem;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Role {
+    Successor,
+    Copy,
+}
+
+#[derive(Debug, Deserialize)]
+struct OpenQuery {
+    r#as: Option<Role>,
+}
+
 #[utoipa::path(post, path = "/api/v1/cluster/backup/open-sales", tag = "Cluster", summary = "Open sales after a restore",
-    description = "First block the seats that were sold after the backup. The continuous backup resumes too. 409 if \
-        sales are open.",
+    description = "The continuous backup resumes, and tells the old cluster to stop selling. 409 if sales are open.",
+    params(("as" = Option<String>, Query, description = "`copy` turns the backup off instead. `successor` takes over \
+        even from a cluster that is running, or that has replaced this one")),
     responses((status = 204, description = "Sales are open")))]
 pub(crate) async fn open_sales(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     request.no_body()?;
-    let result = app.propose(&request, None, OpenSales).await?;
+    // A trial has `backup.send` turned off, and must not take over if somebody turns it on later.
+    let takes_over = app.config.backup.is_some() && app.cluster.state().follows(rules_version::LOST_SALES);
+    let change = match request.query::<OpenQuery>()?.r#as {
+        Some(Role::Successor) => Some(SuccessionChange::TakeOver { is_confirmed: true }),
+        Some(Role::Copy) => Some(SuccessionChange::OpenAsCopy),
+        None => takes_over.then_some(SuccessionChange::TakeOver { is_confirmed: false }),
+    };
+    let result = match change {
+        Some(change) => app.propose(&request, None, ChangeSuccession(change)).await?,
+        None => app.propose(&request, None, OpenSales).await?,
+    };
     result.accepted()?;
     Ok(ApiResponse::no_content().with_result(&result))
 }

@@ -74,6 +74,16 @@ pub(crate) struct RestoreJson {
     invoice_series: String,
     /// Messages that waited in the backup, and are not sent because they may have been sent already.
     messages_set_aside: usize,
+    /// Whether another cluster has written to the backup since.
+    other_cluster_seen: bool,
+}
+
+/// The cluster that sells instead of this one.
+#[derive(Debug, Clone, Serialize, ToSchema)]
+#[schema(as = Successor)]
+pub(crate) struct SuccessorJson {
+    since: Time,
+    nodes: Vec<String>,
 }
 
 #[derive(Debug, Clone, Serialize, ToSchema)]
@@ -92,6 +102,10 @@ pub(crate) struct StatusJson {
     pub(crate) verification: Option<VerificationJson>,
     /// Null unless the cluster's data was restored from a backup.
     pub(crate) restore: Option<RestoreJson>,
+    /// Null unless a restored cluster has replaced this one, which then has stopped its sales, messages and payments.
+    pub(crate) replaced: Option<SuccessorJson>,
+    /// How many lost sales of all organizations wait for a decision.
+    pub(crate) lost_sales: u64,
 }
 
 /// This node's answer to [`NodeQuery::Backup`].
@@ -105,7 +119,7 @@ async fn leader_progress(app: &App) -> Option<BackupProgress> {
 
 /// Takes up to a second if the leader does not answer.
 pub(crate) async fn current(app: &App) -> StatusJson {
-    let (backup, restore) = {
+    let (backup, restore, replaced, lost_sales) = {
         let state = app.cluster.state();
         let restore = state.last_restore().map(|restore| RestoreJson {
             at: Time(restore.restored_at_ms),
@@ -113,8 +127,13 @@ pub(crate) async fn current(app: &App) -> StatusJson {
             sales_closed: restore.sales_closed,
             invoice_series: restore.invoice_series().into(),
             messages_set_aside: state.messages_set_aside().count(),
+            other_cluster_seen: state.lost_sales_search().is_some_and(|search| search.has_seen_other_cluster),
         });
-        (state.backup().cloned(), restore)
+        let replaced = state.replaced_by().map(|by| SuccessorJson {
+            since: Time(by.since_ms),
+            nodes: by.nodes.iter().map(ToString::to_string).collect(),
+        });
+        (state.backup().cloned(), restore, replaced, state.open_lost_sales().count() as u64)
     };
     let (condition, progress) = match &backup {
         None => (BackupCondition::Off, None),
@@ -136,6 +155,8 @@ pub(crate) async fn current(app: &App) -> StatusJson {
         verification: verification
             .map(|last| VerificationJson { at: Time(last.at_ms), problem: last.problem.as_deref().map(str::to_owned) }),
         restore,
+        replaced,
+        lost_sales,
     }
 }
 

@@ -277,6 +277,12 @@ fn write_backup(page: &mut Scrape, status: &StatusJson) {
     page.gauges("usher_backup_condition", "1 for the condition of the continuous backup.", "condition", conditions);
     let is_closed = status.restore.as_ref().is_some_and(|restore| restore.sales_closed);
     page.gauge("usher_sales_closed", "1 while sales are closed after a restore.", is_closed.into());
+    page.gauge(
+        "usher_cluster_replaced",
+        "1 if a restored cluster has replaced this one.",
+        status.replaced.is_some().into(),
+    );
+    page.gauge("usher_lost_sales", "Sales that a restore has lost, and that wait for a decision.", status.lost_sales);
     let verification = status.verification.as_ref();
     for (name, help, value) in [
         ("usher_backup_behind_seconds", "Everything older than this can be restored.", status.behind_seconds),

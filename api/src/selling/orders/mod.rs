@@ -46,6 +46,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::finance::books::shop;
+use crate::finance::lost_sales;
 use crate::http::caller::Caller;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{ListQuery, Page};
@@ -241,7 +242,8 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     request.ensure_consistency(&app, Consistency::Linearizable).await?;
-    let (order, showtimes, index) = find(&app, &request.caller, |s| s.order(id).cloned())?;
+    let (order, showtimes, index) = find(&app, &request.caller, |s| s.order(id).cloned())
+        .map_err(|problem| lost_sales::explain_missing(&app.cluster.state(), id).unwrap_or(problem))?;
     let viewer = viewer_role(&request.caller, &order);
     Ok(ApiResponse::ok(&view(&app, &order, &showtimes, viewer))?.at_index(index).version_and_body(order.version))
 }

@@ -111,8 +111,9 @@ struct StepJson<'a> {
     at: Time,
     /// `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`,
     /// `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`,
-    /// `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `buyer_changed`,
-    /// `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`.
+    /// `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`,
+    /// `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and
+    /// `note_changed`.
     step: &'static str,
     /// ID of an API key, user or client; or `buyer` or `node`.
     by: String,
@@ -295,6 +296,7 @@ fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: Option<Box<s
         OrderStep::PayoutReversed(refund) => ("payout_reversed", None, Some(*refund)),
         OrderStep::MethodChanged => ("method_changed", None, None),
         OrderStep::Withdrawn => ("withdrawn", None, None),
+        OrderStep::Restored => ("restored", None, None),
     };
     let ticket = if let OrderStep::Transferred(id) | OrderStep::Reseated(id, ..) | OrderStep::Reissued(id) = order_step
     {

@@ -8,6 +8,7 @@ mod evening;
 mod gift_changes;
 mod invoice_details;
 mod invoices;
+mod lost_sales;
 mod months;
 mod random;
 mod receipts;

@@ -11,8 +11,8 @@ use booking::books::report::{GroupBy, Section};
 use booking::books::tenders::Method::{Card, Cash, Gift, Invoice, Transfer};
 use booking::books::tills::Till;
 use booking::command::{
-    Answer, CancelOrder, CreditCorrection, Decision, DeskPaymentInput, GiftChange, MoveCash, NewGift, Pay, PayInvoice,
-    PayRest, RefundEvent, ReportDispute, ReportRefund, Reseat,
+    Answer, CancelOrder, CreditCorrection, Decision, DeskPaymentInput, GiftChange, LostSaleDecision, MoveCash, NewGift,
+    Pay, PayInvoice, PayRest, RefundEvent, ReportDispute, ReportRefund, Reseat,
 };
 use booking::ids::{CreditId, GiftId, KeyId, OrderId, PaymentId, RefundId, ShowtimeId};
 use booking::limits::DAY_MS;
@@ -467,4 +467,40 @@ fn the_books_balance_and_no_report_ever_changes() {
         }
     }
     assert!(done.len() == 26 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");
+}
+
+/// In odd seeds the restored office sells too, before it learns what the old one has sold.
+#[test]
+fn the_books_balance_when_an_evening_is_lost_and_booked_again() {
+    let (mut restored, mut refunded) = (0, 0);
+    for seed in 1..=env_number("BOOKING_SEEDS").unwrap_or(16) {
+        println!("seed {seed}");
+        let mut old =
+            Evening { office: BoxOffice { is_strict: false, ..BoxOffice::new() }, rng: Rng(seed), closed: Vec::new() };
+        old.office.enable_transfers(25);
+        old.office.open_shop();
+        let live = |evening: &mut Evening, steps| (0..steps).for_each(|_| drop(evening.step()));
+        live(&mut old, 100);
+        let mut new = Evening { office: old.office.successor(), rng: Rng(seed + 1_000), closed: Vec::new() };
+        live(&mut old, 150);
+        live(&mut new, seed % 2 * 30);
+        new.office.is_strict = true;
+        new.office.read_log_of(&old.office);
+        new.restart();
+        for id in new.office.fixture.state.lost_sales().map(|sale| sale.id).collect::<Vec<_>>() {
+            if !new.rng.one_in(5) && new.office.decide_lost(id, LostSaleDecision::Restore).is_ok() {
+                restored += 1;
+            } else {
+                refunded += u32::from(new.office.decide_lost(id, LostSaleDecision::Refund).is_ok());
+            }
+        }
+        let (state, later) = (&new.office.fixture.state, &old.office.fixture.state);
+        for order in later.orders_of(SHOP, OrderId(0)..=OrderId(u128::MAX)).filter(|order| order.was_paid()) {
+            let is_booked = |known: &Arc<Order>| known.received() > 0 || known.was_paid() || known.transfer().is_some();
+            assert!(state.order(order.id).is_some_and(is_booked) || state.lost_sale(order.id).is_some(), "{order:?}");
+        }
+        assert_eq!(state.lost_sales_in(later), []);
+        live(&mut new, 30);
+    }
+    assert!(restored > 50 && refunded > 20, "too little was tried: {restored} restored, {refunded} refunded");
 }

@@ -18,7 +18,7 @@ fn mark(restored_at_ms: u64, close_sales: bool) -> Command {
 }
 
 impl BoxOffice {
-    fn restored(&self, restored_at_ms: u64) -> Self {
+    pub(super) fn restored(&self, restored_at_ms: u64) -> Self {
         let mut copy = Self { fixture: self.fixture.clone(), ..*self };
         copy.apply(mark(restored_at_ms, false)).unwrap();
         copy
@@ -151,4 +151,14 @@ fn a_seat_with_two_owners_is_noticed() {
     let touched: Vec<RecordKey> = other.must(place_hold(2, showtime, waitlist::PLAN, &[3, 4])).touched;
     let broken = ownership.update(&other.state, &touched);
     assert!(matches!(&broken[..], [only] if only.contains("has two owners")), "{broken:?}");
+}
+
+#[test]
+fn closings_get_the_series_of_invoices() {
+    let office = BoxOffice::new();
+    let numbers = [office.restored(MIDNIGHT_MS), office].map(|mut office| {
+        let till = office.open_till("Desk", 0, 1).unwrap().id;
+        office.close_till(till, 0, None, "").unwrap().closing.as_ref().unwrap().full_number()
+    });
+    assert_eq!(numbers, ["NMKMG0-1", "1"]);
 }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use booking::accounts::{Link, LinkPurpose, Role};
 use booking::books::gifts::Gift;
 use booking::catalogue::{Event, Showtime, Venue, VenueDetails};
-use booking::command::{CreateVenue, Invite};
-use booking::ids::LinkId;
+use booking::command::{CorrectCredit, CreateVenue, CreditCorrection, Invite};
+use booking::ids::{CreditId, LinkId};
 use booking::images::Image;
 use booking::orders::Order;
 use booking::{Added, Command, Record};
@@ -37,6 +37,9 @@ pub(super) fn records() -> Vec<Record> {
         })),
         super::time::change_event(),
         super::backups::order_with_payment_reference(),
+        super::lost_sales::order_with_contents(),
+        super::lost_sales::till_with_series(),
+        taken_back_credit(),
     ]
 }
 
@@ -45,6 +48,13 @@ pub(super) fn records() -> Vec<Record> {
 pub(super) fn commands() -> Vec<Command> {
     vec![
         super::books::issue_electronic_invoice(),
+        Command::CorrectCredit(Box::new(CorrectCredit {
+            organization: ORG,
+            credit: CreditId(1),
+            correction: CreditCorrection::Unassign,
+            reason: "r".into(),
+            reversal: Added(Some(CreditId(2))),
+        })),
         Command::CreateVenue(CreateVenue { id: VENUE, organization: ORG, details: with_postcode() }),
         Command::Invite(Invite {
             id: LinkId(1),
@@ -54,6 +64,14 @@ pub(super) fn commands() -> Vec<Command> {
             as_operator: Added(Some(())),
         }),
     ]
+}
+
+fn taken_back_credit() -> Record {
+    let mut records = super::credits::records().into_iter();
+    let mut credit =
+        records.find_map(|(_, record)| if let Record::Credit(credit) = record { Some(credit) } else { None }).unwrap();
+    *Arc::make_mut(&mut credit).details.get_or_insert_default().taken_back = Some(3);
+    Record::Credit(credit)
 }
 
 fn with_postcode() -> VenueDetails {

@@ -53,6 +53,7 @@ pub(super) fn records() -> Vec<(RecordKey, Record)> {
 
 pub(super) fn order_with_payment_reference() -> Record {
     let mut online = super::orders::online();
-    online.reference = Added(Some(Box::new(PaymentReference { buyer: "b".into(), places: "p".into() })));
+    online.reference =
+        Added(Some(Box::new(PaymentReference { buyer: "b".into(), places: "p".into(), contents: Added(None) })));
     Record::Order(Arc::new(Order { payment: Payment::Online(online.into()), ..super::order() }))
 }

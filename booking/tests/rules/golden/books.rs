@@ -85,6 +85,7 @@ pub(super) fn till() -> Arc<Till> {
     let taxes = vec![TaxSum { rate: 700, gross: 10, tax: 11 }];
     let (by, counted, reason) = ("b".into(), [DenominationCount { value: 5, count: 6 }].into(), "r".into());
     let closing = Closing {
+        series: Added(None),
         number: 1,
         at_ms: 2,
         index: 3,

@@ -52,6 +52,7 @@ mod images;
 mod imports;
 mod issuer;
 mod ledger;
+mod lost_sales;
 mod mail_server;
 mod mailings;
 mod merchants;
@@ -485,7 +486,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(desk::commands()).chain(pauses::commands());
     let more = more.chain(corrections::commands()).chain(credits::commands()).chain(time::commands());
     let more = more.chain(backups::commands()).chain(certificates::commands()).chain(mail_server::commands());
-    let more = more.chain(hold_changes::commands()).chain(reconciliation::commands());
+    let more = more.chain(hold_changes::commands()).chain(reconciliation::commands()).chain(lost_sales::commands());
     for command in commands().into_iter().chain(more).chain(merchant_commands()).chain(queue_commands()) {
         pinned.pin_command(&command);
     }
@@ -508,7 +509,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(import_records()).chain(book_records()).chain(bank_records()).chain(change_feed_records());
     let more = more.chain(wallet_records()).chain(months::records()).chain(credits::records()).chain(time::records());
     let more = more.chain(backups::records()).chain(certificates::records()).chain(mail_server::records());
-    let more = more.chain(reconciliation::records());
+    let more = more.chain(reconciliation::records()).chain(lost_sales::records());
     for (key, record) in
         records().into_iter().chain(more).chain(merchant_records()).chain(queue_records()).chain(ledger::records())
     {

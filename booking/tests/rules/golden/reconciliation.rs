@@ -20,12 +20,23 @@ pub(super) fn commands() -> Vec<Command> {
     let lines = [Doubt::Reversal, Doubt::Reversed, Doubt::Returned, Doubt::UnevenBatch, Doubt::BatchSum].map(|doubt| {
         let credit = StatementCredit { id: CreditId(1), amount: money(), payer: bank::payer(), codes: Vec::new() };
         let (day_end_ms, batch_amount) = (Added(Some(5)), Added(Some(6)));
-        let source = Source { day_end_ms, doubt: Added(Some(doubt)), batch_amount, ..credits::SOURCE };
+        let source = Source {
+            day_end_ms,
+            month_ms: Added(Some((1, 7))),
+            doubt: Added(Some(doubt)),
+            batch_amount,
+            ..credits::SOURCE
+        };
         StatementLine { credit, source, verdict: Verdict::PartOf(CreditId(2)) }
     });
     let (mut report, unconfirmed) = (months::report(), vec![(ORDER, money())]);
-    *report.checks.reconciliation =
-        Some(Reconciliation { uses_bank: true, unconfirmed_count: 2, unconfirmed, provider_until_ms: Some(3) });
+    *report.checks.reconciliation = Some(Reconciliation {
+        uses_bank: true,
+        lost_sales: 1,
+        unconfirmed_count: 2,
+        unconfirmed,
+        provider_until_ms: Some(3),
+    });
     for figures in report.sections.values_mut() {
         *figures.details = Some(MonthDetails {
             imported: 1,

@@ -7,10 +7,14 @@
 //! - `resume`: finds where the previous leader stopped
 //! - `session`: shipping and pruning
 //! - `self_check`: the weekly verification
+//! - `succession`: saying that this cluster has taken over, and noticing that another one has
+//! - `lost_sales`: reading what other clusters have sold
 
+mod lost_sales;
 mod resume;
 mod self_check;
 mod session;
+mod succession;
 
 use std::convert::Infallible;
 use std::path::PathBuf;
@@ -139,11 +143,18 @@ pub struct Shipper {
 }
 
 impl Shipper {
-    /// Runs until the future is dropped.
-    pub async fn run(self) {
+    /// Runs until the future is dropped. The node stands by from this call until it has looked for a successor.
+    pub fn run(self) -> impl Future<Output = ()> {
+        self.cluster.set_standby(true);
+        self.run_jobs()
+    }
+
+    async fn run_jobs(self) {
         tokio::select! {
             never = Box::pin(self.ship_while_leading()) => match never {},
             never = Box::pin(self_check::run(&self)) => match never {},
+            never = Box::pin(succession::run(&self)) => match never {},
+            never = Box::pin(lost_sales::run(&self)) => match never {},
         }
     }
 
@@ -151,13 +162,38 @@ impl Shipper {
     /// that a trial restore leaves no trace in the archive.
     fn settings(&self) -> Option<BackupSettings> {
         let state = self.cluster.state();
-        state.backup().filter(|_| !state.are_sales_closed()).map(|backup| backup.settings.clone())
+        state.backup().filter(|_| !state.awaits_opening()).map(|backup| backup.settings.clone())
     }
 
     fn store_and_key(&self, settings: &BackupSettings) -> Result<(Store, RecoveryKey), Error> {
         let sealed = || Error::Unavailable("the backup's keys need another cluster secret: set it up again".to_owned());
         let keys = (self.open_keys)(settings).ok_or_else(sealed)?;
         Ok((Store::new(&settings.target, &keys.secret_access_key)?, keys.recovery_key.parse()?))
+    }
+
+    async fn open(&self, settings: &BackupSettings) -> Result<Archive, Error> {
+        let (store, key) = self.store_and_key(settings)?;
+        Archive::open(store, key).await
+    }
+
+    /// Runs work that replays the archive, on a thread of its own because that blocks. `None` if the rules panicked.
+    async fn replay_on_thread<T: Send + 'static>(
+        &self,
+        settings: &BackupSettings,
+        work: impl AsyncFnOnce(Archive, PathBuf) -> Result<T, Error> + Send + 'static,
+    ) -> Result<Option<T>, Error> {
+        if !(self.can_verify)() {
+            return Err(Error::Unavailable("this node lacks the memory for a second copy of the data".to_owned()));
+        }
+        let ((store, key), scratch) = (self.store_and_key(settings)?, self.scratch.clone());
+        let (sender, result) = tokio::sync::oneshot::channel();
+        std::thread::Builder::new().name("replay-backup".to_owned()).spawn(move || {
+            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Error::from);
+            let work = Box::pin(async { work(Archive::open(store, key).await?, scratch).await });
+            // The node may have stopped meanwhile.
+            sender.send(runtime.and_then(|runtime| runtime.block_on(work))).ok();
+        })?;
+        result.await.ok().transpose()
     }
 
     async fn ship_while_leading(&self) -> Infallible {
@@ -195,8 +231,7 @@ impl Shipper {
     }
 
     async fn connect(&self, settings: &BackupSettings) -> Result<(Archive, resume::Position), Error> {
-        let (store, key) = self.store_and_key(settings)?;
-        let archive = Archive::open(store, key).await?;
+        let archive = self.open(settings).await?;
         let position = resume::find(&self.cluster, &archive).await?;
         let index = self.cluster.applied();
         let shipped = match archive.secrets(&position.history, index).await {

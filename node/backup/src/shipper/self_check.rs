@@ -2,16 +2,15 @@
 //! processor and a second copy of the state.
 
 use std::convert::Infallible;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use booking::Request;
 use booking::backups::{BackupSettings, Verification};
 use booking::command::{BackupChange, ChangeBackup};
-use tokio::sync::oneshot;
 
 use super::{Shipper, resume};
-use crate::{Archive, Depth, Error, Period, RecoveryKey, Store, names, verify};
+use crate::{Archive, Depth, Error, Period, names, verify};
 
 /// After a verification that found a problem, the next one comes this many times sooner: after a day.
 const SOONER_AFTER_PROBLEM: u32 = 7;
@@ -45,9 +44,6 @@ fn due_period_start(shipper: &Shipper) -> Option<u64> {
 }
 
 async fn verify_and_record(shipper: &Shipper, settings: &BackupSettings, from_ms: u64) -> Result<(), Error> {
-    if !(shipper.can_verify)() {
-        return Err(Error::Unavailable("this node lacks the memory for a second copy of the data".to_owned()));
-    }
     let at_ms = shipper.cluster.now_ms();
     let mut problem = verify_on_thread(shipper, settings, from_ms).await?;
     if problem.is_some() {
@@ -65,26 +61,18 @@ async fn verify_and_record(shipper: &Shipper, settings: &BackupSettings, from_ms
 }
 
 async fn verify_on_thread(shipper: &Shipper, settings: &BackupSettings, from_ms: u64) -> Result<Option<String>, Error> {
-    let (store, key) = shipper.store_and_key(settings)?;
-    let (cluster_id, scratch) = (shipper.cluster.status().cluster_id, shipper.scratch.clone());
-    let (sender, result) = oneshot::channel();
-    std::thread::Builder::new().name("verify-backup".to_owned()).spawn(move || {
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Error::from);
-        let work = Box::pin(first_problem(store, key, cluster_id, from_ms, &scratch));
-        // The node may have stopped meanwhile.
-        sender.send(runtime.and_then(|runtime| runtime.block_on(work))).ok();
-    })?;
-    result.await.unwrap_or_else(|_| Ok(Some("the rules failed while they replayed the backup".to_owned())))
+    let cluster_id = shipper.cluster.status().cluster_id;
+    let work = async move |archive, scratch: PathBuf| first_problem(archive, cluster_id, from_ms, &scratch).await;
+    let problem = shipper.replay_on_thread(settings, work).await?;
+    Ok(problem.unwrap_or_else(|| Some("the rules failed while they replayed the backup".to_owned())))
 }
 
 async fn first_problem(
-    store: Store,
-    key: RecoveryKey,
+    archive: Archive,
     cluster_id: u128,
     from_ms: u64,
     scratch: &Path,
 ) -> Result<Option<String>, Error> {
-    let archive = Archive::open(store, key).await?;
     let own = names::history(cluster_id, resume::newest_branch(&archive, cluster_id).await?);
     let Some(history) = archive.histories().await?.into_iter().find(|history| history.id == own) else {
         return Ok(Some("the backup has no snapshot of this cluster".to_owned()));

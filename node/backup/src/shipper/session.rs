@@ -60,7 +60,9 @@ impl Session<'_> {
         let mut shipped_at = Instant::now();
         loop {
             let began = Instant::now();
-            let is_due = cluster.last_activity_index() > shipped || began >= shipped_at + intervals.ship_idle;
+            // The successor replays whatever a replaced cluster ships, which is not worth it for ticks.
+            let has_idled = began >= shipped_at + intervals.ship_idle && cluster.state().replaced_by().is_none();
+            let is_due = cluster.last_activity_index() > shipped || has_idled;
             let mut is_complete = true;
             if is_due {
                 is_complete = status.record(Job::Log, self.ship_new_entries(&mut shipped).await).is_some();
@@ -115,7 +117,8 @@ impl Session<'_> {
         let is_doubted = verification.is_some_and(|last| last.problem.is_some() && last.at_ms > newest.at_ms);
         let is_old = u128::from(state.now_ms().abs_diff(newest.at_ms)) >= self.shipper.intervals.snapshot.as_millis();
         let is_far = chain.log_bytes_since > LOG_BYTES_BETWEEN_SNAPSHOTS.max(4 * chain.snapshot_bytes);
-        state.index() > newest.index && (is_doubted || is_old || is_far)
+        let is_set_back = newest.at_ms > state.now_ms();
+        state.index() > newest.index && (is_doubted || is_old || is_far || is_set_back)
     }
 
     async fn ship_snapshots(&self) -> Infallible {
@@ -186,7 +189,7 @@ impl Session<'_> {
         loop {
             sleep(intervals.check).await;
             let snapshot = self.chain().snapshot;
-            if snapshot != pruned_for {
+            if snapshot != pruned_for && cluster.state().replaced_by().is_none() {
                 let in_use: Vec<_> = cluster.state().files().collect();
                 let now_ms = cluster.now_ms().min(client::now_ms());
                 let pruned = prune(self.archive, &self.history, keep_days, now_ms, &in_use).await;

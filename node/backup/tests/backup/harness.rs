@@ -22,8 +22,8 @@ use tokio::time::Instant;
 use crate::fixture::{self, MIDNIGHT_MS, RowSpec, SHOP};
 
 pub(crate) const SECRET: &str = "a-secret-of-the-tests";
-const SHOW: ShowtimeId = ShowtimeId(1);
-const PLAN: PlanId = PlanId(1);
+pub(crate) const SHOW: ShowtimeId = ShowtimeId(1);
+pub(crate) const PLAN: PlanId = PlanId(1);
 const WAIT_TIMEOUT: Duration = Duration::from_mins(1);
 pub(crate) const FAST: Intervals = Intervals {
     ship: Duration::from_millis(40),

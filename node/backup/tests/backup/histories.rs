@@ -10,7 +10,7 @@ use storage::{Disk, MemDisk, OsDisk};
 
 use crate::harness::{FAST, Node, Site, files_in, wait_for};
 
-async fn restore(site: &Site, to_ms: u64) -> Node {
+pub(crate) async fn restore(site: &Site, to_ms: u64) -> Node {
     let (backup, disk) = (site.rebuild(Some(to_ms)).await.unwrap().state, Arc::new(MemDisk::new()) as Arc<dyn Disk>);
     let mark = MarkRestored { restored_at_ms: to_ms, close_sales: true };
     let commands = commands(backup.state(), mark, WaitingMessages::Unsent);
@@ -57,7 +57,7 @@ async fn a_restored_cluster_has_its_own_history_and_the_old_one_is_pruned_in_tim
 
     let new = restore(&site, early_ms).await;
     open_sales(&new).await;
-    new.sell(2..3).await;
+    new.sell(5..6).await;
     new.wait_until_shipped().await;
     assert_eq!((site.orders_at(None).await, site.orders_at(Some(late_ms)).await), (3, 5));
     assert_eq!(site.verify().await.problems, [""; 0]);
@@ -81,8 +81,8 @@ async fn a_trial_that_writes_beside_the_real_cluster_is_never_chosen_by_itself()
     let real_history = site.archive.choose_history(None, None).await.unwrap().id;
     let trial = restore(&site, at_ms).await;
     open_sales(&trial).await;
-    for node in [&real, &trial] {
-        node.sell(2..4).await;
+    for (node, seats) in [(&real, 2..4), (&trial, 4..6)] {
+        node.sell(seats).await;
         node.wait_until_shipped().await;
     }
     let refusal = site.rebuild(None).await.err().unwrap().to_string();
@@ -118,4 +118,20 @@ async fn a_cluster_whose_disks_were_rolled_back_begins_a_new_history() {
     for (at_ms, orders) in sold_at_ms.into_iter().zip([6, 1, 10]) {
         assert_eq!(site.orders_at(Some(at_ms)).await, orders);
     }
+}
+
+#[tokio::test]
+async fn a_moment_after_the_time_was_set_back_is_found_behind_the_wrong_hours() {
+    let site = Site::new().await;
+    let old = site.shipping_node().await;
+    let mut at_ms = 0;
+    for (by_ms, seats) in [(7_200_000, 0..1), (-7_200_000, 1..3)] {
+        let set_time = old.cluster.state().set_time_command(by_ms);
+        old.must(Command::SetTime(set_time)).await;
+        old.wait_until_shipped().await;
+        at_ms = old.sell(seats).await;
+    }
+    old.sell(3..5).await;
+    old.wait_until_shipped().await;
+    assert_eq!(site.orders_at(Some(at_ms)).await, 3);
 }

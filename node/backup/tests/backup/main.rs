@@ -10,3 +10,4 @@ mod harness;
 mod histories;
 mod keys;
 mod shipping;
+mod succession;

@@ -52,8 +52,15 @@ pub(crate) enum BackupCommand {
         #[arg(long, value_name = "FILE")]
         config: PathBuf,
     },
-    /// Open sales after a restore.
-    OpenSales,
+    /// Open sales after a restore. The old cluster stops selling when it sees that in the backup.
+    OpenSales {
+        /// This is a trial or a copy: leave the real cluster alone, and turn this one's backup off.
+        #[arg(long)]
+        copy: bool,
+        /// Replace the other cluster although it is running, or although it has replaced this one.
+        #[arg(long, conflicts_with = "copy")]
+        replace: bool,
+    },
     /// Send the messages that a restore has set aside because they may have been sent already.
     SendSetAside,
 }
@@ -124,7 +131,7 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             let status = rest.get(STATUS).await?;
             output.result(&status, || describe(&status));
             let has_problem = status.pointer("/verification/problem").is_some_and(Value::is_string);
-            if has_problem || text(&status, "condition") != "ok" {
+            if has_problem || status.pointer("/replaced/since").is_some() || text(&status, "condition") != "ok" {
                 return Err(NegativeResult("the backup is not in order".to_owned()).into());
             }
         }
@@ -133,8 +140,10 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             let undo = "To continue it, run `usher backup setup` with --recovery-key-file.";
             output.result(&json!({ "condition": "off" }), || format!("The backup is off. {undo}"));
         }
-        BackupCommand::OpenSales => {
-            rest.post_empty("/api/v1/cluster/backup/open-sales").await?;
+        BackupCommand::OpenSales { copy, replace } => {
+            let query = [(copy, "?as=copy"), (replace, "?as=successor")].into_iter().find(|(is_set, _)| *is_set);
+            let path = format!("/api/v1/cluster/backup/open-sales{}", query.map_or("", |(_, query)| query));
+            rest.post_empty(&path).await?;
             output.result(&json!({ "sales_closed": false }), || "Sales are open.".to_owned());
         }
         BackupCommand::SendSetAside => {
@@ -184,6 +193,11 @@ fn describe(status: &Value) -> String {
     if status.pointer("/restore/sales_closed") == Some(&Value::Bool(true)) {
         lines.push("SALES ARE CLOSED: open them with `usher backup open-sales`".to_owned());
     }
+    lines.extend(field("/replaced/since").map(|since| {
+        format!("REPLACED at {since} by a cluster that was restored from this backup: sales, messages and payments have stopped")
+    }));
+    let lost = status.get("lost_sales").and_then(Value::as_u64).filter(|count| *count > 0);
+    lines.extend(lost.map(|count| format!("lost sales that wait for a decision: {count}; see /admin/lost-sales")));
     if set_aside(status) > 0 {
         lines.push(format!("{} messages are set aside: `usher backup send-set-aside` sends them", set_aside(status)));
     }

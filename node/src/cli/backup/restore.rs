@@ -23,10 +23,11 @@ use crate::cli::{offline, read_config};
 use crate::config::{Config, read_secrets};
 
 pub(crate) const BEFORE_OPENING_SALES: &str = "Sales are closed after the restore. Next:
-  1. Ask the desk about its last sales. If you take card payments, list those that have no order:
-       usher payments compare --stripe --provider-key-file FILE      (FILE has a secret key from Stripe's dashboard)
-  2. Block those seats in the staff pages, under each performance, so that they are not sold again.
-  3. Open sales on the page Today, or with: usher backup open-sales";
+  1. Open Lost sales in the staff pages (/admin/lost-sales). It lists what was sold after the backup, with the seats
+     blocked. Restore or refund each sale there, now or later.
+  2. Ask the desk about its last sales, and block the seats of those that are not listed.
+  3. Open sales on the page Today, or with: usher backup open-sales
+     That stops the old cluster, should it come back. For a trial or a copy, add --copy.";
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
@@ -127,7 +128,12 @@ impl Restoration {
         let unknown = if is_earlier { WaitingMessages::Unknown } else { WaitingMessages::Unsent };
         let waiting = later.as_ref().map_or(unknown, |later| WaitingMessages::AsIn(later.state.state()));
         let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: true };
-        let commands = restore::commands(state.state(), mark, waiting);
+        let mut commands = restore::commands(state.state(), mark, waiting);
+        commands.extend(restore::lost_sales(
+            state.state(),
+            &history,
+            later.as_ref().map_or(&state, |later| &later.state),
+        ));
         Ok(state.restore(commands, disk, &config.peer_address(), &config.node_url())?.cluster_id)
     }
 }
@@ -165,7 +171,7 @@ fn caveats(orders: &[Value], warnings: &[String]) -> Vec<String> {
     if !orders.is_empty() {
         let head = ["order", "booking_reference", "name", "email", "paid", "refunded", "places"];
         let rows: Vec<Vec<String>> = orders.iter().map(|order| head.map(|name| text(order, name)).to_vec()).collect();
-        lines.push(format!("\nLater sales and refunds, which are not restored: {}", orders.len()));
+        lines.push(format!("\nLater sales and refunds, which go to the list of lost sales: {}", orders.len()));
         lines.push(table(&head, &rows));
     }
     lines

@@ -39,12 +39,12 @@ use std::time::Duration;
 use booking::ids::{OrderId, PaymentId, RefundId};
 use client::{Address, Method, items};
 use effects::pacing::Priority;
-use effects::{CallError, Intent, IntentStatus, NewIntent, NewRefund, Provider, ProviderRefund};
+use effects::{Activity, CallError, Intent, IntentStatus, NewIntent, NewRefund, Provider, ProviderRefund};
 use serde_json::Value;
 
 use super::error::{InvalidStripeKey, ParseError};
 use super::http::path_segment;
-use super::wire_format;
+use super::{metadata, wire_format};
 pub(crate) use calls::Mode;
 use calls::{StripeHttpClient, unreadable};
 use objects::{PaymentSnapshot, text};
@@ -85,6 +85,12 @@ impl Page {
 
 fn is_session(name: &str) -> bool {
     name.starts_with("cs_")
+}
+
+/// A field with an amount, in Usher's minor units.
+fn amount(object: &Value, name: &'static str) -> Result<i64, ParseError> {
+    let amount = object.get(name).and_then(Value::as_i64).ok_or(ParseError::MissingField(name))?;
+    Ok(amounts::from_stripe(amount, text(object, "/currency").unwrap_or_default())?.amount)
 }
 
 fn read_refund(object: &Value) -> Result<ProviderRefund, CallError> {
@@ -187,10 +193,6 @@ impl Stripe {
     /// What was captured and refunded for each order of an organization, in Usher's minor units. Refunds that were made
     /// in Stripe's Dashboard count too. The third value is the payment's metadata.
     pub(crate) async fn ledger(&self, organization: &str) -> Result<BTreeMap<OrderId, (i64, i64, Value)>, CallError> {
-        let amount = |object: &Value, name: &'static str| -> Result<i64, ParseError> {
-            let amount = object.get(name).and_then(Value::as_i64).ok_or(ParseError::MissingField(name))?;
-            Ok(amounts::from_stripe(amount, text(object, "/currency").unwrap_or_default())?.amount)
-        };
         let (mut ledger, mut orders) = (BTreeMap::<OrderId, (i64, i64, Value)>::new(), BTreeMap::new());
         self.for_each_object("/v1/payment_intents?", |intent| {
             let ours = objects::order_of(intent).filter(|(owner, _)| owner.to_string() == organization);
@@ -312,5 +314,23 @@ impl Provider for Stripe {
         }
         let read = |intent: &Value| objects::payment_intent(intent).ok().filter(|_| objects::is_from_token(intent));
         self.next_open(&format!("/v1/payment_intents?{recent}"), after.filter(|id| !is_session(id)), read).await
+    }
+
+    async fn activity_since(&self, since_ms: u64) -> Result<Activity, CallError> {
+        let (recent, mut activity) = (format!("created%5Bgte%5D={}&", since_ms / 1_000), Activity::default());
+        self.for_each_object(&format!("/v1/payment_intents?{recent}"), |object| {
+            if objects::order_of(object).is_some() {
+                activity.payments.extend(metadata::captured_payment(objects::payment_intent(object)?.intent, object));
+            }
+            Ok(())
+        })
+        .await?;
+        self.for_each_object(&format!("/v1/refunds?{recent}"), |object| {
+            activity.refunds.extend(metadata::made_refund(object, amount(object, "amount")?)?);
+            Ok(())
+        })
+        .await?;
+        activity.refunds.reverse();
+        Ok(activity)
     }
 }

@@ -8,6 +8,7 @@ use effects::{NewIntent, NewRefund};
 
 use super::{amounts, methods};
 use crate::payments::error::RequestError;
+use crate::payments::metadata;
 
 /// The `metadata[flow]` of a payment intent that Usher created itself from a token, and therefore identifies by its own
 /// id.
@@ -34,7 +35,9 @@ impl Form {
     }
 
     fn with_reference(self, name: &str, new: &NewIntent) -> Self {
-        new.reference_metadata().fold(self, |form, (key, text)| form.with(&format!("{name}[{key}]"), text))
+        metadata::of_payment(&new.reference)
+            .into_iter()
+            .fold(self, |form, (key, text)| form.with(&format!("{name}[{key}]"), text))
     }
 }
 
@@ -132,14 +135,11 @@ pub(super) fn intent(new: &NewIntent, token: &str, home: &str) -> Result<String,
 }
 
 pub(super) fn refund(new: &NewRefund, payment_intent: &str) -> Result<String, RequestError> {
-    let form = Form::default()
-        .with("payment_intent", payment_intent)
-        .with("amount", amounts::to_stripe(new.amount)?)
-        .with("metadata[organization]", new.organization)
-        .with("metadata[order]", new.order)
-        .with("metadata[refund]", new.refund)
-        .with("metadata[attempt]", new.attempt);
-    Ok(form.0)
+    let form = Form::default().with("payment_intent", payment_intent).with("amount", amounts::to_stripe(new.amount)?);
+    Ok(metadata::of_refund(new)
+        .into_iter()
+        .fold(form, |form, (key, text)| form.with(&format!("metadata[{key}]"), text))
+        .0)
 }
 
 #[cfg(test)]
@@ -159,7 +159,11 @@ mod tests {
             token: None,
             description: description.into(),
             buyer: effects::BuyerHints::default(),
-            reference: booking::payments::PaymentReference { buyer: "Ada <a@b>".into(), places: "A 1".into() },
+            reference: booking::payments::PaymentReference {
+                buyer: "Ada <a@b>".into(),
+                places: "A 1".into(),
+                contents: booking::Added(None),
+            },
             placed_at_ms: 0,
         }
     }

@@ -57,7 +57,11 @@ pub(super) fn payment(amount: Money, token: Option<&str>) -> NewIntent {
         token: token.map(Box::from),
         description: "Usher test payment".into(),
         buyer: BuyerHints::default(),
-        reference: booking::payments::PaymentReference { buyer: "Usher".into(), places: "none".into() },
+        reference: booking::payments::PaymentReference {
+            buyer: "Usher".into(),
+            places: "none".into(),
+            contents: booking::Added(None),
+        },
         placed_at_ms: client::now_ms(),
     }
 }
@@ -165,7 +169,16 @@ impl Trial {
         ensure(captured.amount == self.amount, "another amount was captured")?;
         expect_rejection(self.stripe.cancel(&intent).await, "a captured payment could be cancelled")?;
         let NewIntent { organization, order, amount, .. } = *new;
-        let refund = NewRefund { organization, order, refund: mint(RefundId::mint), attempt: 0, intent, amount };
+        let refund = NewRefund {
+            organization,
+            order,
+            refund: mint(RefundId::mint),
+            tickets: [].into(),
+            keeps_fees: false,
+            attempt: 0,
+            intent,
+            amount,
+        };
         let created = error_to_text(self.stripe.refund(&refund).await)?;
         ensure(error_to_text(self.stripe.refund(&refund).await)?.id == created.id, "a repeated call refunded twice")?;
         ensure(error_to_text(self.stripe.list_refunds(&refund.intent).await)?.len() == 1, "the refund is not listed")?;

@@ -1,0 +1,312 @@
+//! `/api/v1/lost-sales`: the orders and refunds that a restore has lost, and what staff decide about them.
+
+use axum::extract::State as AxumState;
+use booking::State;
+use booking::backups::lost_sales::search::Source;
+use booking::backups::lost_sales::{LostOrder, LostSale, Obstacle};
+use booking::command::{ChangeLostSalesSearch, DecideLostSale, LostSaleDecision, SearchChange};
+use booking::ids::{self, OrderId, OrganizationId};
+use booking::keys::Scope;
+use booking::money::Money;
+use booking::orders::Order;
+use documents::showtime_view::ShowtimeView;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::books::gifts::new_gift;
+use crate::app::App;
+use crate::http::outcome::CommandResultExt;
+use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::problem::{Kind, Problem};
+use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::response::ApiResponse;
+use crate::http::write_request::WriteRequest;
+use crate::json::money::MoneyJson;
+use crate::json::time::Time;
+
+/// An order, or refunds of one, from after the backup.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LostSale)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent fields of a response")]
+struct LostSaleJson {
+    /// The order's id.
+    id: String,
+    /// `tickets`, `gift_voucher`, or `refund` if the order exists and lacks a refund that was paid.
+    kind: &'static str,
+    /// Null for a gift voucher that was sold at the desk.
+    booking_reference: Option<String>,
+    sold_at: Time,
+    name: String,
+    email: String,
+    total: MoneyJson,
+    /// `online`, `transfer`, `desk` or `none`.
+    payment: &'static str,
+    /// False for an order that awaited a transfer.
+    paid: bool,
+    /// The money that has gone back and is not booked yet.
+    refunded: MoneyJson,
+    showtimes: Vec<LostShowtimeJson>,
+    /// The places in words, if `showtimes` cannot list them all.
+    places_text: Option<String>,
+    /// Whether all places are off sale for this order.
+    blocked: bool,
+    gift_vouchers_spent: Vec<LostGiftJson>,
+    /// The code of the gift voucher that was sold, if it is known.
+    gift_voucher_sold: Option<String>,
+    /// Whether the buyer's codes work again once the order is restored. Otherwise they get new ones.
+    keeps_codes: bool,
+    /// Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`,
+    /// `gift_voucher_unavailable`, `showtime_cancelled` or `places_taken`.
+    obstacle: Option<&'static str>,
+    can_refund: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LostShowtime)]
+struct LostShowtimeJson {
+    id: String,
+    title: String,
+    starts_at: Time,
+    zone: String,
+    /// A label for each ticket that was not refunded.
+    places: Vec<String>,
+    /// Those that somebody else has now.
+    taken: Vec<String>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LostGiftVoucher)]
+struct LostGiftJson {
+    /// Empty if the voucher is lost too.
+    code: String,
+    amount: MoneyJson,
+}
+
+const fn obstacle_name(obstacle: Obstacle) -> &'static str {
+    match obstacle {
+        Obstacle::AlreadyBooked => "already_booked",
+        Obstacle::AccountMissing => "account_missing",
+        Obstacle::ContentsUnknown => "contents_unknown",
+        Obstacle::ShowtimeChanged => "showtime_changed",
+        Obstacle::GiftUnavailable => "gift_voucher_unavailable",
+        Obstacle::ShowtimeCancelled => "showtime_cancelled",
+        Obstacle::PlacesTaken => "places_taken",
+    }
+}
+
+fn payment_name(order: &Order) -> &'static str {
+    let ways = [
+        (order.online().is_some(), "online"),
+        (order.transfer().is_some(), "transfer"),
+        (order.payment.is_at_desk(), "desk"),
+    ];
+    ways.into_iter().find(|(is_used, _)| *is_used).map_or("none", |(_, name)| name)
+}
+
+fn showtimes(state: &State, sale: &LostSale, lost: &LostOrder) -> Vec<LostShowtimeJson> {
+    let (places, taken) = (sale.places(), state.lost_places_taken(sale));
+    let parts = (0..).zip(&lost.order.parts).filter_map(|(nth, part)| {
+        state.plan(part.places.plan).filter(|plan| plan.organization == sale.organization)?;
+        let view = ShowtimeView::with_plan(state, part.showtime, part.places.plan)?;
+        let own = || places.iter().filter(|(part, _)| *part == nth).map(|(_, place)| *place);
+        (view.showtime.organization == sale.organization).then(|| LostShowtimeJson {
+            id: part.showtime.to_string(),
+            title: view.title().to_owned(),
+            starts_at: Time(view.showtime.details.starts_at_ms),
+            zone: view.showtime.details.zone.to_string(),
+            places: own().map(|place| view.label(place)).collect(),
+            taken: own()
+                .filter(|place| taken.contains(&(part.showtime, *place)))
+                .map(|place| view.label(place))
+                .collect(),
+        })
+    });
+    parts.collect()
+}
+
+fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
+    let lost = sale.order.as_deref();
+    let order = lost.map(|lost| &lost.order).or(state.order(sale.id).map(|order| &**order))?;
+    let money = |amount| Money { amount, ..order.total }.into();
+    let (sold, obstacle) = (lost.and_then(LostOrder::gift_sold), state.obstacle(sale));
+    let showtimes = lost.map(|lost| showtimes(state, sale, lost)).unwrap_or_default();
+    let spent = lost.into_iter().flat_map(LostOrder::gifts_spent).map(|tender| {
+        let gift = tender.gift.and_then(|id| state.gift(id)).filter(|gift| gift.organization == sale.organization);
+        LostGiftJson {
+            code: gift.map_or(&tender.reference, |gift| &gift.code).to_string(),
+            amount: money(tender.amount),
+        }
+    });
+    let is_listed = sold.is_some() || (!showtimes.is_empty() && showtimes.len() == order.parts.len());
+    Some(LostSaleJson {
+        id: sale.id.to_string(),
+        kind: lost.map_or("refund", |_| sold.map_or("tickets", |_| "gift_voucher")),
+        booking_reference: lost
+            .is_none_or(|lost| lost.desk_gift.is_none())
+            .then(|| order.booking_reference().to_string()),
+        sold_at: Time(order.placed_at_ms),
+        name: order.buyer.name.to_string(),
+        email: order.buyer.email.to_string(),
+        total: order.total.into(),
+        payment: payment_name(order),
+        paid: !order.awaits_transfer(),
+        refunded: money(sale.refunded_amount()),
+        places_text: lost.filter(|_| !is_listed).map(|lost| lost.places.to_string()),
+        blocked: !showtimes.is_empty() && state.are_lost_places_blocked(sale),
+        showtimes,
+        gift_vouchers_spent: spent.collect(),
+        gift_voucher_sold: sold.map(|gift| gift.code.to_string()).filter(|code| !code.is_empty()),
+        keeps_codes: lost.is_some_and(|lost| lost.is_from_log && order.transfer().is_none()),
+        obstacle: obstacle.map(obstacle_name),
+        can_refund: state.can_refund_lost(sale),
+    })
+}
+
+#[utoipa::path(get, path = "/api/v1/lost-sales", tag = "Holds and orders", summary = "List the sales that a restore has lost",
+    params(SortParam, ("state" = Option<String>, Query, description = "`open` (the default) or `dismissed`")),
+    responses((status = 200, description = "A page of lost sales", body = Page<LostSaleJson>)))]
+pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    let query: ListQuery = request.query()?;
+    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    query.allow_only(&["state", "sort"])?;
+    let is_dismissed = match query.state.as_deref() {
+        None | Some("open") => false,
+        Some("dismissed") => true,
+        Some(_) => return Err(Problem::malformed("query", "state", "expected open or dismissed")),
+    };
+    let state = app.cluster.state();
+    let sales = query.sorted(state.lost_sales(), |sale| sale.id)?;
+    let wanted = sales.filter(|sale| sale.organization == organization && sale.is_dismissed == is_dismissed);
+    let found = page(wanted.filter_map(|sale| view(&state, sale)), query.limit()?, |json| json.id.clone(), |json| json);
+    Ok(ApiResponse::ok(&found)?.at_index(state.index()).with_body_etag())
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LostSalesSearch)]
+struct SearchJson {
+    /// Sales from this time on may be lost. Null unless the cluster was restored.
+    since: Option<Time>,
+    open: usize,
+    dismissed: usize,
+    /// Where Usher looks. Other sales cannot be known.
+    sources: Vec<SourceJson>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LostSalesSource)]
+struct SourceJson {
+    /// `backup` or `provider`.
+    kind: &'static str,
+    /// Null until it has been read.
+    read_at: Option<Time>,
+    /// Why the last attempt failed.
+    problem: Option<String>,
+}
+
+fn sources(app: &App, state: &State, organization: OrganizationId, is_operator: bool) -> Vec<SourceJson> {
+    let Some(search) = state.lost_sales_search() else { return Vec::new() };
+    let accounts = state.merchant_accounts().map(|(id, _)| id);
+    let own = accounts.filter(|id| id.organization == organization && app.config.stripe.is_some()).map(Some);
+    let providers = app.config.payments.as_ref().map(|_| None).into_iter().chain(own).map(Source::Provider);
+    let backup = state.backup().and(app.config.backup.as_ref()).map(|_| Source::Backup);
+    let json = backup.into_iter().chain(providers).map(|source| {
+        let check = search.checks.get(&source).cloned().unwrap_or_default();
+        // An error of the cluster's bucket or account names things that only operators may know.
+        let may_know = is_operator || matches!(source, Source::Provider(Some(_)));
+        SourceJson {
+            kind: if source == Source::Backup { "backup" } else { "provider" },
+            read_at: check.read_at_ms.map(Time),
+            problem: check.problem.map(|why| if may_know { why.into() } else { "an operator can see why".to_owned() }),
+        }
+    });
+    json.collect()
+}
+
+#[utoipa::path(get, path = "/api/v1/lost-sales-search", tag = "Holds and orders", summary = "Get the search for lost sales",
+    responses((status = 200, description = "How far it has come", body = SearchJson)))]
+pub(crate) async fn read_search(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    let state = app.cluster.state();
+    let own = || state.lost_sales().filter(|sale| sale.organization == organization);
+    let dismissed = own().filter(|sale| sale.is_dismissed).count();
+    let json = SearchJson {
+        since: state.lost_sales_search().map(|search| Time(search.since_ms)),
+        open: own().count() - dismissed,
+        dismissed,
+        sources: sources(&app, &state, organization, request.caller.must_have_scope(&[Scope::Cluster]).is_ok()),
+    };
+    Ok(ApiResponse::ok(&json)?.at_index(state.index()).with_body_etag())
+}
+
+#[utoipa::path(post, path = "/api/v1/lost-sales-search", tag = "Holds and orders", summary = "Search for lost sales again",
+    responses((status = 204, description = "The search has begun")))]
+pub(crate) async fn search_again(
+    AxumState(app): AxumState<App>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    request.no_body()?;
+    let organization = request.caller.authorized()?.organization;
+    let result = app.propose(&request, organization, ChangeLostSalesSearch(SearchChange::Restart)).await?;
+    result.accepted()?;
+    Ok(ApiResponse::no_content().with_result(&result))
+}
+
+#[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = LostSaleDecision)]
+enum DecisionJson {
+    Restore,
+    Refund,
+    Dismiss,
+    Reopen,
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct LostSaleBody {
+    decision: DecisionJson,
+}
+
+#[utoipa::path(post, path = "/api/v1/lost-sales/{order}/decision", tag = "Holds and orders", summary = "Decide about a lost sale",
+    description = "`restore` books the order against its payment and sends the tickets. `refund` books and refunds it. \
+        `dismiss` frees its places and books nothing, and `reopen` undoes that.", request_body = LostSaleBody,
+    responses((status = 204, description = "Done")))]
+pub(crate) async fn decide(
+    AxumState(app): AxumState<App>,
+    Id(order): Id<OrderId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    let decision = match request.json::<LostSaleBody>()?.decision {
+        DecisionJson::Restore => LostSaleDecision::Restore,
+        DecisionJson::Refund => LostSaleDecision::Refund,
+        DecisionJson::Dismiss => LostSaleDecision::Dismiss,
+        DecisionJson::Reopen => LostSaleDecision::Reopen,
+    };
+    let command = DecideLostSale { organization, order, decision, gift: new_gift(&app, None) };
+    let result = app.propose(&request, organization, command).await?;
+    result.accepted()?;
+    Ok(ApiResponse::no_content().with_result(&result))
+}
+
+/// The 404 that tells a buyer what a restore has done to their order. It has no personal data, and so needs no token,
+/// which could not be checked if the order's holds are unknown.
+pub(crate) fn explain_missing(state: &State, id: OrderId) -> Option<Problem> {
+    let explain = |reason: &str, detail: &'static str| Kind::NotFound.detail(detail).with("reason", reason);
+    if let Some(sale) = state.lost_sale(id).filter(|sale| sale.order.is_some()) {
+        let reason = if sale.is_dismissed { "after-backup" } else { "lost-sale" };
+        let problem = explain(reason, "a restore from a backup has lost this order, and the box office knows of it");
+        return Some(problem.with("organization", sale.organization.to_string()));
+    }
+    if let Some(order) = state.order(id) {
+        let problem = explain("lost-sale-refunded", "a restore from a backup has lost this order, and it is refunded");
+        let is_only_payment = order.was_restored() && order.access_holds().next().is_none();
+        return is_only_payment.then(|| problem.with("organization", order.organization.to_string()));
+    }
+    let restore = state.last_restore()?;
+    let is_in_gap = (restore.as_of_ms..=restore.restored_at_ms).contains(&ids::time_of(id.0));
+    is_in_gap
+        .then(|| explain("after-backup", "this order is newer than the backup that the box office was restored from"))
+}

@@ -1,0 +1,85 @@
+//! After a restore, the leader reads what other clusters add to the archive, and lists their sales as lost. An old
+//! cluster that comes back ships the entries that it had no time for, and whatever it sold before it stopped.
+
+use std::convert::Infallible;
+use std::path::PathBuf;
+
+use booking::Request;
+use booking::backups::BackupSettings;
+use booking::backups::lost_sales::search::{LostSalesSearch, Source};
+use booking::command::{ChangeLostSalesSearch, SearchChange};
+use tokio::time::{Instant, sleep};
+
+use super::Shipper;
+use crate::{Error, History, names, restore};
+
+pub(super) async fn run(shipper: &Shipper) -> Infallible {
+    let Shipper { cluster, intervals, .. } = shipper;
+    let mut due_at = Instant::now();
+    loop {
+        sleep(intervals.ship / 4).await;
+        cluster.wait_for_leadership(true).await;
+        cluster.wait_for_standby(false).await;
+        let Some(search) = cluster.state().lost_sales_search().cloned() else { continue };
+        let Some(backup) = cluster.state().backup().cloned() else { continue };
+        let last = search.checks.get(&Source::Backup);
+        if last.is_some() && Instant::now() < due_at {
+            continue;
+        }
+        let at_ms = cluster.now_ms();
+        let found = Box::pin(read_histories(shipper, &backup.settings, &search)).await;
+        due_at = Instant::now() + intervals.check;
+        // Only news is recorded, so that an idle cluster stays idle.
+        let is_news = last.is_none_or(|last| last.problem.is_some() != found.is_err()) || matches!(found, Ok(true));
+        let result = found.map(|_| at_ms).map_err(|error| error.to_string().into());
+        let checked = SearchChange::Checked { requested_at_ms: search.requested_at_ms, source: Source::Backup, result };
+        if is_news && let Err(error) = record(shipper, checked).await {
+            tracing::debug!(%error, "cannot record the search for lost sales; will retry");
+        }
+    }
+}
+
+async fn record(shipper: &Shipper, change: SearchChange) -> Result<(), Error> {
+    shipper.cluster.propose(None, Request::from_node(ChangeLostSalesSearch(change))).await?;
+    Ok(())
+}
+
+/// Returns whether any history had grown.
+async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &LostSalesSearch) -> Result<bool, Error> {
+    let cluster = &shipper.cluster;
+    let (archive, own) = (shipper.open(settings).await?, names::cluster(cluster.status().cluster_id));
+    let restored_at_ms = cluster.state().last_restore().map_or(0, |restore| restore.restored_at_ms);
+    let mut has_grown = false;
+    for (id, snapshots) in archive.snapshots().await?.into_iter().filter(|(id, _)| names::cluster_of(id) != own) {
+        let (Some(newest), read) = (snapshots.last(), search.histories.get(&*id).copied().unwrap_or(0)) else {
+            continue;
+        };
+        let tip = archive.segments_after(&id, newest.index.max(read)).await?.pop();
+        let (index, until_ms) = tip.map_or((newest.index, newest.at_ms), |tip| (tip.last, tip.at_ms));
+        if index <= read {
+            continue;
+        }
+        if until_ms > restored_at_ms && !search.has_seen_other_cluster {
+            record(shipper, SearchChange::OtherClusterSeen).await?;
+        }
+        if until_ms >= search.since_ms {
+            add_sales(shipper, settings, History { id: id.clone(), from_ms: 0, until_ms, snapshots }).await?;
+        }
+        record(shipper, SearchChange::HistoryRead { history: id.into(), index }).await?;
+        has_grown = true;
+    }
+    Ok(has_grown)
+}
+
+async fn add_sales(shipper: &Shipper, settings: &BackupSettings, history: History) -> Result<(), Error> {
+    let own = shipper.cluster.detach();
+    let work = async move |archive, scratch: PathBuf| {
+        let later = Box::pin(restore::rebuild(&archive, &history, None, &scratch, &|_| {})).await?;
+        Ok(own.state().lost_sales_in(later.state.state()))
+    };
+    let failed = || Error::Damaged("the rules failed while they replayed it".to_owned());
+    for command in shipper.replay_on_thread(settings, work).await?.ok_or_else(failed)? {
+        shipper.cluster.propose(None, Request::from_node(command)).await?;
+    }
+    Ok(())
+}

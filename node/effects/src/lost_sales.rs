@@ -1,0 +1,109 @@
+//! After a restore, asks the provider for the payments and refunds since the backup, and lists those that are missing.
+//! It keeps asking, because an old cluster that cannot reach the backup goes on selling.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use booking::backups::lost_sales::search::{LostSalesSearch, Source};
+use booking::backups::lost_sales::{LostOrder, LostSale};
+use booking::command::{ChangeLostSalesSearch, SearchChange};
+use booking::ids::OrderId;
+use booking::limits::{DAY_MS, PAYMENT_TIME_MAX_MS};
+use booking::merchants::AccountId;
+use booking::{Request, State};
+use raft::Cluster;
+use tokio::time::Instant;
+
+use crate::payees::{PayeeError, Payees};
+use crate::provider::{Activity, CallError, Provider};
+
+const TICK: Duration = Duration::from_secs(1);
+/// The interval between two readings grows with the age of the search, between these bounds.
+const INTERVAL_MIN: Duration = Duration::from_mins(1);
+const INTERVAL_MAX: Duration = Duration::from_hours(1);
+const SEARCH_LASTS_MS: u64 = 35 * DAY_MS;
+/// Payments are listed by when they began, which can be this long before they are captured, by a clock that differs.
+const OVERLAP_MS: u64 = PAYMENT_TIME_MAX_MS + 600_000;
+
+#[derive(Debug, thiserror::Error)]
+enum ReadError {
+    #[error(transparent)]
+    Account(#[from] PayeeError),
+    #[error("{0}")]
+    Call(CallError),
+    #[error(transparent)]
+    Cluster(#[from] raft::Error),
+}
+
+/// Returns at once if there is no search. One begins only offline, or while the workers stand by.
+pub(crate) async fn search_accounts<P: Provider>(cluster: &Cluster, payees: &Payees<P>) {
+    let mut tried_at = BTreeMap::<Option<AccountId>, Instant>::new();
+    loop {
+        let Some(search) = cluster.state().lost_sales_search().cloned() else { return };
+        let accounts: Vec<_> = match payees {
+            Payees::Cluster(_) => vec![None],
+            Payees::Own(_) => cluster.state().merchant_accounts().map(|(id, _)| Some(id)).collect(),
+        };
+        for account in accounts {
+            let (source, now_ms) = (Source::Provider(account), cluster.now_ms());
+            let Some(since_ms) = due_since_ms(&search, source, tried_at.get(&account), now_ms) else { continue };
+            let result = read_account(cluster, payees, account, since_ms.saturating_sub(OVERLAP_MS)).await;
+            tried_at.insert(account, Instant::now());
+            let result = result.map(|()| now_ms).map_err(|error| error.to_string().into());
+            let checked = SearchChange::Checked { requested_at_ms: search.requested_at_ms, source, result };
+            if let Err(error) = cluster.propose(None, Request::from_node(ChangeLostSalesSearch(checked))).await {
+                tracing::debug!(%error, "cannot record the search for lost sales; will retry");
+            }
+        }
+        tokio::time::sleep(TICK).await;
+    }
+}
+
+/// If a source is due, the time from which to read it.
+fn due_since_ms(search: &LostSalesSearch, source: Source, tried_at: Option<&Instant>, now_ms: u64) -> Option<u64> {
+    let Some(check) = search.checks.get(&source) else { return Some(search.since_ms) };
+    let age_ms = now_ms.saturating_sub(search.requested_at_ms);
+    let interval = Duration::from_millis(age_ms / 4).clamp(INTERVAL_MIN, INTERVAL_MAX);
+    let is_due = age_ms < SEARCH_LASTS_MS && tried_at.is_none_or(|at| at.elapsed() >= interval);
+    is_due.then(|| check.read_at_ms.unwrap_or(search.since_ms).min(now_ms))
+}
+
+async fn read_account<P: Provider>(
+    cluster: &Cluster,
+    payees: &Payees<P>,
+    account: Option<AccountId>,
+    since_ms: u64,
+) -> Result<(), ReadError> {
+    let activity = payees.open(account)?.activity_since(since_ms).await.map_err(ReadError::Call)?;
+    let state = State::clone(&cluster.state());
+    // An account's owner can write any metadata, so it says nothing about other organizations.
+    let is_own = |sale: &LostSale| account.is_none_or(|account| account.organization == sale.organization);
+    for command in state.lost_sales_to_add(sales(&state, activity, account).into_values().filter(is_own)) {
+        cluster.propose(command.0.organization, Request::from_node(command)).await?;
+    }
+    Ok(())
+}
+
+fn sales(state: &State, activity: Activity, account: Option<AccountId>) -> BTreeMap<OrderId, LostSale> {
+    let empty = |organization, id| LostSale { id, organization, order: None, refunds: Vec::new(), is_dismissed: false };
+    let (mut sales, mut unbooked) = (BTreeMap::new(), BTreeMap::new());
+    for paid in activity.payments {
+        let (organization, id) = (paid.organization, paid.order);
+        if state.order(id).is_none_or(|order| order.received() == 0) {
+            unbooked.insert(paid.intent.clone(), (organization, id));
+            let order = Some(Box::new(LostOrder::from_payment(paid, account.map(|account| account.number))));
+            sales.insert(id, LostSale { order, ..empty(organization, id) });
+        }
+    }
+    for sale in state.lost_sales() {
+        let intent = sale.order.as_ref().and_then(|lost| lost.order.online()?.intent());
+        unbooked.extend(intent.map(|intent| (intent.into(), (sale.organization, sale.id))));
+    }
+    for made in activity.refunds {
+        // A refund from the provider's dashboard names no order. It counts if its payment is a lost one.
+        if let Some((organization, id)) = made.order.or_else(|| unbooked.get(&made.intent).copied()) {
+            sales.entry(id).or_insert_with(|| empty(organization, id)).refunds.push(made.refund);
+        }
+    }
+    sales
+}
