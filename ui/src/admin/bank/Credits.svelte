@@ -162,5 +162,6 @@
   @media (max-width: 40em) { .pinned { inset-block-end: 4rem; } }
   .said { overflow-wrap: anywhere; }
   .more { display: block; font-weight: 400; }
-  @media (max-width: 73.75em) { .acts { flex-wrap: wrap; } }
+  @media (max-width: 73.75em) { .acts { flex-wrap: wrap; } thead th { white-space: normal; } }
+  @media (min-width: 40.01em) and (max-width: 73.75em) { td .acts { justify-content: end; } td .acts button { white-space: normal; text-align: end; } .tag { white-space: normal; overflow-wrap: normal; } }
 </style>
