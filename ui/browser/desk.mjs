@@ -198,7 +198,7 @@ export const desk = (demo) => ({
     await button(page, 'Cancel 1 ticket').click();
     await dialog.getByText('No money goes back. The buyer will still have €10.00 to pay.').waitFor();
     await button(dialog, 'Cancel 1 ticket').click();
-    await page.getByText('The tickets have been cancelled and taken off the invoice.').waitFor();
+    await page.getByText('The tickets have been cancelled and taken off the amount due.').waitFor();
 
     await page.goto(`${demo.url}/o/${id}`);
     await page.getByRole('heading', { name: 'Some tickets cancelled' }).waitFor();
@@ -258,7 +258,7 @@ export const desk = (demo) => ({
     await look(page, 'corrected-payment');
 
     await button(page, 'Cancel order').click();
-    await dialog.getByText('To come off the invoice: €27.00').waitFor();
+    await dialog.getByText('To come off the amount due: €27.00').waitFor();
     await dialog.getByText('Already paid, and to be refunded: €3.00').waitFor();
     await button(dialog, 'Go back').click();
 

@@ -18,7 +18,7 @@
   import InvoiceEffect from './orders/InvoiceEffect.svelte';
   import OrderedGift from './orders/OrderedGift.svelte';
   import OrderInvoices from './orders/OrderInvoices.svelte';
-  import { inMoney, refundsDue, stepName, transferDue } from './orders/owed';
+  import { inMoney, isOnInvoice, refundsDue, stepName, transferDue } from './orders/owed';
   import Payments from './orders/Payments.svelte';
   import PayOut from './orders/PayOut.svelte';
   import RecordPayment from './orders/RecordPayment.svelte';
@@ -144,7 +144,7 @@
     <div class="note warn row"><strong><Filled text={word('owed.due.more')} amount={money(inMoney(refund))} /></strong><button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word('owed.payout')}</button></div>
   {/each}
   {#if order.unpaid?.amount}
-    <div class="note warn row"><strong><Filled text={word('owed.unpaid.more')} amount={money(order.unpaid)} /></strong><span class="row push">{#if due}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due ? 'owed.record.other' : 'owed.record')}</button></span></div>
+    <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong><span class="row push">{#if due}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due ? 'owed.record.other' : 'owed.record')}</button></span></div>
   {/if}
   <Transfer {order} onrecord={() => (asks = 'transfer')} />
   {#if moving}

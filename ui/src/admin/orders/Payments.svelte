@@ -12,7 +12,7 @@
   import '../paying/words';
   import Refusal from '../Refusal.svelte';
   import { type StaffKey, tell } from '../words';
-  import { toPayOut } from './owed';
+  import { reversedTransfer, toPayOut } from './owed';
   import { word } from './words';
 
   let { order, oncorrected }: { order: Schemas['Order']; oncorrected: () => void } = $props();
@@ -46,6 +46,7 @@
   {#each postings.some(({ kind }) => kind === 'sale') ? [] : order.payments as payment, n (n)}
     <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>
   {/each}
+  {#if reversedTransfer(order) > 0}<li data-reversed><span>{way('transfer')} <span class="tag warn">{word('owed.reversed')}</span></span><span class="num"><Exact text={show(-reversedTransfer(order))} /></span></li>{/if}
 </ul>
 <Postings {postings} balance={(order.unpaid?.amount ?? 0) - toPayOut(order).amount} {oncorrected} />
 <ul class="plain">

@@ -3,13 +3,13 @@
   import type { Schemas } from '../../api/client';
   import { cancelledState } from '../../paying/cancellation';
   import { type StaffKey, tell } from '../words';
-  import { awaitsTransfer, refundsDue } from './owed';
+  import { awaitsTransfer, isOnInvoice, refundsDue } from './owed';
   import { word } from './words';
 
   let { order }: { order: Schemas['Order'] } = $props();
 </script>
 
 {#if refundsDue(order).length}<span class="tag bad">{word('owed.due')}</span>
-{:else if order.unpaid?.amount}<span class="tag warn">{word('owed.invoice')}</span>
+{:else if order.unpaid?.amount}<span class="tag warn">{word(isOnInvoice(order) ? 'owed.invoice' : 'owed.payment')}</span>
 {:else if awaitsTransfer(order)}<span class="tag warn">{word('owed.transfer')}</span>
 {:else}<span class="tag" class:ok={order.state === 'paid'} class:warn={order.state === 'pending'}>{tell(`order.${cancelledState(order) ?? order.state}` as StaffKey)}</span>{/if}

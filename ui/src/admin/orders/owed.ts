@@ -10,6 +10,15 @@ export const refundsDue = (order: Order): Schemas['Refund'][] => order.refunds.f
 export const inMoney = ({ amount, credited, deducted, charged_back }: Schemas['Refund']): Money => ({ ...amount, amount: (credited ?? []).reduce((rest, part) => rest - part.amount.amount, amount.amount - (deducted?.amount ?? 0) - (charged_back?.amount ?? 0)) });
 export const toPayOut = (order: Order): Money => sum(refundsDue(order).map(inMoney), order.total.currency);
 
+/** An order can also be unpaid because its transfer was reversed, and then it has no invoice. */
+export const isOnInvoice = ({ payments }: Order): boolean => payments.some(({ kind }) => kind === 'invoice');
+/** How much of the transfer that paid an order was reversed: it is still owed, was paid again, or was cancelled. */
+export function reversedTransfer({ payments, unpaid, invoice_payments: later, refunds }: Order): number {
+  const transfer = payments.find(({ method }) => method === 'transfer');
+  const parts = [unpaid, ...(later ?? []), ...refunds.map(({ deducted }) => deducted)];
+  return Math.min(transfer?.captured.amount ?? 0, parts.reduce((total, part) => total + (part?.amount ?? 0), 0));
+}
+
 /** The name of a step in an order's history. On invoice, tickets are issued and refunded without any money moving. */
 export function stepName({ payments, refunds }: Order, { step, refund }: Schemas['OrderStep']): string {
   if (step === 'paid' && payments.some(({ kind }) => kind === 'invoice')) return 'sold_on_invoice';
