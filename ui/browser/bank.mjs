@@ -158,7 +158,7 @@ async function ignoreDonations(page) {
 }
 
 /** The bank takes one order's money back, and a second payment is assigned to an order that is paid. */
-async function decideAboutReversal(page, { transfer }) {
+async function decideAboutReversal(page, { id, transfer }) {
   const [dialog, row] = [page.getByRole('dialog'), (text) => page.locator('tr[data-credit]', { hasText: text })];
   await page.getByLabel('Choose files').setInputFiles(statement(['20.00', 'Ivo Juniper', transfer.reference], ['7.00', 'Aunt May', 'For Otis']));
   await button(page, 'Import 2 credits').click();
@@ -175,15 +175,20 @@ async function decideAboutReversal(page, { transfer }) {
   await page.getByText('isn’t the account that buyers pay into').waitFor();
   await look(page, 'bank-reversal');
   await button(page, 'Import 1 credit').click();
+  await button(row('Taken back by the bank'), /^Ignore/).click();
+  await dialog.getByText('still pays an order (Ivo Juniper)').waitFor();
+  await page.keyboard.press('Escape');
   await button(row('Taken back by the bank'), 'Undo assignment').click();
+  await dialog.getByText('both lines will be settled').waitFor();
   await dialog.getByText('the buyer is reminded by e-mail').waitFor();
   await dialog.getByLabel('Reason').fill('Reversed by the bank');
   await button(dialog, 'Undo assignment').click();
-  await row('Ivo Juniper').getByText('No order found').waitFor();
-  assert.deepEqual(await row('Taken back by the bank').getByRole('button').allTextContents(), ['Ignore']);
-  await button(row('Taken back by the bank'), /^Ignore/).click();
-  await button(dialog, /^Ignore [-−]€20.00/).click();
   await row('Taken back by the bank').waitFor({ state: 'detached' });
+  assert.equal(await row('Ivo Juniper').count(), 0);
+  await page.goto(new URL(`/admin/order/${id}`, page.url()).href);
+  await page.locator('[data-reversed]').getByText(/[-−]€20.00/).waitFor();
+  await page.getByText('€20.00 is still to be paid.').waitFor();
+  await look(page, 'order-reversed');
 }
 
 /** The transfer for the gift voucher was recorded by hand, but never arrived. */

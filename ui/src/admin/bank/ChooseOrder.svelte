@@ -76,7 +76,7 @@
   {/each}
 </div>
 {#if found.length > shown.length}<p class="small dim">{word('bank.find.more', { n: found.length - shown.length })}</p>
-{:else if !found.length && !loading.busy && !searching.busy}<p class="dim">{word('bank.find.none')}</p>{/if}
+{:else if !found.length && !loading.busy && !searching.busy}<p class="dim">{word(credit.doubt === 'returned' ? 'bank.find.none.returned' : 'bank.find.none')}</p>{/if}
 
 <style>
   label.check { display: flex; padding-block: var(--s2); border-block-end: 1px solid var(--hair); }

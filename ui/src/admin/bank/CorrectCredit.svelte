@@ -17,11 +17,12 @@
   type Props = {
     credit: Credit;
     correction: Schemas['BankCreditCorrection'];
+    isTakenBack: boolean;
     ondone: (credit: Credit) => void;
     onrefused: () => void;
     onno: () => void;
   };
-  let { credit, correction, ondone, onrefused, onno }: Props = $props();
+  let { credit, correction, isTakenBack, ondone, onrefused, onno }: Props = $props();
   const [work, once] = [new Work(), new Once()];
   const { action, amount, effects } = $derived(correction);
   const wording = $derived(credit.payout ? 'payout' : action);
@@ -51,7 +52,11 @@
   <p class="dim">
     <Exact text={[money(signedAmount(credit)), calendarDay(credit.booked), credit.payer].filter(Boolean).join(' · ')} />
   </p>
-  <p><Filled text={word(`bank.correct.${wording}.more`)} amount={money(amount)} /></p>
+  {#if isTakenBack && wording === 'unassign'}
+    <p>{word('bank.correct.unassign.taken_back')}</p>
+  {:else}
+    <p><Filled text={word(`bank.correct.${wording}.more`)} amount={money(amount)} /></p>
+  {/if}
   <label class="field">
     <span>{correctionWord('correct.reason')}</span>
     <input required maxlength="200" autocomplete="off" bind:value={reason} />

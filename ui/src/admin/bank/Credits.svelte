@@ -146,7 +146,7 @@
   {@const { credit, decision } = asks}
   {@const events = { ondone: done, onrefused: () => list.load(), onno: () => (asks = undefined) }}
   {#if decision === 'answer'}{#if credit.question}<AnswerQuestion {credit} question={credit.question} {...events} />{/if}
-  {:else if decision === 'correct'}{#if credit.correction}<CorrectCredit {credit} correction={credit.correction} {...events} />{/if}
+  {:else if decision === 'correct'}{#if credit.correction}<CorrectCredit {credit} correction={credit.correction} isTakenBack={!!list.items?.some(({ reverses }) => reverses?.id === credit.id)} {...events} />{/if}
   {:else if decision === 'confirm'}<ConfirmAmount {credit} {...events} />
   {:else}<Decide {credit} {decision} {...events} />{/if}
 {/if}

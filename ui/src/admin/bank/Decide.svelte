@@ -15,6 +15,7 @@
   import ChooseOrder from './ChooseOrder.svelte';
   import { type Decision, inFours, openDoubt, suggestionFor, undecided } from './credits';
   import Doubt from './Doubt.svelte';
+  import StillPays from './StillPays.svelte';
   import { word } from './words';
 
   /** `onrefused` is for when somebody else may have decided first. */
@@ -38,10 +39,11 @@
     {#if credit.iban && decision !== 'assign'}<dt>IBAN</dt><dd><Exact text={inFours(credit.iban)} /> <Copy text={credit.iban.replace(/\s/g, '')} label={shared('books.iban.copy')} /></dd>{/if}
   </dl>
   {#if credit.unconfirmed}<div class="note warn"><p><Filled text={word('bank.unconfirmed')} amount={money(credit.amount)} /></p></div>{/if}
-  {#if openDoubt(credit)}<div class="note warn"><p><Doubt line={credit} /></p></div>{/if}
+  {#if credit.reverses}<StillPays reverses={credit.reverses} />
+  {:else if openDoubt(credit)}<div class="note warn"><p><Doubt line={credit} /></p></div>{/if}
   {#if decision === 'assign'}
     <ChooseOrder {credit} bind:chosen={order} />
-    <p role="status">{#if order && suggestionFor(credit, order)?.recorded}{word('bank.assign.recorded')}{:else if order && !transferDue(order)}<Filled text={word(suggestionFor(credit, order)?.nothing_due ? 'bank.assign.nothing_due' : 'bank.assign.settled')} amount={money(amount)} />{:else if order}<TransferEffect {order} amount={amount.amount} />{/if}</p>
+    <p role="status">{#if order && suggestionFor(credit, order)?.recorded}{word('bank.assign.recorded')}{:else if order && !transferDue(order)}<Filled text={word(credit.doubt === 'returned' || suggestionFor(credit, order)?.nothing_due ? 'bank.assign.nothing_due' : 'bank.assign.settled')} amount={money(amount)} />{:else if order}<TransferEffect {order} amount={amount.amount} />{/if}</p>
   {:else if !openDoubt(credit)}
     <p><Filled text={word(`bank.${decision}.more`)} amount={money(amount)} /></p>
     {#if decision === 'returned' && !credit.iban}<p class="dim">{word('bank.iban.none')}</p>{/if}

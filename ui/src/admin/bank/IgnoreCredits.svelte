@@ -9,6 +9,7 @@
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { signedAmount, totals } from './lists';
+  import StillPays from './StillPays.svelte';
   import { word } from './words';
 
   /** `onclose` is told how many credits were ignored, which is fewer than all after a refusal or "Go back". */
@@ -58,6 +59,9 @@
       </li>
     {/each}
   </ul>
+  {#each credits as { id, reverses } (id)}
+    {#if reverses}<StillPays {reverses} />{/if}
+  {/each}
   {#if work.busy || ignored}
     <p class="row">
       <progress aria-labelledby="bank-ignored" max={credits.length} value={ignored}></progress>

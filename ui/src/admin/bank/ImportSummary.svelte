@@ -1,6 +1,7 @@
 <!-- What came of one bank statement, or would come of it, and everything in it that is left out or assumed. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { calendarDay } from '../books/format';
   import { word } from './words';
 
   type Warning = Schemas['BankWarning'];
@@ -13,6 +14,7 @@
     'skipped_file',
     'debits_by_balance',
     'ambiguous_dates',
+    'unlikely_date',
     'unknown_status',
     'other_account',
     'doubtful_line',
@@ -36,6 +38,7 @@
   const unused = $derived(summary.warnings.filter(({ kind }) => !RISKY.includes(kind)));
 
   function describe({ kind, message, number, text }: Warning): string {
+    if (kind === 'unlikely_date') text = calendarDay(text);
     // Only the server's sentence says why a file was skipped.
     if (kind === 'skipped_file') return message;
     return word(`bank.warning.${kind}`, { number: number ?? '', text: text || '–' });

@@ -33,11 +33,13 @@ export const suggestionFor = ({ suggestions }: Credit, order: Order) => suggesti
 
 /** An order by transfer or on invoice can take a credit even when it is paid or cancelled. */
 const takesTransfers = ({ payments, total }: Order, currency: string): boolean => payments.some(({ method, kind }) => method === 'transfer' || kind === 'invoice') && total.currency === currency;
+/** A refund that came back can belong to any order that was sold, however it was paid. */
+const takesReturned = ({ tickets, gift, state, total }: Order, currency: string): boolean => (tickets.length > 0 || (!!gift && (state === 'paid' || state === 'refunded'))) && total.currency === currency;
 
 /** The orders that can take a credit, each once. Suggested ones and those with the payer's name come first, then those with the same amount. */
 export function candidates(credit: Credit, orders: Order[]): Order[] {
   const { amount, currency } = undecided(credit);
   const likeness = (order: Order) => (suggestionFor(credit, order) ? 2 : 0) + (order.buyer.name && has(credit.payer, order.buyer.name) ? 2 : 0) + (transferDue(order)?.amount === amount ? 1 : 0);
   const isOther = (order: Order) => !credit.orders.some(({ id }) => id === order.id);
-  return [...new Map(orders.map((order) => [order.id, order])).values()].filter((order) => (transferDue(order)?.currency === currency || takesTransfers(order, currency) || suggestionFor(credit, order)) && isOther(order)).sort((a, b) => likeness(b) - likeness(a));
+  return [...new Map(orders.map((order) => [order.id, order])).values()].filter((order) => (transferDue(order)?.currency === currency || takesTransfers(order, currency) || (credit.doubt === 'returned' && takesReturned(order, currency)) || suggestionFor(credit, order)) && isOther(order)).sort((a, b) => likeness(b) - likeness(a));
 }

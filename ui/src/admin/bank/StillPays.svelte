@@ -1,0 +1,15 @@
+<!-- Warns before a reversal is ignored whose credit still pays an order. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import Filled from '../../parts/Filled.svelte';
+  import { calendarDay } from '../books/format';
+  import { word } from './words';
+
+  let { reverses }: { reverses: NonNullable<Schemas['BankCredit']['reverses']> } = $props();
+  const names = $derived(reverses.orders.map((order) => order.buyer || order.booking_reference).join(', '));
+</script>
+
+<div class="note bad">
+  <p><Filled text={word('bank.ignore.reversal')} day={calendarDay(reverses.booked)} {names} /></p>
+  <label class="check"><input type="checkbox" required />{word('bank.ignore.reversal.sure')}</label>
+</div>
