@@ -750,7 +750,7 @@ export interface paths {
         put?: never;
         /**
          * Open sales after a restore
-         * @description First block the seats that were sold after the backup. The continuous backup resumes too. 409 if sales are open.
+         * @description The continuous backup resumes, and tells the old cluster to stop selling. 409 if sales are open.
          */
         post: operations["post_cluster_backup_open-sales"];
         delete?: never;
@@ -1808,6 +1808,61 @@ export interface paths {
         get: operations["get_live"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lost-sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the sales that a restore has lost */
+        get: operations["get_lost-sales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lost-sales-search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the search for lost sales */
+        get: operations["get_lost-sales-search"];
+        put?: never;
+        /** Search for lost sales again */
+        post: operations["post_lost-sales-search"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lost-sales/{order}/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Decide about a lost sale
+         * @description `restore` books the order against its payment and sends the tickets. `refund` books and refunds it. `dismiss` frees its places and books nothing, and `reopen` undoes that.
+         */
+        post: operations["post_lost-sales_order_decision"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5495,6 +5550,12 @@ export interface components {
             error?: string | null;
             /** Format: int32 */
             keep_days?: number | null;
+            /**
+             * Format: int64
+             * @description How many lost sales of all organizations wait for a decision.
+             */
+            lost_sales: number;
+            replaced?: components["schemas"]["Successor"] | null;
             restore?: components["schemas"]["LastRestore"] | null;
             snapshot_at?: components["schemas"]["Time"] | null;
             target?: components["schemas"]["BackupTarget"] | null;
@@ -5764,7 +5825,7 @@ export interface components {
             text: string;
         };
         /** @enum {string} */
-        BankWarningKind: "title_line" | "balance_line" | "header_line" | "note_line" | "duplicate_line" | "unused_column" | "guessed_column" | "unsigned_amounts" | "skipped_file" | "debits_by_balance" | "ambiguous_dates" | "unknown_status" | "other_account" | "doubtful_line";
+        BankWarningKind: "title_line" | "balance_line" | "header_line" | "note_line" | "duplicate_line" | "unused_column" | "guessed_column" | "unsigned_amounts" | "skipped_file" | "debits_by_balance" | "ambiguous_dates" | "unknown_status" | "other_account" | "doubtful_line" | "unlikely_date";
         /** @description Lets Usher choose the best seats. */
         BestBody: {
             /**
@@ -6020,6 +6081,8 @@ export interface components {
              * @description Counted cash minus expected cash.
              */
             difference: number;
+            /** @description As it is printed. After a restore it starts with a series, because `number` may repeat a lost one. */
+            full_number: string;
             /** Format: int64 */
             index: number;
             /**
@@ -6191,7 +6254,7 @@ export interface components {
          * @description What is wrong. Nodes send it to each other, and skip the kinds that they do not know.
          * @enum {string}
          */
-        ConditionKind: "no_majority" | "node_down" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "backup_behind" | "backup_damaged" | "backup_off" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused";
+        ConditionKind: "no_majority" | "node_down" | "cluster_replaced" | "sales_closed" | "lost_sales" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "backup_behind" | "backup_damaged" | "backup_off" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused";
         /** @description How a person is notified in addition to e-mail. */
         Contact: {
             /** @description The number of browsers that show notifications. */
@@ -6261,7 +6324,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -7344,6 +7407,8 @@ export interface components {
             invoice_series: string;
             /** @description Messages that waited in the backup, and are not sent because they may have been sent already. */
             messages_set_aside: number;
+            /** @description Whether another cluster has written to the backup since. */
+            other_cluster_seen: boolean;
             sales_closed: boolean;
         };
         LateScan: {
@@ -7402,6 +7467,72 @@ export interface components {
             id_token_hint?: string | null;
             post_logout_redirect_uri?: string | null;
             state?: string | null;
+        };
+        LostGiftVoucher: {
+            amount: components["schemas"]["Money"];
+            /** @description Empty if the voucher is lost too. */
+            code: string;
+        };
+        /** @description An order, or refunds of one, from after the backup. */
+        LostSale: {
+            /** @description Whether all places are off sale for this order. */
+            blocked: boolean;
+            /** @description Null for a gift voucher that was sold at the desk. */
+            booking_reference?: string | null;
+            can_refund: boolean;
+            email: string;
+            /** @description The code of the gift voucher that was sold, if it is known. */
+            gift_voucher_sold?: string | null;
+            gift_vouchers_spent: components["schemas"]["LostGiftVoucher"][];
+            /** @description The order's id. */
+            id: string;
+            /** @description Whether the buyer's codes work again once the order is restored. Otherwise they get new ones. */
+            keeps_codes: boolean;
+            /** @description `tickets`, `gift_voucher`, or `refund` if the order exists and lacks a refund that was paid. */
+            kind: string;
+            name: string;
+            /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled` or `places_taken`. */
+            obstacle?: string | null;
+            /** @description False for an order that awaited a transfer. */
+            paid: boolean;
+            /** @description `online`, `transfer`, `desk` or `none`. */
+            payment: string;
+            /** @description The places in words, if `showtimes` cannot list them all. */
+            places_text?: string | null;
+            /** @description The money that has gone back and is not booked yet. */
+            refunded: components["schemas"]["Money"];
+            showtimes: components["schemas"]["LostShowtime"][];
+            sold_at: components["schemas"]["Time"];
+            total: components["schemas"]["Money"];
+        };
+        LostSaleBody: {
+            decision: components["schemas"]["LostSaleDecision"];
+        };
+        /** @enum {string} */
+        LostSaleDecision: "restore" | "refund" | "dismiss" | "reopen";
+        LostSalesSearch: {
+            dismissed: number;
+            open: number;
+            since?: components["schemas"]["Time"] | null;
+            /** @description Where Usher looks. Other sales cannot be known. */
+            sources: components["schemas"]["LostSalesSource"][];
+        };
+        LostSalesSource: {
+            /** @description `backup` or `provider`. */
+            kind: string;
+            /** @description Why the last attempt failed. */
+            problem?: string | null;
+            read_at?: components["schemas"]["Time"] | null;
+        };
+        LostShowtime: {
+            id: string;
+            /** @description A label for each ticket that was not refunded. */
+            places: string[];
+            starts_at: components["schemas"]["Time"];
+            /** @description Those that somebody else has now. */
+            taken: string[];
+            title: string;
+            zone: string;
         };
         /** @description An e-mail, text message or notification. */
         Mail: components["schemas"]["Delivery"] & {
@@ -7722,7 +7853,7 @@ export interface components {
             status: components["schemas"]["MonthCheckStatus"];
         };
         /** @enum {string} */
-        MonthCheckKind: "over" | "order" | "example" | "tills" | "credits" | "payouts" | "invoices" | "journal" | "statements" | "recorded_transfers" | "bank" | "provider_read" | "provider_balance";
+        MonthCheckKind: "over" | "order" | "example" | "tills" | "credits" | "payouts" | "invoices" | "journal" | "statements" | "recorded_transfers" | "bank" | "provider_read" | "provider_balance" | "lost_sales";
         /** @enum {string} */
         MonthCheckStatus: "passed" | "warning" | "failed";
         MonthClosing: {
@@ -8147,7 +8278,7 @@ export interface components {
             /** @description For `reseated`: the ticket's previous place. */
             from?: string | null;
             refund?: string | null;
-            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`. */
+            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`. */
             step: string;
             ticket?: string | null;
             to?: string | null;
@@ -8243,6 +8374,10 @@ export interface components {
         };
         Page_ListedShowtime: {
             items: components["schemas"]["ListedShowtime"][];
+            next_cursor?: string | null;
+        };
+        Page_LostSale: {
+            items: components["schemas"]["LostSale"][];
             next_cursor?: string | null;
         };
         Page_Mail: {
@@ -9602,6 +9737,11 @@ export interface components {
             /** @description The organization that sends these e-mails. */
             organization: string;
             subscribed: boolean;
+        };
+        /** @description The cluster that sells instead of this one. */
+        Successor: {
+            nodes: string[];
+            since: components["schemas"]["Time"];
         };
         Suggestion: {
             /** @description ID of the event, if the suggestion is a title. */
@@ -12476,7 +12616,10 @@ export interface operations {
     };
     "post_cluster_backup_open-sales": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description `copy` turns the backup off instead. `successor` takes over even from a cluster that is running, or that has replaced this one */
+                as?: string;
+            };
             header?: {
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
@@ -14194,6 +14337,115 @@ export interface operations {
         };
         requestBody?: never;
         responses: never;
+    };
+    "get_lost-sales": {
+        parameters: {
+            query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
+                /** @description `open` (the default) or `dismissed` */
+                state?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of lost sales */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_LostSale"];
+                };
+            };
+        };
+    };
+    "get_lost-sales-search": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description How far it has come */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LostSalesSearch"];
+                };
+            };
+        };
+    };
+    "post_lost-sales-search": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The search has begun */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    "post_lost-sales_order_decision": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LostSaleBody"];
+            };
+        };
+        responses: {
+            /** @description Done */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
     };
     get_mails: {
         parameters: {
