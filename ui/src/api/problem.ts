@@ -19,6 +19,7 @@ export type Problem = {
   question?: string;
   ticket?: number | null;
   from?: string;
+  organization?: string;
 };
 
 /** A request that was refused, or that no node answered. */
@@ -46,6 +47,11 @@ export function told(problem: Problem): string {
   const member = ofMember(problem);
   return member ? say(member) : (sayIf(`problem.${problem.code}`, { max: problem.max ?? '', has: problem.has ?? '' }) ?? problem.detail ?? say('problem.internal'));
 }
+
+const LOST_REASONS = ['lost-sale', 'lost-sale-refunded', 'after-backup'] as const;
+export type LostReason = (typeof LOST_REASONS)[number];
+/** Why an order is not found, if a restore has lost it or may have. */
+export const lostReason = (problem: Problem | undefined): LostReason | undefined => LOST_REASONS.find((reason) => reason === problem?.reason);
 
 /** Whether nothing can be sold at the moment, though things can be looked at. */
 export const sellsNothing = (problem: Problem): boolean => ['no-leader', 'no-majority', 'outcome-unknown', 'unreachable'].includes(problem.code);

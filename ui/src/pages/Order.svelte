@@ -10,7 +10,7 @@
   import { client, given, meta, type Schemas } from '../api/client';
   import { follow } from '../api/follow';
   import { allKept, bearer, holdToken, keep, ofHold, ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
-  import { type Problem, problemOf, read } from '../api/problem';
+  import { lostReason, type Problem, problemOf, read } from '../api/problem';
   import { now } from '../api/now.svelte';
   import { wouldGoBack } from '../api/refunds.svelte';
   import { date, day, dayShort, money, time } from '../i18n/format';
@@ -54,6 +54,7 @@
   const ticketId = $derived(id.startsWith('ticket:') ? id.slice(7) : undefined);
   const kept = $derived(ticketId ? undefined : ofOrder(id));
   let token = $state('');
+  const lost = $derived(lostReason(problem));
   const payment = $derived(order?.payments[0]);
   const underway = $derived(order?.state === 'pending' || (order?.refunds ?? []).some((r) => (r.state === 'pending' && !r.to_pay_out) || r.state === 'sent'));
   const tickets = $derived((lone ? [lone] : order?.tickets ?? []).filter((t) => !ticketId || t.id === ticketId));
@@ -115,6 +116,8 @@
       const headers = holdToken(token);
       const { data, error, response } = await client.GET('/api/v1/orders/{order}', { params: { path: { order: of } }, headers });
       if (!data) throw read(error, response.status);
+      // A buyer who is signed in is given the bare payment of a lost sale that could only be refunded.
+      if (!data.items.length && !data.gift) throw read({ code: 'not-found', status: 404, reason: 'lost-sale-refunded' }, 404);
       await loadMoreFor(data);
       keptAt = response.headers.get('x-kept') ?? undefined;
       order = data;
@@ -137,7 +140,8 @@
         lone = undefined;
         gone(ticketId);
       }
-      if (!order && !lone) problem = refused;
+      // Tickets that are on the screen stay there, for the door.
+      if ((!order && !lone) || (lostReason(refused) && !valid.length)) problem = refused;
       if (problem?.code === 'token-missing') problem = { code: 'not-found', status: 404 };
     }
   }
@@ -196,7 +200,7 @@
 
   onMount(() => {
     void load();
-    return follow(load, () => underway || incomplete, LOOK_FIRST_MS, () => (order?.state === 'pending' && order.transfer ? LOOK_TRANSFER_MS : LOOK_LAST_MS));
+    return follow(load, () => underway || incomplete || lost === 'lost-sale', LOOK_FIRST_MS, () => (order?.state === 'pending' && order.transfer ? LOOK_TRANSFER_MS : LOOK_LAST_MS));
   });
   // The screen stays lit while a single ticket is shown to somebody.
   $effect(() => {
@@ -337,6 +341,8 @@
 <Title text={lone && event ? event.title : heading} />
 {#if problem && ticketId && problem.status === 409}
   <div class="wrap unknown">{#await import('./pass/Over.svelte') then { default: Over }}<Over />{/await}</div>
+{:else if lost}
+  <div class="wrap unknown">{#await import('./lost-order/LostOrder.svelte') then { default: LostOrder }}<LostOrder reason={lost} organization={problem?.organization} />{/await}</div>
 {:else if problem}
   <div class="wrap unknown">
     <h1>{problem.status === 404 || problem.status === 401 ? say('order.unknown') : say('problem.title')}</h1>

@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { cluster } from '../../api/clock';
   import { allKept, holdToken } from '../../api/kept';
-  import { problemOf } from '../../api/problem';
+  import { lostReason, problemOf } from '../../api/problem';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import BookingRows from './BookingRows.svelte';
@@ -40,7 +40,8 @@
       orders = [...orders, loaded];
     } catch (error) {
       // An order that was never paid is deleted after a while. After any other error, the stored row stays.
-      if (problemOf(error).status === 404) kept = kept.filter((item) => item.order !== order);
+      const refused = problemOf(error);
+      if (refused.status === 404 && !lostReason(refused)) kept = kept.filter((item) => item.order !== order);
     }
   }
 
