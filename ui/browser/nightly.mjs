@@ -31,6 +31,7 @@ export const NIGHTLY = [
   'first: a new house',
   'services: an operator sets up mail',
   'services: system health confirms the date',
+  'lost sales: staff restore and refund',
   'legal notice: staff enter the seller',
   'a gift voucher is bought, pays a part',
   'queue: staff turn it on',

@@ -44,6 +44,7 @@ const FILES = {
   'webhooks.mjs': 'webhooks',
   'outages.mjs': 'outages',
   'services.mjs': 'services',
+  'lost-sales.mjs': 'lostSales',
   'wallets.mjs': 'wallets',
   'first.mjs': 'first',
   'moving.mjs': 'moving',

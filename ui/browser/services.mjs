@@ -141,7 +141,7 @@ async function setUpAndRestore(cluster, folder, emails) {
   await page.getByText('With fewer than three nodes').waitFor();
   await look(page, 'services-restored');
   await button(page, 'Open sales').click();
-  await page.getByLabel('I have dealt with the sales').check();
+  await page.getByLabel('This replaces the old box office').check();
   await button(page.getByRole('dialog'), 'Open sales').click();
   await page.locator('[data-sales-closed]').waitFor({ state: 'detached' });
 

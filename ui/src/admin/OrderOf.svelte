@@ -55,6 +55,8 @@
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
   const shows = $derived([...new Map(order?.items.map((item) => [item.showtime, item])).values()]);
   const picked = $derived(valid.filter((ticket) => chosen.includes(ticket.id)));
+  /** A lost sale that could only be refunded. */
+  const isOnlyPayment = $derived(!!order && !order.items.length && !order.gift);
   const due = $derived(order && transferDue(order));
   const isUnspentGift = $derived(order?.state === 'paid' && !!order.gift && order.gift.balance?.amount === order.gift.value.amount);
   /** What would go back for the chosen tickets, and for all. */
@@ -170,6 +172,7 @@
           <p class="row"><button class="button" disabled={!chosen.length || busy}>{refundLabel}</button><button class="button" type="button" disabled={busy || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button><button class="button quiet" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>
         </form>
       {:else if order.state === 'pending' || isUnspentGift}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>
+      {:else if isOnlyPayment}<p>{word('order.lost')}</p>
       {:else if !order.gift}<p class="dim">{tell('refund.none')}</p>
       {:else if order.state === 'paid'}<p class="dim">{word('order.gift.used')}</p>{/if}
       {#if order.asked?.length && order.tickets.length}<Answered title={tell('order.answers')} {order} onsaved={(now) => (order = now)} />{/if}
@@ -182,7 +185,7 @@
     </div>
     <aside class="slip">
       {#key order.id}<Buyer {order} onsaved={(now) => (order = now)} />{/key}
-      <Receipt groups={order.items.map(({ showtime, places, areas }) => ({ title: performanceOf(showtime), places, areas, typeName: typeNames(showtime) }))} receipt={order.receipt} total={order.total} />
+      {#if !isOnlyPayment}<Receipt groups={order.items.map(({ showtime, places, areas }) => ({ title: performanceOf(showtime), places, areas, typeName: typeNames(showtime) }))} receipt={order.receipt} total={order.total} />{/if}
       <Payments {order} oncorrected={() => { done = word('owed.corrected'); void load(); }} />
       {#key order}<Receipts source={{ order: order.id }} />{/key}
       {#if order.tickets.length}{#key order}<OrderInvoices {order} onissued={load} />{/key}{/if}

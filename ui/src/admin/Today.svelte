@@ -29,6 +29,7 @@
   const FIRST = 40;
   const EVERY_MS = 5_000;
   const SEASON_EVERY_MS = 60_000;
+  const LOST_EVERY_MS = 15_000;
   const DAY_MS = 86_400_000;
   /** Doors are open that long before. */
   const DOORS_MS = DAY_MS / 12;
@@ -81,6 +82,10 @@
   async function anew(): Promise<void> {
     [all, fresh] = await Promise.all([toCome(FIRST), isNew()]).catch(() => [all, fresh]);
   }
+  let lostSales = $state(0);
+  repeat(LOST_EVERY_MS, async () => {
+    if (staff && role()) lostSales = await given(client.GET('/api/v1/lost-sales-search')).then(({ open }) => open, () => lostSales);
+  });
   const day = new SalesOfToday();
   repeat(SEASON_EVERY_MS, async () => {
     if (!staff) return;
@@ -101,13 +106,13 @@
 {#await import('./Troubles.svelte') then { default: Troubles }}<Troubles />{/await}
 {#if staff}<Example ongone={anew} />{/if}
 {#if all && fresh}{#await import('./programme/First.svelte') then { default: First }}<section class="card first"><First onfilled={anew} /></section>{/await}{/if}
-{#if all && (all.length || !fresh)}
+{#if all && (all.length || !fresh || lostSales)}
   <div class="day" class:alone={!staff}>
     <section class="card">
       <header><h2>{tell('today.now')}</h2>{#if tonight.length}<span class="dim push" data-tonight={sold(tonight)}>{word('programme.today.of', { sold: sold(tonight), n: seats(tonight) })}{#if takings(tonight)}, <Exact text={takings(tonight, true)} />{/if}</span>{/if}</header>
       {#if today.length}<ul class="plain">{#each today as date (date.id)}<Evening {date} {at} {staff} next={date === soonest} inside={inside[date.id]} />{/each}</ul>{:else}<p class="in dim">{tell('today.none')}</p>{/if}
     </section>
-    {#if staff}<div class="beside"><Needs dates={needing} {at} /><Advance dates={season ?? []} /></div>{/if}
+    {#if staff}<div class="beside"><Needs dates={needing} {at} {lostSales} /><Advance dates={season ?? []} /></div>{/if}
     {#if staff && season}
       <dl class="figures">
         {#if sales}

@@ -27,6 +27,7 @@ const KNOWN: Record<Action, true> = {
   gift_blocked: true, gift_unblocked: true, gift_replaced: true, gift_voided: true, other_register_on: true, other_register_off: true,
   accounting_settings_changed: true, month_closed: true,
   backup_set_up: true, backup_turned_off: true, backup_restored: true, sales_opened: true, set_aside_sent: true,
+  cluster_replaced: true, lost_sale_restored: true, lost_sale_refunded: true, lost_sale_dismissed: true, lost_sale_reopened: true,
   join_token_used: true,
   mail_server_set: true, mail_server_turned_off: true, hold_changed: true,
   wallet_saved: true, wallet_removed: true,

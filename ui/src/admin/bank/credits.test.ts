@@ -37,3 +37,11 @@ test('an order is found by its buyer or by a part of its reference', () => {
 });
 
 test('an IBAN is shown in groups of four', () => expect(['at611904300234573201', 'AT61 1904 3002 3457 3201'].map(inFours)).toEqual(Array(2).fill('AT61 1904 3002 3457 3201')));
+
+test('a payment that came back can be assigned to a cash sale, but not to an order that was never sold', () => {
+  const amount = { amount: 2_000, currency: 'EUR' };
+  const sold = { id: 'sold', state: 'refunded', buyer: {}, payments: [{ method: 'box_office', kind: 'cash' }], tickets: [{}], total: amount };
+  const orders = [sold, { ...sold, id: 'unsold', state: 'failed', tickets: [] }] as unknown as Schemas['Order'][];
+  const found = (doubt?: string) => candidates({ state: 'unmatched', amount, orders: [], doubt } as unknown as Schemas['BankCredit'], orders).map(({ id }) => id);
+  expect([found('returned'), found()]).toEqual([['sold'], []]);
+});

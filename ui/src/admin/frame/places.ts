@@ -34,6 +34,7 @@ export const pages: Record<string, () => Promise<{ default: Page }>> = {
   month: () => import('../month/MonthEnd.svelte'),
   invoices: () => import('../invoices/Invoices.svelte'),
   bank: () => import('../bank/Bank.svelte'),
+  'lost-sales': () => import('../lost-sales/LostSales.svelte'),
   orders: () => import('../Orders.svelte'),
   door: () => import('../Door.svelte'),
   cluster: () => import('../Cluster.svelte'),

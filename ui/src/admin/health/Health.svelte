@@ -7,6 +7,7 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import BackupFacts from '../services/BackupFacts.svelte';
+  import Replaced from '../services/Replaced.svelte';
   import Restored from '../services/Restored.svelte';
   import { backupStanding, when } from '../services/standing';
   import { ServiceStatus } from '../services/status.svelte';
@@ -24,6 +25,7 @@
   const PAGES: Record<string, string> = {
     mail: '/admin/services#mail',
     backup: '/admin/services#backup',
+    lost: '/admin/lost-sales',
     payments: '/admin/payments',
   };
   const services = new ServiceStatus();
@@ -73,7 +75,11 @@
 {#if problem}<Refusal {problem} />{/if}
 {#if health}
   <div class="stack">
-    {#if backup?.restore?.sales_closed}<Restored restore={backup.restore} {reload} />{/if}
+    {#if backup?.replaced}
+      <Replaced by={backup.replaced} {reload} />
+    {:else if backup?.restore?.sales_closed}
+      <Restored restore={backup.restore} lostSales={backup.lost_sales} {reload} />
+    {/if}
     {#if health.conditions.length}
       <section class="card" aria-labelledby="attention">
         <header><h2 id="attention">{word('system.attention')}</h2></header>

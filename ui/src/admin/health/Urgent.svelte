@@ -8,8 +8,9 @@
   const EVERY_MS = 15_000;
   let titles: string[] = $state.raw([]);
 
-  // Closed sales have a card of their own on Today.
-  const isShown = ({ urgent, kind }: Schemas['HealthCondition']) => urgent && kind !== 'sales_closed';
+  // Closed sales and a replaced cluster have cards of their own on Today.
+  const isShown = ({ urgent, kind }: Schemas['HealthCondition']) =>
+    urgent && kind !== 'sales_closed' && kind !== 'cluster_replaced';
   async function load(): Promise<void> {
     const health = await given(client.GET('/api/v1/cluster/health')).catch(() => undefined);
     const all = health?.conditions.filter(isShown).map(({ kind, title }) => sayIf(`system.${kind}`) ?? title);

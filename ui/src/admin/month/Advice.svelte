@@ -11,6 +11,7 @@
     example: ['/admin', word('month.check.open')],
     tills: ['/admin/till', word('month.check.open')],
     credits: ['/admin/bank', word('month.check.open')],
+    lost_sales: ['/admin/lost-sales', word('month.check.open')],
     payouts: ['/admin/bank', word('month.check.import')],
     statements: ['/admin/bank', word('month.check.import')],
     bank: ['/admin/bank/credits', word('month.check.bank.link')],

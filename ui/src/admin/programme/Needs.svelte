@@ -7,7 +7,7 @@
   import { needsOf } from './needs';
   import { word } from './words';
 
-  let { dates, at }: { dates: Listed[]; at: number } = $props();
+  let { dates, at, lostSales }: { dates: Listed[]; at: number; lostSales: number } = $props();
   const MOST = 8;
   let every = $state(false);
   const needs = $derived(needsOf(dates, at));
@@ -15,7 +15,7 @@
   const CREDITS_EVERY_MS = 60_000;
   const CREDITS_COUNTED = 50;
   let credits = $state.raw({ n: 0, more: false });
-  const count = $derived(needs.length + Math.sign(credits.n));
+  const count = $derived(needs.length + Math.sign(credits.n) + Math.sign(lostSales));
   repeat(CREDITS_EVERY_MS, async () => {
     // The day's page reports it if the server cannot be reached.
     const open = await given(client.GET('/api/v1/bank-credits', { params: { query: { state: 'open', limit: CREDITS_COUNTED } } })).catch(() => undefined);
@@ -27,6 +27,11 @@
   <header><h2>{word('programme.needs')}</h2>{#if count}<span class="dim push">{count}</span>{/if}</header>
   {#if count}
     <ul class="plain todo">
+      {#if lostSales}
+        <li data-need="lost_sales"><span class="sign bad" aria-hidden="true">!</span>
+          <span class="what"><b>{word('programme.needs.lost', { n: lostSales })}</b></span>
+          <a class="button" href="/admin/lost-sales">{word('programme.needs.lost.do')}</a></li>
+      {/if}
       {#if credits.n}
         <li data-need="credits"><span class="sign warn" aria-hidden="true">!</span>
           <span class="what"><b>{word(credits.more ? 'programme.needs.credits.many' : 'programme.needs.credits', { n: credits.n })}</b></span>

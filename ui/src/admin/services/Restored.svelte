@@ -4,10 +4,13 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
+  import LostSalesLink from './LostSalesLink.svelte';
+  import OpenSales from './OpenSales.svelte';
   import { when } from './standing';
   import { word } from './words';
 
-  let { restore, reload }: { restore: Schemas['LastRestore']; reload: () => Promise<void> } = $props();
+  type Props = { restore: Schemas['LastRestore']; lostSales: number; reload: () => Promise<void> };
+  let { restore, lostSales, reload }: Props = $props();
   const work = new Work();
   const period = $derived({ from: when(restore.as_of, 'medium'), to: when(restore.at, 'medium') });
   let asks: 'open' | 'send' | undefined = $state();
@@ -22,7 +25,7 @@
   }
   const confirm = () =>
     work.do(async () => {
-      await (asks === 'open' ? given(client.POST('/api/v1/cluster/backup/open-sales')) : sendSetAside());
+      await sendSetAside();
       asks = undefined;
       await reload();
     });
@@ -39,10 +42,10 @@
     <p>{word('services.restored.more', period)}</p>
     <ol>
       <li>
-        {word('services.restored.compare')}
-        <code translate="no">usher payments compare --stripe --provider-key-file FILE</code>
+        {word('services.restored.lost')}
+        <LostSalesLink count={lostSales} />
       </li>
-      <li>{word('services.restored.block')}</li>
+      <li>{word('services.restored.unknown')}</li>
       <li>{word('services.restored.again', { series: restore.invoice_series })}</li>
     </ol>
     {#if restore.messages_set_aside}{@render setAside()}{/if}
@@ -55,15 +58,12 @@
 {:else if restore.messages_set_aside}
   <div class="note">{@render setAside()}</div>
 {/if}
-{#if asks}
-  {@const does = word(`services.restored.${asks}`)}
+{#if asks === 'open'}
+  <OpenSales {restore} {lostSales} {reload} onclose={() => (asks = undefined)} />
+{:else if asks}
+  {@const does = word('services.restored.send')}
   <Confirm title={does} {does} busy={work.busy} onyes={confirm} onno={() => (asks = undefined)}>
-    {#if asks === 'open'}
-      <p>{word('services.restored.open.more', period)}</p>
-      <label class="check"><input type="checkbox" required />{word('services.restored.open.sure')}</label>
-    {:else}
-      <p>{word('services.restored.send.more')}</p>
-    {/if}
+    <p>{word('services.restored.send.more')}</p>
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </Confirm>
 {/if}
@@ -74,9 +74,5 @@
   }
   li + li {
     margin-block-start: var(--s1);
-  }
-  code {
-    display: block;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -5,7 +5,9 @@
   import { repeat } from '../repeat.svelte';
   import { tell } from '../words';
   import Backup from './Backup.svelte';
+  import LostSalesLink from './LostSalesLink.svelte';
   import Mail from './Mail.svelte';
+  import Replaced from './Replaced.svelte';
   import Restored from './Restored.svelte';
   import { ServiceStatus } from './status.svelte';
   import Stripe from './Stripe.svelte';
@@ -26,7 +28,12 @@
 {#if status.problem}<Refusal problem={status.problem} />{/if}
 {#if status.mail && status.backup}
   <div class="stack cards-of-services" bind:this={cards}>
-    {#if status.backup.restore}<Restored restore={status.backup.restore} reload={status.load} />{/if}
+    {#if status.backup.replaced}
+      <Replaced by={status.backup.replaced} reload={status.load} />
+    {:else if status.backup.restore}
+      <Restored restore={status.backup.restore} lostSales={status.backup.lost_sales} reload={status.load} />
+    {/if}
+    {#if !status.backup.restore?.sales_closed}<LostSalesLink count={status.backup.lost_sales} isNote />{/if}
     <Mail status={status.mail} reload={status.load} />
     <Backup status={status.backup} reload={status.load} />
     <Stripe />

@@ -4,11 +4,12 @@
   import Urgent from '../health/Urgent.svelte';
   import { repeat } from '../repeat.svelte';
   import { KEY_UNCONFIRMED } from './backup';
+  import Replaced from './Replaced.svelte';
   import Restored from './Restored.svelte';
   import { ServiceStatus } from './status.svelte';
   import { word } from './words';
 
-  const EVERY_MS = 60_000;
+  const EVERY_MS = 15_000;
   const status = new ServiceStatus();
   const missing = $derived([
     ...(status.mail?.source === 'none' ? (['mail'] as const) : []),
@@ -21,7 +22,11 @@
 {#if status.backup?.target && stored<boolean>(KEY_UNCONFIRMED, false)}
   <p class="note warn"><a href="/admin/services#backup">{word('services.key.unconfirmed')}</a></p>
 {/if}
-{#if status.backup?.restore?.sales_closed}<Restored restore={status.backup.restore} reload={status.load} />{/if}
+{#if status.backup?.replaced}
+  <Replaced by={status.backup.replaced} reload={status.load} />
+{:else if status.backup?.restore?.sales_closed}
+  <Restored restore={status.backup.restore} lostSales={status.backup.lost_sales} reload={status.load} />
+{/if}
 {#if missing.length}
   <section class="card" aria-labelledby="services-to-do">
     <header><h2 id="services-to-do">{word('services.to_do')}</h2></header>

@@ -12,7 +12,7 @@
   const report = $derived(urlOf({ ...EVERYTHING, by: 'person', from: dayKey(till.opened_at, localZone), until: dayKey(closing.at, localZone), time_zone: localZone, index: String(closing.index) }));
 </script>
 
-<Head title={word('till.report.number', { number: String(closing.number) })} sub="{till.desk}, {dateTime(closing.at)}" back={{ href: '/admin/till', name: word('till') }}>
+<Head title={word('till.report.number', { number: closing.full_number })} sub="{till.desk}, {dateTime(closing.at)}" back={{ href: '/admin/till', name: word('till') }}>
   <a class="button quiet" href={report}>{word('till.report.day')}</a>
   <button class="button main" type="button" onclick={() => print()}>{word('till.print')}</button>
 </Head>

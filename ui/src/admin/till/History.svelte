@@ -25,10 +25,10 @@
       <tbody>
         {#each closed.items as till (till.id)}
           {#if till.closing}
-            {@const { number, at, difference, terminal } = till.closing}
+            {@const { full_number: number, at, difference, terminal } = till.closing}
             {@const cards = typeof terminal === 'number' ? cardDifference(till, terminal) : 0}
             <tr>
-              <th scope="row" class="left"><a href="/admin/till/{till.id}">{word('till.number', { number: String(number) })}</a></th>
+              <th scope="row" class="left"><a href="/admin/till/{till.id}">{word('till.number', { number })}</a></th>
               <td><Exact text={dateTime(at)} /></td>
               <td class="left">{till.desk}</td>
               <td>{till.clerk}</td>

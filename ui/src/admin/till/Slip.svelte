@@ -34,7 +34,7 @@
     <article class="for-paper {paper}" data-closing-report>
       <div>
         <h3>{organizationName()}</h3>
-        <p class="strong">{till.desk} · {final ? word('till.report.number', { number: String(final.number) }) : word('till.draft.mark')}</p>
+        <p class="strong">{till.desk} · {final ? word('till.report.number', { number: final.full_number }) : word('till.draft.mark')}</p>
         <p>{till.clerk}</p>
         <p>{word('till.opened.at', { when: dateTime(till.opened_at) })}</p>
         {#if final}<p>{word('till.closed.at', { when: dateTime(final.at), name: final.by })}</p>{/if}

@@ -1,0 +1,191 @@
+//! A node is restored to an earlier moment. Staff decide about the sales that this loses, a buyer follows their link,
+//! and the old node comes back.
+import { execFile, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { promisify } from 'node:util';
+import { button, clean, clerk, look, nav } from './clerk.mjs';
+import { api, BINARY, PORT, until } from './demo.mjs';
+import { withOwnNode } from './own-node.mjs';
+import { eventWithDates } from './programme.mjs';
+import { newOperator } from './services.mjs';
+import { pay, state, visitor } from './visitor.mjs';
+
+const [NODE_PORT, PROVIDER_PORT] = [PORT + 86, PORT + 88];
+const SLOW_MS = 90_000;
+const rowOf = (page, name) => page.locator('li[data-lost]', { hasText: name });
+const buyerNamed = (name) => ({ name, email: `${name.split(' ')[0].toLowerCase()}@example.org` });
+
+/** Calls `use` with a node's settings for a mock payment provider. */
+async function withProvider(use) {
+  const [folder, address] = [mkdtempSync(`${tmpdir()}/usher-provider-`), `127.0.0.1:${PROVIDER_PORT}`];
+  const env = {
+    USHER_PSP_KEY: 'sk_test_0123456789',
+    USHER_PSP_WEBHOOK_SECRET: `whsec_${randomBytes(32).toString('base64')}`,
+  };
+  writeFileSync(`${folder}/key`, env.USHER_PSP_KEY, { mode: 0o600 });
+  writeFileSync(`${folder}/secret`, env.USHER_PSP_WEBHOOK_SECRET, { mode: 0o600 });
+  const webhook = `http://127.0.0.1:${NODE_PORT}/api/v1/payments/webhook`;
+  const args = ['mock-psp', '--listen', address, '--data', `${folder}/data`, '--webhook-url', webhook];
+  const provider = spawn(BINARY, args, { env, stdio: 'ignore' });
+  const ended = once(provider, 'exit');
+  try {
+    await until('the provider answers', () => fetch(`http://${address}/control`), SLOW_MS);
+    await use(`payments.provider_url = "http://${address}"
+payments.method = "mock"
+payments.provider_key_file = "${folder}/key"
+payments.webhook_secret_file = "${folder}/secret"`);
+  } finally {
+    provider.kill('SIGKILL');
+    await ended;
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Waits until everything so far can be restored. */
+function backedUp(cluster) {
+  const since = Date.now();
+  const isShipped = async () => {
+    const waitedMs = Date.now() - since;
+    const status = await api(cluster, 'GET', '/api/v1/cluster/backup/status');
+    return status.condition === 'ok' && (status.behind_seconds + 1) * 1_000 < waitedMs;
+  };
+  return until('the backup has caught up', isShipped, SLOW_MS);
+}
+
+/** A ticket costs €10. */
+async function order(house, date, name, payment, quantity = 2) {
+  const hold = await api(house, 'POST', `/api/v1/showtimes/${date}/holds`, { areas: [{ area: 'Standing', quantity }] });
+  const placed = await api(house, 'POST', '/api/v1/orders', { holds: [hold.id], payment, buyer: buyerNamed(name) });
+  return { ...placed, link: `${house.url}/o/${placed.id}#${hold.token}` };
+}
+const sellAtDesk = (house, date, name, quantity) =>
+  order(house, date, name, { method: 'box_office', kind: 'cash' }, quantity);
+
+async function buyByCard(buyer, house, date, name) {
+  const placed = await order(house, date, name, { method: 'mock', return_url: house.url });
+  const read = () => api(house, 'GET', `/api/v1/orders/${placed.id}`);
+  await until('it can be paid', async () => (await read()).payments[0].page);
+  await buyer.goto((await read()).payments[0].page);
+  await pay(buyer);
+  await until('it is paid', async () => (await read()).state === 'paid', SLOW_MS);
+  return placed;
+}
+
+/** Two card orders and three desk sales are lost, and so is the performance of one card order. */
+async function sellAndRestore(cluster, house, buyer) {
+  const { folder, config } = cluster;
+  const [, date] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
+  const location = `${folder}/backup`;
+  mkdirSync(location);
+  const backup = await api(cluster, 'PUT', '/api/v1/cluster/backup/settings', { target: { location } });
+  writeFileSync(`${folder}/recovery.key`, backup.recovery_key, { mode: 0o600 });
+  await backedUp(cluster);
+  const moment = new Date().toISOString();
+  await backedUp(cluster);
+
+  const [, lostDate] = await eventWithDates(house, 'Macbeth', ['2099-07-01T18:00:00Z']);
+  const restorable = await buyByCard(buyer, house, date, 'Wanda Sedge');
+  const refundable = await buyByCard(buyer, house, lostDate, 'Otis Yarrow');
+  for (const name of ['Juno Hazel', 'Milo Bracken', 'Ivo Juniper']) await sellAtDesk(house, date, name);
+  await backedUp(cluster);
+  await cluster.restartAfter(() => {
+    renameSync(`${folder}/data`, `${folder}/old-data`);
+    const options = ['--recovery-key-file', `${folder}/recovery.key`, '--config', config, '--to', moment];
+    return promisify(execFile)(BINARY, ['backup', 'restore', location, ...options]);
+  });
+  return { date, restorable, refundable };
+}
+
+async function confirm(page, opener, action) {
+  await opener.click();
+  await button(page.getByRole('dialog'), action).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+async function restoreOneAndOpenSales(page) {
+  await page.getByText('5 lost sales need a decision').waitFor({ timeout: SLOW_MS });
+  await look(page, 'lost-checklist');
+  await nav(page, 'View lost sales');
+  await page.getByLabel('Name, e-mail or booking reference').fill('juno@');
+  await page.getByText('1 sale', { exact: true }).waitFor();
+  await confirm(page, button(page, /^Restore this order/), 'Restore this order');
+  await page.goBack();
+  await button(page, 'Open sales').click();
+  await page.getByLabel('This replaces the old box office').check();
+  await look(page, 'lost-open-sales');
+  await button(page.getByRole('dialog'), 'Open sales').click();
+  await page.locator('[data-sales-closed]').waitFor({ state: 'detached' });
+}
+
+/** While one sale is dismissed, the last places are sold to others. */
+async function dismissAndReopen(page, house, date) {
+  await confirm(page, button(rowOf(page, 'Ivo'), /^Dismiss/), 'Dismiss');
+  for (let n = 0; n < 11; n++) await sellAtDesk(house, date, `Guest${n}`, 4);
+  await page.getByRole('link', { name: /^Dismissed/ }).click();
+  await confirm(page, button(rowOf(page, 'Ivo'), /^Reopen/), 'Reopen');
+  await page.getByRole('link', { name: /^Needs a decision/ }).click();
+  await rowOf(page, 'Ivo').getByText('Somebody else now has 2 × Standing').waitFor();
+  await rowOf(page, 'Otis').getByText('The performance is missing').waitFor();
+  await rowOf(page, 'Wanda').getByText('Seats blocked', { exact: true }).waitFor();
+  await look(page, 'lost-sales');
+}
+
+async function restoreAndRefund(page) {
+  await button(page, 'Restore all').click();
+  await look(page, 'lost-restore-all');
+  await button(page.getByRole('dialog'), 'Restore 2 orders').click();
+  await page.getByText('2 are left').waitFor();
+  await confirm(page, button(rowOf(page, 'Ivo'), /^Refund/), 'Refund €20.00');
+  await page.getByText('is paid out at the desk').waitFor();
+  await button(page, 'Search again').click();
+  await confirm(page, button(page, 'Refund all'), 'Refund €20.00');
+  await page.getByText('nothing to decide').waitFor({ timeout: SLOW_MS });
+  await page.getByRole('link', { name: /Otis Yarrow/ }).click();
+  await page.getByText('Only its payment and refund are booked').waitFor();
+  await look(page, 'lost-refunded-order');
+  await clean(page);
+}
+
+async function bringOldNodeBack(page, cluster) {
+  await backedUp(cluster);
+  await cluster.restartAfter(() => {
+    rmSync(`${cluster.folder}/data`, { recursive: true });
+    renameSync(`${cluster.folder}/old-data`, `${cluster.folder}/data`);
+  });
+  await page.goto(`${cluster.url}/admin/services`);
+  await page.locator('[data-replaced]').waitFor({ timeout: SLOW_MS });
+  await look(page, 'lost-replaced');
+  await button(page, 'Take over again…').click();
+  await page.getByLabel('I want the other box office to stop').check();
+  await button(page, 'Stop it and sell here').click();
+  await nav(page, 'View lost sales');
+  await rowOf(page, 'Guest10').waitFor({ timeout: SLOW_MS });
+}
+
+async function recover(cluster) {
+  const { house, owner } = await newOperator(cluster);
+  const [buyer, page] = [await visitor(), await clerk(cluster, '/healthz', owner)];
+  const { date, restorable, refundable } = await sellAndRestore(cluster, house, buyer);
+  await page.goto(`${cluster.url}/admin`);
+  await restoreOneAndOpenSales(page);
+  await buyer.goto(restorable.link);
+  await buyer.getByText('please don’t pay again').waitFor();
+  await buyer.getByText('Contact Studio').waitFor();
+  await look(buyer, 'lost-buyer');
+
+  await page.locator('[data-need=lost_sales]').getByRole('link').click();
+  await dismissAndReopen(page, house, date);
+  await restoreAndRefund(page);
+  await state(buyer, 'paid');
+  await buyer.goto(refundable.link);
+  await buyer.getByText('We’re refunding your order').waitFor();
+  await bringOldNodeBack(page, cluster);
+}
+
+export const lostSales = () => ({
+  'lost sales: staff restore and refund what a backup lacks, and the old node finds itself replaced': () =>
+    withProvider((settings) => withOwnNode({ port: NODE_PORT, settings }, recover)),
+});

@@ -1,0 +1,42 @@
+<!-- Asks before one lost sale is restored, refunded, dismissed or reopened. -->
+<script lang="ts">
+  import { money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Confirm from '../Confirm.svelte';
+  import { Once } from '../paying/once';
+  import Refusal from '../Refusal.svelte';
+  import Effects from './Effects.svelte';
+  import { decide, type Decision, labelOf, refundAmount, type Sale } from './sales';
+  import { word } from './words';
+
+  type Props = {
+    sale: Sale;
+    decision: Decision;
+    ondone: (decision: Decision, done: Sale[]) => Promise<void>;
+    onno: () => void;
+  };
+  let { sale, decision, ondone, onno }: Props = $props();
+  const [work, once] = [new Work(), new Once()];
+
+  /** It takes the props as arguments, because they are gone if the dialog is closed meanwhile. */
+  const submit = (chosen: Sale, choice: Decision) =>
+    work.do(async () => {
+      await once.send((headers) => decide(chosen, choice, headers));
+      await ondone(choice, [chosen]);
+    });
+</script>
+
+<Confirm
+  title={word(`lost.${decision}.title`, { n: 1 })}
+  does={word(decision === 'refund' ? 'lost.refund.do' : `lost.${decision}`)}
+  amount={money(refundAmount(sale))}
+  grave={decision === 'refund' || decision === 'dismiss'}
+  busy={work.busy}
+  onyes={() => submit(sale, decision)}
+  {onno}
+>
+  <p class="strong"><Exact text="{labelOf(sale)} · {money(sale.kind === 'refund' ? sale.refunded : sale.total)}" /></p>
+  <Effects sales={[sale]} {decision} />
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>

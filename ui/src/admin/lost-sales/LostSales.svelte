@@ -1,0 +1,161 @@
+<!-- The sales that a restore has lost, to be restored, refunded or dismissed one by one or all at once. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { type Problem, problemOf } from '../../api/problem';
+  import { say } from '../../i18n/words.svelte';
+  import { count, dateTime } from '../books/format';
+  import Head from '../frame/Head.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { repeat } from '../repeat.svelte';
+  import Decide from './Decide.svelte';
+  import DecideAll from './DecideAll.svelte';
+  import Row from './Row.svelte';
+  import {
+    type BulkDecision,
+    type Decision,
+    isFoundBy,
+    labelOf,
+    progressOf,
+    readSales,
+    readSearch,
+    type Sale,
+    type Search,
+    totals,
+  } from './sales';
+  import Sources from './Sources.svelte';
+  import { word } from './words';
+
+  let { id }: { id: string } = $props();
+  const EVERY_MS = 5_000;
+  const PAGE = 50;
+  const isDismissed = $derived(id === 'dismissed');
+  let search: Search | undefined = $state.raw();
+  let sales: Sale[] = $state.raw([]);
+  let problem: Problem | undefined = $state.raw();
+  let filter = $state('');
+  let shown = $state(PAGE);
+  let asks: { sale: Sale; decision: Decision } | undefined = $state.raw();
+  /** It keeps the sales of its preview, so that one that is found meanwhile is not decided unseen. */
+  let asksAll: { sales: Sale[]; decision: BulkDecision } | undefined = $state.raw();
+  let outcome: { decision: Decision; done: Sale[]; left: number } | undefined = $state.raw();
+  let note: HTMLElement | undefined = $state();
+  let latest = 0;
+  const found = $derived(sales.filter((sale) => isFoundBy(sale, filter)));
+  const scope = $derived(found.length < sales.length ? 'found' : 'all');
+
+  async function load(): Promise<void> {
+    const request = ++latest;
+    try {
+      // In this order, a search that counts as complete has all its sales in the list.
+      const both = [await readSearch(), await readSales(isDismissed ? 'dismissed' : 'open')] as const;
+      if (request === latest) [search, sales, problem] = [...both, undefined];
+    } catch (error) {
+      if (request === latest) problem = problemOf(error);
+    }
+  }
+  repeat(EVERY_MS, async () => {
+    if (!asksAll) await load();
+  });
+
+  async function finish(decision: Decision, done: Sale[], left = 0): Promise<void> {
+    await load();
+    [asks, asksAll, outcome] = [undefined, undefined, { decision, done, left }];
+    await tick();
+    // The button that had the focus has gone with its row.
+    note?.focus({ preventScroll: true });
+  }
+  const askAll = (decision: BulkDecision) => (asksAll = { sales: found, decision });
+</script>
+
+<Head title={word('lost')} sub={search?.since ? word('lost.since', { when: dateTime(search.since) }) : ''}>
+  {#if !isDismissed && found.some((sale) => sale.can_refund)}
+    <button class="button" type="button" onclick={() => askAll('refund')}>{word(`lost.refund.${scope}`)}</button>
+  {/if}
+  {#if !isDismissed && found.some((sale) => !sale.obstacle)}
+    <button class="button main" type="button" onclick={() => askAll('restore')}>{word(`lost.restore.${scope}`)}</button>
+  {/if}
+</Head>
+{#if problem}<Refusal {problem} retry={load} />{/if}
+{#if search}
+  {#if search.since}<Sources {search} reload={load} />{/if}
+  <nav class="tabs" aria-label={word('lost')}>
+    <a href="/admin/lost-sales" aria-current={isDismissed ? undefined : 'page'}>
+      {word('lost.tab.open')} <span class="tag">{count(search.open)}</span>
+    </a>
+    <a href="/admin/lost-sales/dismissed" aria-current={isDismissed ? 'page' : undefined}>
+      {word('lost.tab.dismissed')} <span class="tag">{count(search.dismissed)}</span>
+    </a>
+  </nav>
+  {#if sales.length}
+    <div class="card">
+      <div class="filters">
+        <input
+          class="input"
+          type="search"
+          autocomplete="off"
+          aria-label={word('lost.filter')}
+          placeholder={word('lost.filter')}
+          bind:value={filter}
+        />
+        <span class="dim" role="status">{word('lost.count', { n: found.length })}</span>
+        <span class="dim" translate="no">
+          {totals(found.flatMap((sale) => (sale.kind === 'refund' ? [] : sale.total)))}
+        </span>
+      </div>
+      <ul class="plain">
+        {#each found.slice(0, shown) as sale (sale.id)}
+          <Row {sale} {isDismissed} onask={(decision: Decision) => (asks = { sale, decision })} />
+        {/each}
+      </ul>
+      {#if found.length > shown}
+        <footer><button class="button" type="button" onclick={() => (shown *= 2)}>{say('more')}</button></footer>
+      {/if}
+    </div>
+  {:else}
+    <div class="card empty"><p>{word(`lost.empty.${isDismissed ? 'dismissed' : progressOf(search)}`)}</p></div>
+  {/if}
+{:else if !problem}
+  <div class="skeleton" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>
+{/if}
+{#if outcome}
+  {@const { decision, done, left } = outcome}
+  {@const only = done.length === 1 ? done[0] : undefined}
+  <div class="note pinned {left ? 'warn' : 'good'}" role="status" tabindex="-1" bind:this={note}>
+    <p>
+      <strong>{word(`lost.${decision}.done`, { n: done.length })}</strong>
+      {#if only?.booking_reference && (decision === 'restore' || decision === 'refund')}
+        <a href="/admin/order/{only.id}">{labelOf(only)}</a>
+      {:else if only}{labelOf(only)}{/if}
+    </p>
+    {#if left}<p>{word('lost.left', { n: left })}</p>{/if}
+    {#if decision === 'restore' && done.some((sale) => sale.payment === 'transfer')}
+      <p><a href="/admin/bank">{word('lost.restore.transfer')}</a></p>
+    {:else if decision === 'refund' && done.some((sale) => sale.payment === 'desk')}
+      <p>{word('lost.refund.desk')}</p>
+    {/if}
+  </div>
+{/if}
+{#if asks}<Decide {...asks} ondone={finish} onno={() => (asks = undefined)} />{/if}
+{#if asksAll}<DecideAll {...asksAll} ondone={finish} onno={() => (asksAll = undefined)} />{/if}
+
+<style>
+  .filters input {
+    flex: 0 1 22rem;
+    min-inline-size: 0;
+  }
+  .pinned {
+    position: sticky;
+    inset-block-end: var(--s3);
+    margin-block: var(--s3) 0;
+    box-shadow: var(--float);
+    overflow-wrap: anywhere;
+  }
+  @media (max-width: 40em) {
+    .pinned {
+      inset-block-end: 4rem;
+    }
+  }
+</style>

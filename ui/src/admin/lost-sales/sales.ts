@@ -1,0 +1,63 @@
+//! Reads the sales that a restore has lost, and says what can be done with each.
+import { client, given, type Schemas } from '../../api/client';
+import { every } from '../../api/every';
+import { type Money, money, sum } from '../../i18n/format';
+import { has } from '../fold';
+
+export type Sale = Schemas['LostSale'];
+export type Search = Schemas['LostSalesSearch'];
+export type Decision = Schemas['LostSaleDecision'];
+export type BulkDecision = 'restore' | 'refund';
+
+export const readSearch = (): Promise<Search> => given(client.GET('/api/v1/lost-sales-search'));
+
+/** The oldest come first, because a later order may have spent the gift voucher that an earlier one bought. */
+export const readSales = (state: 'open' | 'dismissed'): Promise<Sale[]> =>
+  every((page) => given(client.GET('/api/v1/lost-sales', { params: { query: { ...page, state, sort: 'oldest' } } })));
+
+export async function decide({ id }: Sale, decision: Decision, headers: Record<string, string>): Promise<void> {
+  const params = { path: { order: id } };
+  await given(client.POST('/api/v1/lost-sales/{order}/decision', { params, headers, body: { decision } }));
+}
+
+/** Only a complete search can say that nothing is left. */
+export function progressOf({ since, sources }: Search): 'unrestored' | 'no_source' | 'failed' | 'reading' | 'complete' {
+  if (!since) return 'unrestored';
+  if (!sources.length) return 'no_source';
+  if (sources.some(({ problem }) => problem)) return 'failed';
+  return sources.every((source) => source.read_at) ? 'complete' : 'reading';
+}
+
+/** A missing gift voucher may have been restored by the time it is this sale's turn. */
+export const isWorthTrying = ({ obstacle, can_refund: canRefund }: Sale, decision: BulkDecision): boolean =>
+  decision === 'refund' ? canRefund : !obstacle || obstacle === 'gift_voucher_unavailable';
+
+/** With these the tickets cannot be booked, so a refund leaves the gift vouchers alone. */
+const ONLY_CARD_REFUNDED = ['contents_unknown', 'showtime_changed', 'gift_voucher_unavailable'];
+
+export function refundAmount({ total, refunded, obstacle, gift_vouchers_spent: gifts }: Sale): Money {
+  const untouched = ONLY_CARD_REFUNDED.includes(obstacle ?? '') ? gifts.map(({ amount }) => amount) : [];
+  return { ...total, amount: Math.max(0, total.amount - sum([refunded, ...untouched], total.currency).amount) };
+}
+
+/** One sum for each currency. */
+export function totals(amounts: Money[]): string {
+  const byCurrency = new Map<string, number>();
+  for (const { amount, currency } of amounts) byCurrency.set(currency, (byCurrency.get(currency) ?? 0) + amount);
+  return [...byCurrency].map(([currency, amount]) => money({ amount, currency })).join(' + ');
+}
+
+export function isFoundBy(sale: Sale, filter: string): boolean {
+  const codes = [sale.booking_reference, sale.gift_voucher_sold].join(' ');
+  return has(`${sale.name} ${sale.email} ${codes} ${codes.replaceAll('-', '')}`, filter);
+}
+
+export const labelOf = (sale: Sale): string =>
+  [sale.name || sale.email, sale.booking_reference ?? sale.gift_voucher_sold].filter(Boolean).join(', ');
+
+/** Such as "Stalls A-1, 3 × Standing". */
+export function listPlaces(labels: string[]): string {
+  const counts = new Map<string, number>();
+  for (const label of labels) counts.set(label, (counts.get(label) ?? 0) + 1);
+  return [...counts].map(([label, count]) => (count > 1 ? `${count} × ${label}` : label)).join(', ');
+}

@@ -1,0 +1,34 @@
+<!-- Leads an operator to the lost sales, and says how far the search has come. -->
+<script lang="ts">
+  import { progressOf, readSearch, type Search } from '../lost-sales/sales';
+  import { repeat } from '../repeat.svelte';
+  import { role } from '../session.svelte';
+  import { word } from './words';
+
+  /** `count` is that of all organisations. An operator only sees the list of the one that they work for. */
+  let { count, isNote = false }: { count: number; isNote?: boolean } = $props();
+  const EVERY_MS = 5_000;
+  let search: Search | undefined = $state.raw();
+  const progress = $derived(search ? progressOf(search) : 'unrestored');
+  const elsewhere = $derived(count - (search?.open ?? 0));
+  const maySell = $derived(!!role() && role() !== 'scanner');
+  repeat(EVERY_MS, async () => {
+    if (maySell) search = await readSearch().catch(() => search);
+  });
+</script>
+
+{#if count || search?.since}
+  <p class:note={isNote} class:warn={isNote && count > 0} data-lost-sales>
+    {#if search?.open}<strong>{word('services.lost.open', { n: search.open })}</strong>{/if}
+    {#if elsewhere > 0 && (search ?? !maySell)}{word('services.lost.elsewhere', { n: elsewhere })}{/if}
+    {#if progress !== 'unrestored'}{word(`services.lost.${progress}`)}{/if}
+    {#if maySell}<a href="/admin/lost-sales">{word('services.lost')}</a>{/if}
+  </p>
+{/if}
+
+<style>
+  p {
+    max-inline-size: none;
+    margin: 0;
+  }
+</style>
