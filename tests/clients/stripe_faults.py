@@ -160,11 +160,11 @@ def refund_first_ticket(shop, order):
 
 
 def restore_forgets_a_sale(shop):
-    node, kept = shop.run.nodes[0], paid_order(shop)
+    node, kept, by_hand = shop.run.nodes[0], paid_order(shop), paid_order(shop)
     data = node.config.removesuffix(".toml")
 
     def cluster(*arguments):
-        command = shop.run.usher("cluster", *arguments, "--config", node.config)
+        command = shop.run.usher("cluster", *arguments)
         said = command.communicate()[0]
         expect(0, command.returncode, said)
 
@@ -172,12 +172,15 @@ def restore_forgets_a_sale(shop):
     lost, unwanted = paid_order(shop), paid_order(shop, "ideal")
     for order in (kept, lost):
         refund_first_ticket(shop, order)
+    intent = shop.fake.sessions[shop.fake.session_of_order[by_hand["id"]]]["payment_intent"]
+    shop.fake.create_refund({"payment_intent": intent, "amount": 2 * PRICE, "metadata": {}})
     refunds = len(shop.fake.refunds)
     node.kill()
     shutil.rmtree(data)
-    cluster("restore", "--from", data + ".backup")
+    cluster("restore", "--from", data + ".backup", "--config", node.config)
     node.start()
     wait_for(shop, kept["id"], "partly_refunded")
+    wait_for(shop, by_hand["id"], "refunded")
     until("the lost sales", lambda: {sale["id"] for sale in shop.all("/api/v1/lost-sales?")} == {lost["id"], unwanted["id"]})
     for order, decision, state in ((lost, "restore", "partly_refunded"), (unwanted, "refund", "refunded")):
         shop.ask("POST", f"/api/v1/lost-sales/{order['id']}/decision", {"decision": decision})
@@ -212,7 +215,7 @@ def fees_and_payouts_are_imported(shop):
     # The second start must not post anything twice.
     for hours in (2, 4):
         node.kill()
-        shop.fake.clock_offset_s = hours * 3600
+        shop.fake.clock_offset_s = shop.run.fake.clock_offset_s = hours * 3600
         calls = shop.fake.counts["balance calls"]
         node.start(os.environ | faketime_env(f"+{hours}h"))
         until("the import", lambda: shop.fake.counts["balance calls"] > calls and provider_figures(shop, month)["fees"])

@@ -16,6 +16,7 @@ const POSTER: &[u8] = include_bytes!("../../node/lab/src/demo/posters/feuer-funk
 /// A seat that was paid by card, and invoiced.
 struct Sale {
     order: Value,
+    token: String,
     code: String,
     invoice: Value,
 }
@@ -35,7 +36,7 @@ async fn buy(cluster: &mut Cluster, stage: &SalesFixture, seat: usize, name: &st
     let code = text(&cluster.call_as_staff(Call::get(&ticket)).await.expect(200), "code");
     let buyer = json!({ "buyer": { "name": name, "address": "Ring 2\n10115 Berlin", "tax_id": "", "country": "DE" } });
     let invoice = cluster.call_as_staff(Call::post(&format!("{path}/invoices"), &buyer)).await.expect(201);
-    Sale { order, code, invoice }
+    Sale { order, token: text(&held, "token"), code, invoice }
 }
 
 async fn open_house(cluster: &mut Cluster) -> SalesFixture {
@@ -161,9 +162,12 @@ async fn from_a_backup_file() {
         json!([listed["name"], listed["blocked"], listed["showtimes"][0]["places"]]),
         json!(["Grace", true, [seat]])
     );
-    assert_eq!(cluster.call(1, &Call::get(&lost_path)).await.unwrap().expect(404)["reason"], "lost-sale");
+    let as_buyer = Call::get(&lost_path).bearer(&lost.token);
+    assert_eq!(cluster.call(1, &as_buyer).await.unwrap().expect(404)["reason"], "lost-sale");
+    let ticket = Call::get(&format!("/api/v1/tickets/{}", text(&lost.order["tickets"][0], "id"))).bearer(&lost.token);
+    assert_eq!(cluster.call(1, &ticket).await.unwrap().expect(404)["reason"], "after-backup");
     backups::decide(&mut cluster, listed, "restore").await;
-    assert_eq!(cluster.call_as_staff(Call::get(&lost_path)).await.expect(200)["tickets"][0]["label"], *seat);
+    assert_eq!(cluster.call(1, &as_buyer).await.unwrap().expect(200)["tickets"][0]["label"], *seat);
     assert_eq!(cluster.call_as_staff(Call::get(&refunded_path)).await.expect(200)["state"], "refunded");
     assert_eq!(provider.compare(&cluster).await["differences"], json!([]));
 }

@@ -57,10 +57,12 @@ async fn buy_by_card(client: &mut Client, stage: &SalesFixture, seat: usize) -> 
         client.send(&Call::post("/api/v1/orders", &body).bearer(&token).idempotency_key(&unique_key())).await.ok()?;
     let id = (placed.status == 201).then(|| text(&placed.json(), "id"))?;
     let read = Call::get(&format!("/api/v1/orders/{id}")).bearer(&token);
-    until("the order is paid", WAIT_TIMEOUT, async || {
-        (client.send(&read).await.ok()?.json()["state"] == "paid").then_some(())
-    })
-    .await;
+    // The compiler cannot prove that `until` is `Send`, which a spawned task needs.
+    let (began, mut ticks) = (Instant::now(), interval(SALE_INTERVAL));
+    while !client.send(&read).await.is_ok_and(|order| order.json()["state"] == "paid") {
+        assert!(began.elapsed() < WAIT_TIMEOUT, "{id} was not paid");
+        ticks.tick().await;
+    }
     Some(id)
 }
 

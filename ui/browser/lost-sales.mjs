@@ -74,7 +74,7 @@ async function buyByCard(buyer, house, date, name) {
   return placed;
 }
 
-/** Two card orders and three desk sales are lost, and so is the performance of one card order. */
+/** Two card orders and three desk sales are lost, and so are one order's performance and a gift voucher's block. */
 async function sellAndRestore(cluster, house, buyer) {
   const { folder, config } = cluster;
   const [, date] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
@@ -82,6 +82,8 @@ async function sellAndRestore(cluster, house, buyer) {
   mkdirSync(location);
   const backup = await api(cluster, 'PUT', '/api/v1/cluster/backup/settings', { target: { location } });
   writeFileSync(`${folder}/recovery.key`, backup.recovery_key, { mode: 0o600 });
+  const giftSale = { amount: 2_000, currency: 'EUR', tenders: [{ method: 'cash' }] };
+  const gift = await api(house, 'POST', '/api/v1/gift-vouchers', giftSale);
   await backedUp(cluster);
   const moment = new Date().toISOString();
   await backedUp(cluster);
@@ -90,6 +92,7 @@ async function sellAndRestore(cluster, house, buyer) {
   const restorable = await buyByCard(buyer, house, date, 'Wanda Sedge');
   const refundable = await buyByCard(buyer, house, lostDate, 'Otis Yarrow');
   for (const name of ['Juno Hazel', 'Milo Bracken', 'Ivo Juniper']) await sellAtDesk(house, date, name);
+  await api(house, 'POST', `/api/v1/gift-vouchers/${gift.id}/block`, { reason: 'Stolen' });
   await backedUp(cluster);
   await cluster.restartAfter(() => {
     renameSync(`${folder}/data`, `${folder}/old-data`);
@@ -106,9 +109,13 @@ async function confirm(page, opener, action) {
 }
 
 async function restoreOneAndOpenSales(page) {
-  await page.getByText('5 lost sales need a decision').waitFor({ timeout: SLOW_MS });
+  await page.getByText('6 lost sales need a decision').waitFor({ timeout: SLOW_MS });
   await look(page, 'lost-checklist');
   await nav(page, 'View lost sales');
+  const voucher = rowOf(page, 'Usher has blocked it again');
+  await voucher.getByRole('link', { name: 'Open the gift voucher' }).waitFor();
+  await look(page, 'lost-voucher');
+  await confirm(page, button(voucher, /^Dismiss/), 'Dismiss');
   await page.getByLabel('Name, e-mail or booking reference').fill('juno@');
   await page.getByText('1 sale', { exact: true }).waitFor();
   await confirm(page, button(page, /^Restore this order/), 'Restore this order');

@@ -3,9 +3,9 @@
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::backups::lost_sales::search::Source;
-use booking::backups::lost_sales::{LostOrder, LostSale, Obstacle};
+use booking::backups::lost_sales::{LostChange, LostOrder, LostSale, Obstacle};
 use booking::command::{ChangeLostSalesSearch, DecideLostSale, LostSaleDecision, SearchChange};
-use booking::ids::{self, OrderId, OrganizationId};
+use booking::ids::{self, GiftId, OrderId, OrganizationId, TicketId};
 use booking::keys::Scope;
 use booking::money::Money;
 use booking::orders::Order;
@@ -31,7 +31,8 @@ use crate::json::time::Time;
 struct LostSaleJson {
     /// The order's id.
     id: String,
-    /// `tickets`, `gift_voucher`, or `refund` if the order exists and lacks a refund that was paid.
+    /// `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `transfer_paid`,
+    /// `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`.
     kind: &'static str,
     /// Null for a gift voucher that was sold at the desk.
     booking_reference: Option<String>,
@@ -51,7 +52,7 @@ struct LostSaleJson {
     /// Whether all places are off sale for this order.
     blocked: bool,
     gift_vouchers_spent: Vec<LostGiftJson>,
-    /// The code of the gift voucher that was sold, if it is known.
+    /// The code of the gift voucher that was sold or changed, if it is known.
     gift_voucher_sold: Option<String>,
     /// Whether the buyer's codes work again once the order is restored. Otherwise they get new ones.
     keeps_codes: bool,
@@ -94,6 +95,15 @@ const fn obstacle_name(obstacle: Obstacle) -> &'static str {
     }
 }
 
+const fn change_name(change: LostChange) -> &'static str {
+    match change {
+        LostChange::TransferPaid => "transfer_paid",
+        LostChange::GiftBlocked => "gift_voucher_blocked",
+        LostChange::GiftReplaced => "gift_voucher_replaced",
+        LostChange::GiftVoided => "gift_voucher_voided",
+    }
+}
+
 fn payment_name(order: &Order) -> &'static str {
     let ways = [
         (order.online().is_some(), "online"),
@@ -124,9 +134,36 @@ fn showtimes(state: &State, sale: &LostSale, lost: &LostOrder) -> Vec<LostShowti
     parts.collect()
 }
 
+fn view_gift_change(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
+    let gift = state.gift(GiftId(sale.id.0))?;
+    let money = |amount| Money { amount, currency: gift.currency }.into();
+    Some(LostSaleJson {
+        id: sale.id.to_string(),
+        kind: change_name(sale.change?),
+        booking_reference: None,
+        sold_at: Time(gift.issued_at_ms),
+        name: gift.note.to_string(),
+        email: String::new(),
+        total: money(gift.balance),
+        payment: "none",
+        paid: true,
+        refunded: money(0),
+        showtimes: Vec::new(),
+        places_text: None,
+        blocked: false,
+        gift_vouchers_spent: Vec::new(),
+        gift_voucher_sold: Some(gift.code.to_string()),
+        keeps_codes: false,
+        obstacle: Some(obstacle_name(Obstacle::AlreadyBooked)),
+        can_refund: false,
+    })
+}
+
 fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     let lost = sale.order.as_deref();
-    let order = lost.map(|lost| &lost.order).or(state.order(sale.id).map(|order| &**order))?;
+    let Some(order) = lost.map(|lost| &lost.order).or(state.order(sale.id).map(|order| &**order)) else {
+        return view_gift_change(state, sale);
+    };
     let money = |amount| Money { amount, ..order.total }.into();
     let (sold, obstacle) = (lost.and_then(LostOrder::gift_sold), state.obstacle(sale));
     let showtimes = lost.map(|lost| showtimes(state, sale, lost)).unwrap_or_default();
@@ -140,7 +177,7 @@ fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     let is_listed = sold.is_some() || (!showtimes.is_empty() && showtimes.len() == order.parts.len());
     Some(LostSaleJson {
         id: sale.id.to_string(),
-        kind: lost.map_or("refund", |_| sold.map_or("tickets", |_| "gift_voucher")),
+        kind: lost.map_or(sale.change.map_or("refund", change_name), |_| sold.map_or("tickets", |_| "gift_voucher")),
         booking_reference: lost
             .is_none_or(|lost| lost.desk_gift.is_none())
             .then(|| order.booking_reference().to_string()),
@@ -149,7 +186,7 @@ fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
         email: order.buyer.email.to_string(),
         total: order.total.into(),
         payment: payment_name(order),
-        paid: !order.awaits_transfer(),
+        paid: !order.awaits_transfer() || sale.change.is_some(),
         refunded: money(sale.refunded_amount()),
         places_text: lost.filter(|_| !is_listed).map(|lost| lost.places.to_string()),
         blocked: !showtimes.is_empty() && state.are_lost_places_blocked(sale),
@@ -291,8 +328,8 @@ pub(crate) async fn decide(
     Ok(ApiResponse::no_content().with_result(&result))
 }
 
-/// The 404 that tells a buyer what a restore has done to their order. It has no personal data, and so needs no token,
-/// which could not be checked if the order's holds are unknown.
+/// The 404 that tells a buyer what a restore has done to their order. It has no personal data, so any token will do.
+/// The right one could not be told from others if the order's holds are unknown.
 pub(crate) fn explain_missing(state: &State, id: OrderId) -> Option<Problem> {
     let explain = |reason: &str, detail: &'static str| Kind::NotFound.detail(detail).with("reason", reason);
     if let Some(sale) = state.lost_sale(id).filter(|sale| sale.order.is_some()) {
@@ -309,4 +346,13 @@ pub(crate) fn explain_missing(state: &State, id: OrderId) -> Option<Problem> {
     let is_in_gap = (restore.as_of_ms..=restore.restored_at_ms).contains(&ids::time_of(id.0));
     is_in_gap
         .then(|| explain("after-backup", "this order is newer than the backup that the box office was restored from"))
+}
+
+/// The same for the link to a single ticket.
+pub(crate) fn explain_missing_ticket(state: &State, id: TicketId) -> Option<Problem> {
+    state.last_restore().filter(|_| state.order_of_ticket(id).is_none())?;
+    let listed =
+        state.lost_sales().find(|sale| sale.order.as_ref().is_some_and(|lost| lost.order.ticket(id).is_some()));
+    // Without its order, only the time in the ticket's id can be used.
+    explain_missing(state, listed.map_or(OrderId(id.0), |sale| sale.id))
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::backups::lost_sales;
 use crate::bank::reminders;
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::Actor;
@@ -129,6 +130,7 @@ pub(crate) fn pay(state: &mut State, cx: &mut Context, actor: Actor, order: &Ord
         }
         add_step(order, now_ms, actor, OrderStep::Paid);
     });
+    lost_sales::changes::settle(state, cx, order.id);
 }
 
 /// Ends an order that awaits a transfer, because it has lapsed or was cancelled.

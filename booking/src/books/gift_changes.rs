@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::backups::lost_sales;
 use crate::books::gifts::{self, Gift};
 use crate::books::ledger::{Correction, Posting, PostingId, PostingKind, post};
 use crate::books::tenders::{Desk, Method, Tender, TenderPurpose};
@@ -126,9 +127,12 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, by: Actor, c: &ChangeG
     state.gift(state.current_gift(gift.id)).cloned().ok_or(Rejection::NotFound(Resource::Gift))
 }
 
-fn add_step(state: &mut State, cx: &mut Context, id: GiftId, by: Actor, action: GiftAction, reason: &str) {
+pub(crate) fn add_step(state: &mut State, cx: &mut Context, id: GiftId, by: Actor, action: GiftAction, reason: &str) {
     let step = GiftStep { at_ms: cx.now_ms, by, action, reason: reason.into() };
     state.books.gifts.update(&mut cx.journal, id, |gift| gift.history.get_or_insert_default().push(step));
+    if matches!(action, GiftAction::Voided | GiftAction::ReplacedBy(_)) {
+        lost_sales::changes::settle(state, cx, OrderId(id.0));
+    }
 }
 
 fn replace(state: &mut State, cx: &mut Context, by: Actor, old: &Gift, new: &NewGift) -> Result<(), Rejection> {

@@ -61,7 +61,7 @@ pub struct Refund {
     /// The provider's id of the refund. `None` until the provider has sent one, and after a failure.
     pub reference: Option<Box<str>>,
     /// Provider ids of failed attempts, and of duplicates that staff were alerted to. Later reports about these are
-    /// ignored.
+    /// ignored. Also the id of a lost refund that this one repeats.
     pub superseded_references: Vec<Box<str>>,
     /// How often the refund was retried after a failure.
     pub attempt: u16,

@@ -7481,14 +7481,14 @@ export interface components {
             booking_reference?: string | null;
             can_refund: boolean;
             email: string;
-            /** @description The code of the gift voucher that was sold, if it is known. */
+            /** @description The code of the gift voucher that was sold or changed, if it is known. */
             gift_voucher_sold?: string | null;
             gift_vouchers_spent: components["schemas"]["LostGiftVoucher"][];
             /** @description The order's id. */
             id: string;
             /** @description Whether the buyer's codes work again once the order is restored. Otherwise they get new ones. */
             keeps_codes: boolean;
-            /** @description `tickets`, `gift_voucher`, or `refund` if the order exists and lacks a refund that was paid. */
+            /** @description `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `transfer_paid`, `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`. */
             kind: string;
             name: string;
             /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled` or `places_taken`. */

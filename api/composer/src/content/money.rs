@@ -110,7 +110,8 @@ impl OrderContext<'_> {
         };
         let transfer = BankTransfer::for_order(self.state, order)?;
         let (amount, day) = (self.format_money(transfer.amount.amount), self.format_deadline(transfer.pay_by_ms?));
-        let content = self.base_content(texts, &[("amount", &amount), ("received", &received), ("day", &day)]);
+        let mut content = self.base_content(texts, &[("amount", &amount), ("received", &received), ("day", &day)]);
+        content.before.extend(order.was_restored().then(|| self.texts.bank_details.restored.to_owned()));
         Some(self.with_bank_details(EmailContent { cards, ..content }, transfer))
     }
 
@@ -146,10 +147,9 @@ impl OrderContext<'_> {
             link: Some(self.composer.base_url.to_string()),
             ..Card::default()
         };
-        Some(EmailContent {
-            cards: vec![card, self.withdrawal_card()],
-            ..self.base_content(self.texts.gift_voucher.purchased, &[("amount", &amount)])
-        })
+        let mut content = self.base_content(self.texts.gift_voucher.purchased, &[("amount", &amount)]);
+        content.before.extend(self.order.was_restored().then(|| self.texts.gift_voucher.restored.to_owned()));
+        Some(EmailContent { cards: vec![card, self.withdrawal_card()], ..content })
     }
 
     pub(super) fn repaid(&self, id: RefundId, amounts: RefundAmounts) -> Option<EmailContent> {

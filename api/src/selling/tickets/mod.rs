@@ -27,6 +27,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::catalogue::programme::base_url;
+use crate::finance::lost_sales;
 use crate::http::caller::Caller;
 use crate::http::idempotency::hash_parts;
 use crate::http::pagination::Page;
@@ -368,7 +369,8 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     request.ensure_consistency(&app, Consistency::Linearizable).await?;
-    let lookup = find(&app, &request.caller, id)?;
+    let lookup = find(&app, &request.caller, id)
+        .map_err(|problem| lost_sales::explain_missing_ticket(&app.cluster.state(), id).unwrap_or(problem))?;
     let ticket = lookup.ticket().ok_or_else(|| Kind::NotFound.problem())?;
     let allowed = check_code_access(&app, &request.caller, &lookup.order, ticket);
     if request.prefers(PDF) {

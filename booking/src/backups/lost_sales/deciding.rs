@@ -94,7 +94,7 @@ fn restore(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSal
     }
     let order = adapt(state, cx, &lost);
     if order.transfer().is_some() {
-        return await_transfer(state, cx, actor, order);
+        return await_transfer(state, cx, actor, order, sale.change.is_some());
     }
     let Some(order) = book_paid(state, cx, actor, order, sale) else { return };
     let serials: Vec<u64> = order.parts.iter().map(|_| state.next_serial()).collect();
@@ -221,8 +221,7 @@ fn book_paid(
 }
 
 /// Stores an order by transfer as unpaid, because importing the bank statement again brings its money.
-fn await_transfer(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order) {
-    let was_paid = order.was_paid();
+fn await_transfer(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order, was_paid: bool) {
     (order.state, order.tickets) = (OrderState::Pending, Shared::default());
     order.history = order.history.iter().take(1).cloned().collect();
     if let Some(Remainder::Transfer(transfer)) = order.remote_mut().map(|remote| &mut remote.remainder) {

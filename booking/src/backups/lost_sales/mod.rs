@@ -8,7 +8,9 @@
 //! - `places`: blocking the places of a lost order
 //! - `deciding`: restoring, refunding and dismissing
 //! - `refunds`: booking refunds that were already paid
+//! - `changes`: transfers that were paid, and gift vouchers that were stopped
 
+pub(crate) mod changes;
 pub(crate) mod deciding;
 mod places;
 pub(crate) mod refunds;
@@ -31,6 +33,7 @@ use crate::rejection::Rejection;
 use crate::state::{Context, State};
 use crate::{limits, text};
 
+pub use changes::LostChange;
 pub use deciding::Obstacle;
 
 /// The part of an order's history that the cluster lacks. The record is removed once all of it is booked.
@@ -38,11 +41,19 @@ pub use deciding::Obstacle;
 pub struct LostSale {
     pub id: OrderId,
     pub organization: OrganizationId,
-    /// `None` if the cluster has the order, and lacks only refunds.
+    /// `None` if the cluster has the order, and lacks only refunds or a change.
     pub order: Option<Box<LostOrder>>,
     pub refunds: Vec<LostRefund>,
+    pub change: Option<LostChange>,
     /// Whether staff have dealt with it outside Usher. It is kept so that it is not found again.
     pub is_dismissed: bool,
+}
+
+impl LostSale {
+    /// A record of an order of which nothing is lost.
+    pub const fn empty(organization: OrganizationId, id: OrderId) -> Self {
+        Self { id, organization, order: None, refunds: Vec::new(), change: None, is_dismissed: false }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -93,9 +104,10 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, AddLostSale(found): &AddL
     let mut sale = match state.lost_sale(found.id).cloned() {
         Some(listed) => {
             places::unblock(state, cx, &listed);
-            let is_dismissed = listed.is_dismissed && found.refunds.is_empty();
+            let is_dismissed = listed.is_dismissed && found.refunds.is_empty() && found.change.is_none();
             let refunds = [listed.refunds.clone(), found.refunds].concat();
-            LostSale { order: found.order.or_else(|| listed.order.clone()), refunds, is_dismissed, ..found }
+            let (order, change) = (found.order.or_else(|| listed.order.clone()), found.change.or(listed.change));
+            LostSale { order, refunds, change, is_dismissed, ..found }
         }
         None => found,
     };
@@ -109,11 +121,12 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, AddLostSale(found): &AddL
 
 /// Lists a sale with its places blocked, or removes it if all of it is booked.
 fn store(state: &mut State, cx: &mut Context, sale: LostSale) {
-    if sale.order.is_none() && sale.refunds.is_empty() {
+    if sale.order.is_none() && sale.refunds.is_empty() && sale.change.is_none() {
         state.backups.lost_sales.remove(&mut cx.journal, sale.id);
         return;
     }
     if !sale.is_dismissed {
+        changes::prevent_harm(state, cx, &sale);
         places::block(state, cx, &sale);
     }
     state.backups.lost_sales.insert(&mut cx.journal, sale.id, Arc::new(sale));
@@ -184,11 +197,16 @@ impl State {
             (is_fuller && self.lacks(lost)) || self.capture_report(&lost.order).is_some()
         });
         let is_known = |refund: &LostRefund| {
-            known.is_some_and(|order| order.refunds.iter().any(|booked| booked.id == refund.id))
+            known.is_some_and(|order| order.refunds.iter().any(|booked| refunds::stands_for(booked, refund)))
                 || listed.is_some_and(|listed| listed.refunds.iter().any(|other| other.id == refund.id))
         };
         sale.refunds.retain(|refund| !is_known(refund));
-        (sale.order.is_some() || (owner.is_some() && !sale.refunds.is_empty())).then_some(sale)
+        let has_order = sale.order.is_some() || listed_order.is_some();
+        sale.change = sale.change.filter(|change| {
+            listed.is_none_or(|listed| listed.change != sale.change)
+                && (has_order || changes::is_missing(self, &sale, *change))
+        });
+        (sale.order.is_some() || sale.change.is_some() || (owner.is_some() && !sale.refunds.is_empty())).then_some(sale)
     }
 
     /// Whether the cluster does not have a sale, or has given up on its payment.

@@ -7,16 +7,15 @@ use crate::books::ledger::{Posting, PostingKind};
 use crate::books::{gifts, order_postings, settlement};
 use crate::command::{Actor, NewGift, RefundEvent, RefundOrder, ReportRefund};
 use crate::ids::{OrderId, RefundId};
-use crate::money::Money;
-use crate::orders::Order;
-use crate::refunds::{self, NewRefund, RefundState};
+use crate::orders::{self, Order};
+use crate::refunds::{self, NewRefund, Refund, RefundState};
 use crate::state::{Context, State};
 
 /// Books those of a sale's refunds whose tickets are known and valid. The others stay on the list.
 pub(super) fn take_over(state: &mut State, cx: &mut Context, sale: &mut LostSale) {
     sale.refunds.retain(|lost| {
         let Some(order) = state.order(sale.id).cloned() else { return true };
-        let Some(command) = command_for(state, &order, lost) else { return true };
+        let Some(command) = command_for(state, &order, lost) else { return !settle_repeat(state, cx, &order, lost) };
         let Ok(tickets) = refunds::tickets(&order, &command.tickets) else { return true };
         let new = NewRefund { id: lost.id, keeps_fees: command.keeps_fees, reason: "" };
         let gift = if let RefundPaid::WithoutMoney(gift) = &lost.paid { gift.as_ref() } else { None };
@@ -24,6 +23,37 @@ pub(super) fn take_over(state: &mut State, cx: &mut Context, sale: &mut LostSale
         refunds::record_refund(state, cx, Actor::Node, &order, &tickets, new, gift);
         !mark_as_paid(state, cx, &order, lost)
     });
+}
+
+/// If staff have refunded the same tickets again and not yet paid them out, the lost payout pays that refund.
+fn settle_repeat(state: &mut State, cx: &mut Context, order: &Order, lost: &LostRefund) -> bool {
+    let is_repeat = |refund: &&Refund| refund.state == RefundState::Due && order.positions_of(refund) == lost.tickets;
+    let Some(repeat) = order.refunds.iter().find(is_repeat) else { return false };
+    let is_paid = record_payout(state, cx, order, repeat, lost);
+    if is_paid {
+        orders::change(state, cx, order.id, |order, _| {
+            for refund in order.refunds.iter_mut().filter(|refund| refund.id == repeat.id) {
+                refund.superseded_references.push(lost.id.to_string().into());
+            }
+        });
+    }
+    is_paid
+}
+
+pub(super) fn stands_for(booked: &Refund, lost: &LostRefund) -> bool {
+    booked.id == lost.id || booked.superseded_references.iter().any(|other| **other == *lost.id.to_string())
+}
+
+/// Returns false unless the lost refund was paid at the desk, with exactly the money that is due.
+fn record_payout(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, lost: &LostRefund) -> bool {
+    let (RefundPaid::Desk(paid), due) = (&lost.paid, state.refund_money_amount(order.id, refund)) else { return false };
+    if paid.amount() != -due || !paid.tenders.iter().all(|tender| tender.method.is_money()) {
+        return false;
+    }
+    let posting = Posting::new(PostingKind::Payout(order.id, refund.id), Actor::Node, order.total.currency);
+    let posting = paid.clone().into_posting(None, Posting { owed: -due, ..posting });
+    settlement::record_payout(state, cx, order, refund.id, posting);
+    true
 }
 
 /// Without its tickets, a refund can only be recognised as that of the whole order.
@@ -51,23 +81,16 @@ fn can_credit(state: &State, order: &Order, gift: &NewGift) -> bool {
 /// Records the payment of a refund that has just been booked. Returns false if staff have to do that.
 pub(super) fn mark_as_paid(state: &mut State, cx: &mut Context, order: &Order, lost: &LostRefund) -> bool {
     order_postings::post_order(state, cx, order.id, None);
-    let Some(refund) = state.order(order.id).and_then(|order| order.refunds.last()) else { return false };
-    let due = Money { amount: state.refund_money_amount(order.id, refund), ..order.total };
+    let Some(refund) = state.order(order.id).and_then(|order| order.refunds.last().cloned()) else { return false };
+    let due = state.refund_money_amount(order.id, &refund);
     match (&lost.paid, refund.state) {
         (RefundPaid::Provider { reference, is_done }, RefundState::Pending) => {
             let (organization, reference) = (order.organization, reference.clone());
             let event = if *is_done { RefundEvent::Done } else { RefundEvent::Sent };
             let report = ReportRefund { organization, order: order.id, refund: lost.id, attempt: 0, reference, event };
-            refunds::reports::report(state, cx, Actor::Node, &report).is_ok() && due.amount == lost.amount
+            refunds::reports::report(state, cx, Actor::Node, &report).is_ok() && due == lost.amount
         }
-        (RefundPaid::Desk(paid), RefundState::Due)
-            if paid.amount() == -due.amount && paid.tenders.iter().all(|tender| tender.method.is_money()) =>
-        {
-            let posting = Posting::new(PostingKind::Payout(order.id, lost.id), Actor::Node, due.currency);
-            let posting = paid.clone().into_posting(None, Posting { owed: -due.amount, ..posting });
-            settlement::record_payout(state, cx, order, lost.id, posting);
-            true
-        }
+        (RefundPaid::Desk(_), RefundState::Due) => record_payout(state, cx, order, &refund, lost),
         _ => lost.amount == 0,
     }
 }

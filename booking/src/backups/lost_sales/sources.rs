@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::{LostOrder, LostRefund, LostSale, RefundPaid};
+use super::{LostChange, LostOrder, LostRefund, LostSale, RefundPaid};
 use crate::books::gift_changes::GiftState;
 use crate::books::gifts::Gift;
 use crate::books::ledger::PostingKind;
@@ -164,7 +164,7 @@ fn paid_refund(later: &State, order: &Order, refund: &Refund) -> Option<LostRefu
     Some(LostRefund { id: refund.id, amount, tickets: order.positions_of(refund), keeps_fees: refund.keeps_fees, paid })
 }
 
-fn desk_gift(later: &State, gift: &Gift) -> Option<LostSale> {
+fn desk_gift(later: &State, gift: &Gift) -> Option<Box<LostOrder>> {
     let (_, sold) =
         later.postings_of_gift(gift.id).find(|(_, posting)| posting.kind == PostingKind::GiftSold(gift.id))?;
     let tenders = sold.tenders.iter().filter(|tender| tender.gift.is_none()).cloned().collect();
@@ -174,8 +174,21 @@ fn desk_gift(later: &State, gift: &Gift) -> Option<LostSale> {
     let draft = OrderDraft { id, organization, buyer: &Buyer::default(), total, parts: Box::default() };
     let order = Order { note: gift.note.clone(), ..paid_order(draft, gift.issued_at_ms, payment) };
     let desk_gift = Some(NewGift { id: gift.id, code: gift.code.clone() });
-    let lost = LostOrder { order, is_from_log: true, prices: Vec::new(), places: "".into(), desk_gift };
-    Some(LostSale { id, organization, order: Some(Box::new(lost)), refunds: Vec::new(), is_dismissed: false })
+    Some(Box::new(LostOrder { order, is_from_log: true, prices: Vec::new(), places: "".into(), desk_gift }))
+}
+
+/// A gift voucher's sale at the desk and its last change, as far as `state` lacks them.
+fn lost_gift(state: &State, later: &State, gift: &Gift) -> LostSale {
+    let known = state.gift(gift.id);
+    let is_new = gift.steps().last().is_some_and(|step| known.is_none_or(|known| !known.steps().contains(step)));
+    let change = match gift.state() {
+        GiftState::Active => None,
+        GiftState::Blocked => Some(LostChange::GiftBlocked),
+        GiftState::Replaced => Some(LostChange::GiftReplaced),
+        GiftState::Voided => Some(LostChange::GiftVoided),
+    };
+    let order = (known.is_none() && gift.state() != GiftState::Voided).then(|| desk_gift(later, gift)).flatten();
+    LostSale { order, change: change.filter(|_| is_new), ..LostSale::empty(gift.organization, OrderId(gift.id.0)) }
 }
 
 impl Order {
@@ -200,11 +213,10 @@ impl State {
                 organization: order.organization,
                 order: (!is_booked).then(|| Box::new(LostOrder::from_log(later, order))),
                 refunds: order.refunds.iter().filter_map(|refund| paid_refund(later, order, refund)).collect(),
+                change: (order.was_paid() && order.transfer().is_some()).then_some(LostChange::TransferPaid),
                 is_dismissed: false,
             }
         });
-        let gifts =
-            Gift::scan(later).filter(|(id, gift)| self.gift(*id).is_none() && gift.state() != GiftState::Voided);
-        self.lost_sales_to_add(orders.chain(gifts.filter_map(|(_, gift)| desk_gift(later, gift))))
+        self.lost_sales_to_add(orders.chain(Gift::scan(later).map(|(_, gift)| lost_gift(self, later, gift))))
     }
 }

@@ -6,7 +6,7 @@ use booking::backups::lost_sales::sources::CapturedPayment;
 use booking::backups::lost_sales::{LostOrder, LostRefund, LostSale, Obstacle, RefundPaid};
 use booking::books::tenders::Method::{Cash, Online};
 use booking::command::LostSaleDecision::{self, Dismiss, Refund, Reopen, Restore};
-use booking::command::{AddLostSale, DecideLostSale, EraseBuyer, NewGift, Pay, PayRest};
+use booking::command::{AddLostSale, DecideLostSale, EraseBuyer, GiftChange, NewGift, Pay, PayRest};
 use booking::ids::{GiftId, OrderId, RefundId, TaskId};
 use booking::inventory::PlaceState::{self, Blocked, Free, Held, Sold};
 use booking::limits::DAY_MS;
@@ -72,8 +72,7 @@ impl BoxOffice {
             paid: RefundPaid::Provider { reference: Some(format!("re_{id}").into()), is_done: true },
         });
         let order = Some(LostOrder::from_payment(paid.clone(), None).into());
-        let sale =
-            LostSale { id: paid.order, organization: SHOP, order, refunds: refunds.collect(), is_dismissed: false };
+        let sale = LostSale { order, refunds: refunds.collect(), ..LostSale::empty(SHOP, paid.order) };
         self.apply(Command::AddLostSale(AddLostSale(sale).into())).unwrap();
     }
 
@@ -246,4 +245,52 @@ fn a_dismissed_sale_is_not_found_again_and_can_be_reopened_and_erased() {
     let erase = EraseBuyer { organization: SHOP, email: "ada@example.org".into(), after: OrderId(0) };
     new.apply(Command::EraseBuyer(erase)).unwrap();
     assert!(!format!("{:?}", new.fixture.state.lost_sale(order).unwrap()).contains("ada@"));
+}
+
+#[test]
+fn a_transfer_that_was_paid_after_the_backup_keeps_its_seat_and_is_listed_until_it_is_imported() {
+    let mut old = BoxOffice::with_transfers();
+    let order = old.order_by_transfer(1).unwrap();
+    old.advance(old.booked(order).transfer().unwrap().kept_until_ms - old.fixture.now_ms - DAY_MS);
+    let mut new = old.successor();
+    old.import(vec![bank_credit(1, TICKET_PRICE, &[order])]);
+    new.read_log_of(&old);
+    new.advance(2 * DAY_MS);
+    assert_eq!((new.first_seats(), new.obstacles().len()), ([Held, Free, Free], 1));
+    new.import(vec![bank_credit(1, TICKET_PRICE, &[order])]);
+    new.read_log_of(&old);
+    assert_eq!((new.order_state(order), new.obstacles()), (OrderState::Paid, vec![]));
+}
+
+#[test]
+fn a_gift_voucher_that_was_stopped_after_the_backup_cannot_be_spent() {
+    let replace = GiftChange::Replace(NewGift { id: GiftId(999), code: "SECOND".into() });
+    for change in [GiftChange::Block, replace, GiftChange::VoidSale] {
+        let mut old = BoxOffice::new();
+        old.open_shop();
+        old.sell_gift("FIRST", 5_000, all_by(Cash)).unwrap();
+        let mut new = old.successor();
+        old.change_gift("FIRST", change).unwrap();
+        new.read_log_of(&old);
+        assert_eq!(new.buy_with(1, &["FIRST"], PayRest::Nothing).err(), Some(Conflict::GiftBlocked.into()));
+        assert_eq!(new.obstacles().len(), 1);
+        new.change_gift("FIRST", GiftChange::VoidSale).unwrap();
+        new.read_log_of(&old);
+        assert_eq!(new.obstacles(), []);
+    }
+}
+
+#[test]
+fn a_cash_refund_that_staff_have_repeated_is_paid_out_once() {
+    let mut old = BoxOffice::new();
+    let order = old.sell(1, all_by(Cash)).unwrap();
+    let mut new = old.successor();
+    let paid = old.refund(&order, &[0], false).unwrap();
+    old.pay_out(order.id, paid, all_by(Cash)).unwrap();
+    let repeated = new.refund(&order, &[0], false).unwrap();
+    for _ in 0..2 {
+        new.read_log_of(&old);
+        assert_eq!((new.booked(order.id).refunds[0].state, new.obstacles()), (RefundState::Done, vec![]));
+    }
+    assert!(new.pay_out(order.id, repeated, all_by(Cash)).is_err());
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use booking::backups::lost_sales::search::{LostSalesSearch, Source, SourceCheck};
 use booking::backups::lost_sales::sources::OrderContents;
-use booking::backups::lost_sales::{LostOrder, LostRefund, LostSale, RefundPaid};
+use booking::backups::lost_sales::{LostChange, LostOrder, LostRefund, LostSale, RefundPaid};
 use booking::backups::succession::{Succession, Successor, Takeover};
 use booking::books::tenders::DeskPayment;
 use booking::books::tills::Till;
@@ -50,6 +50,7 @@ fn sale() -> LostSale {
         organization: ORG,
         order: Some(lost.into()),
         refunds: refunds.into(),
+        change: Some(LostChange::GiftVoided),
         is_dismissed: true,
     }
 }

@@ -26,6 +26,7 @@ pub(crate) const BEFORE_OPENING_SALES: &str = "Sales are closed after the restor
   1. Open Lost sales in the staff pages (/admin/lost-sales). It lists what was sold after the backup, with the seats
      blocked. Restore or refund each sale there, now or later.
   2. Ask the desk about its last sales, and block the seats of those that are not listed.
+     Then import the bank statements since the backup again.
   3. Open sales on the page Today, or with: usher backup open-sales
      That stops the old cluster, should it come back. For a trial or a copy, add --copy.";
 

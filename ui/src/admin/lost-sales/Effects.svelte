@@ -1,6 +1,6 @@
 <!-- What a decision will do to these sales. -->
 <script lang="ts">
-  import type { Decision, Sale } from './sales';
+  import { type Decision, isChange, type Sale } from './sales';
   import { word } from './words';
 
   type Effect = Parameters<typeof word>[0];
@@ -8,6 +8,7 @@
 
   function effectsOn({ kind, payment, email, keeps_codes: keepsCodes, booking_reference: reference }: Sale): Effect[] {
     if (decision === 'reopen') return ['lost.reopen.more'];
+    if (isChange(kind)) return ['lost.change.dismiss'];
     if (decision === 'dismiss') return [kind === 'refund' ? 'lost.dismiss.refund' : 'lost.dismiss.more'];
     if (decision === 'refund')
       return ['lost.refund.more', payment === 'desk' ? 'lost.refund.desk' : 'lost.refund.online'];

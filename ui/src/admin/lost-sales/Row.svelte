@@ -5,13 +5,14 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { dateTime } from '../books/format';
-  import { type Decision, labelOf, listPlaces, type Sale } from './sales';
+  import { type Decision, isChange, labelOf, listPlaces, type Sale } from './sales';
   import { word } from './words';
 
   type Props = { sale: Sale; isDismissed: boolean; onask: (decision: Decision) => void };
   let { sale, isDismissed, onask }: Props = $props();
   const SHOWTIME_ID = / \(sht_\w+\)/g;
   const isRefund = $derived(sale.kind === 'refund');
+  const changedGift = $derived(isChange(sale.kind) && sale.gift_voucher_sold);
   const contested = $derived(sale.showtimes.filter(({ taken }) => taken.length));
 </script>
 
@@ -36,9 +37,9 @@
     {#if sale.places_text}<p><Exact text={sale.places_text.replace(SHOWTIME_ID, '')} /></p>{/if}
     {#if isRefund}
       <span class="tag warn">{word('lost.unbooked')}</span>
-    {:else if sale.kind === 'gift_voucher'}
+    {:else if sale.kind.startsWith('gift_voucher')}
       <p>{word('lost.gift')} <Exact text={sale.gift_voucher_sold ?? ''} /></p>
-    {:else}
+    {:else if sale.kind === 'tickets'}
       <span class="tag" class:warn={!sale.blocked && !isDismissed}>
         {word(sale.blocked ? 'lost.blocked' : 'lost.blocked.not')}
       </span>
@@ -53,7 +54,9 @@
     <strong class="num">
       <Exact text={money(isRefund ? { ...sale.refunded, amount: -sale.refunded.amount } : sale.total)} />
     </strong>
-    <p class="small dim">{sale.paid ? sayIf(`lost.paid.${sale.payment}`) : word('lost.unpaid')}</p>
+    {#if !changedGift}
+      <p class="small dim">{sale.paid ? sayIf(`lost.paid.${sale.payment}`) : word('lost.unpaid')}</p>
+    {/if}
     {#if sale.refunded.amount && !isRefund}
       <p class="small dim"><Filled text={word('lost.refunded')} amount={money(sale.refunded)} /></p>
     {/if}
@@ -62,6 +65,8 @@
     <p class="note warn small">
       {#if isRefund}
         <Filled text={word('lost.unbooked.more')} amount={money(sale.refunded)} />
+      {:else if isChange(sale.kind)}
+        {sayIf(`lost.change.${sale.kind}`)}
       {:else}
         <Filled
           text={sayIf(`lost.obstacle.${sale.obstacle}`) ?? ''}
@@ -73,6 +78,8 @@
       {/if}
       {#if sale.obstacle === 'already_booked' && sale.booking_reference}
         <a href="/admin/order/{sale.id}">{word('lost.order')}</a>
+      {:else if changedGift}
+        <a href="/admin/gifts?code={encodeURIComponent(changedGift)}">{word('lost.change.gift')}</a>
       {:else if sale.obstacle === 'places_taken'}
         {#each contested as { id, title }, index (index)}
           <a href="/admin/house/{id}">{word('lost.performance', { title })}</a>

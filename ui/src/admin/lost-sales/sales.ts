@@ -28,6 +28,9 @@ export function progressOf({ since, sources }: Search): 'unrestored' | 'no_sourc
   return sources.every((source) => source.read_at) ? 'complete' : 'reading';
 }
 
+/** Whether the entry is a later change to an order or gift voucher that the box office has. */
+export const isChange = (kind: Sale['kind']): boolean => !['tickets', 'gift_voucher', 'refund'].includes(kind);
+
 /** A missing gift voucher may have been restored by the time it is this sale's turn. */
 export const isWorthTrying = ({ obstacle, can_refund: canRefund }: Sale, decision: BulkDecision): boolean =>
   decision === 'refund' ? canRefund : !obstacle || obstacle === 'gift_voucher_unavailable';

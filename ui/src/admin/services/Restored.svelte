@@ -46,6 +46,7 @@
         <LostSalesLink count={lostSales} />
       </li>
       <li>{word('services.restored.unknown')}</li>
+      <li>{word('services.restored.statements')}</li>
       <li>{word('services.restored.again', { series: restore.invoice_series })}</li>
     </ol>
     {#if restore.messages_set_aside}{@render setAside()}{/if}
