@@ -1,7 +1,7 @@
 //! After a restore, asks the provider for the payments and refunds since the backup, and lists those that are missing.
 //! It keeps asking, because an old cluster that cannot reach the backup goes on selling.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use booking::backups::lost_sales::search::{LostSalesSearch, Source};
@@ -10,14 +10,13 @@ use booking::command::{ChangeLostSalesSearch, SearchChange};
 use booking::ids::OrderId;
 use booking::limits::{DAY_MS, PAYMENT_TIME_MAX_MS};
 use booking::merchants::AccountId;
-use booking::orders::Order;
 use booking::refunds::Refund;
 use booking::{Request, State};
 use raft::Cluster;
 use tokio::time::Instant;
 
 use crate::payees::{PayeeError, Payees};
-use crate::provider::{Activity, CallError, Provider};
+use crate::provider::{Activity, CallError, MadeRefund, Provider};
 
 const TICK: Duration = Duration::from_secs(1);
 /// The interval between two readings grows with the age of the search, between these bounds.
@@ -76,8 +75,14 @@ async fn read_account<P: Provider>(
     account: Option<AccountId>,
     since_ms: u64,
 ) -> Result<(), ReadError> {
-    let activity = payees.open(account)?.activity_since(since_ms).await.map_err(ReadError::Call)?;
+    let provider = payees.open(account)?;
+    let mut activity = provider.activity_since(since_ms).await.map_err(ReadError::Call)?;
     let state = State::clone(&cluster.state());
+    for made in &mut activity.refunds {
+        if made.order.is_none() {
+            find_order(&*provider, &state, made).await.map_err(ReadError::Call)?;
+        }
+    }
     // An account's owner can write any metadata, so it says nothing about other organizations.
     let is_own = |sale: &LostSale| account.is_none_or(|account| account.organization == sale.organization);
     for command in state.lost_sales_to_add(sales(&state, activity, account).into_values().filter(is_own)) {
@@ -86,38 +91,31 @@ async fn read_account<P: Provider>(
     Ok(())
 }
 
+/// A refund from the provider's dashboard names no order, but its payment does.
+async fn find_order<P: Provider>(provider: &P, state: &State, made: &mut MadeRefund) -> Result<(), CallError> {
+    let order = match provider.poll_intent(&made.intent).await {
+        Err(CallError::Refused(_)) => None,
+        found => found?.order,
+    };
+    // Staff may have made it to settle a refund that had failed, and then it is in the books.
+    let is_settled = |refund: &Refund| refund.amount == made.refund.amount && refund.reference.is_none();
+    made.order = order.filter(|(_, id)| !state.order(*id).is_some_and(|order| order.refunds.iter().any(is_settled)));
+    Ok(())
+}
+
 fn sales(state: &State, activity: Activity, account: Option<AccountId>) -> BTreeMap<OrderId, LostSale> {
-    let (mut sales, mut unbooked) = (BTreeMap::new(), BTreeMap::new());
+    let mut sales = BTreeMap::new();
     for paid in activity.payments {
         let (organization, id) = (paid.organization, paid.order);
         if state.order(id).is_none_or(|order| order.received() == 0) {
-            unbooked.insert(paid.intent.clone(), (organization, id));
             let order = Some(Box::new(LostOrder::from_payment(paid, account.map(|account| account.number))));
             sales.insert(id, LostSale { order, ..LostSale::empty(organization, id) });
         }
     }
-    for sale in state.lost_sales() {
-        let intent = sale.order.as_ref().and_then(|lost| lost.order.online()?.intent());
-        unbooked.extend(intent.map(|intent| (intent.into(), (sale.organization, sale.id))));
-    }
-    // A refund from the provider's dashboard names no order, so it is found by its payment.
-    let unnamed = activity.refunds.iter().filter(|made| made.order.is_none());
-    let booked = orders_by_intent(state, &unnamed.map(|made| &*made.intent).collect());
     for made in activity.refunds {
-        // Staff may have made it to settle a refund that had failed, and then it is in the books.
-        let is_settled = |refund: &Refund| refund.amount == made.refund.amount && refund.reference.is_none();
-        let known = booked.get(&*made.intent).filter(|order| !order.refunds.iter().any(is_settled));
-        let named = made.order.or_else(|| unbooked.get(&made.intent).copied());
-        if let Some((organization, id)) = named.or(known.map(|order| (order.organization, order.id))) {
+        if let Some((organization, id)) = made.order {
             sales.entry(id).or_insert_with(|| LostSale::empty(organization, id)).refunds.push(made.refund);
         }
     }
     sales
-}
-
-/// Scans the orders until it has found all of these.
-fn orders_by_intent<'a>(state: &'a State, intents: &BTreeSet<&str>) -> BTreeMap<&'a str, &'a Order> {
-    let all = state.organizations().flat_map(|owner| state.orders_of(owner.id, OrderId(0)..=OrderId(u128::MAX)));
-    let online = all.filter_map(|order| Some((order.online()?.intent()?, &**order)));
-    online.filter(|(intent, _)| intents.contains(*intent)).take(intents.len()).collect()
 }
