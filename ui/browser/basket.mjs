@@ -13,6 +13,7 @@ import {
   openList,
   pay,
   PHONE,
+  reachPaymentPage,
   setParty,
   showPlan,
   state,
@@ -160,7 +161,7 @@ export const basket = (demo) => ({
     await checkAllViews(page, 'basket');
 
     await payButton(page, '€24.00').click();
-    await page.locator('input[name=number]').waitFor();
+    await reachPaymentPage(page);
     await page.goBack();
     await page.getByText('ada.family@example.org').waitFor();
     await page.locator('[data-total]').waitFor();
@@ -243,7 +244,7 @@ export const basket = (demo) => ({
       await apply('NOPE');
       await page.getByText('You can also carry on without this code').waitFor();
       await payButton(page, '€31.00').tap();
-      await page.locator('input[name=number]').waitFor();
+      await reachPaymentPage(page);
       assert.deepEqual(page.complaints, []);
     },
 
@@ -334,7 +335,7 @@ export const basket = (demo) => ({
     await page.goto(linkTo(demo, await hold(demo, await performance(demo, 'Declined'), ['A1'])));
     await fillIn(page);
     await payButton(page, '€15.00').tap();
-    await page.locator('input[name=number]').waitFor();
+    await reachPaymentPage(page);
     const other = await visitor(PHONE);
     await other.goto(page.url());
     await pay(other, '4000 0000 0000 0341');

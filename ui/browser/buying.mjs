@@ -6,7 +6,7 @@ import { api, letters, showtimeLike, until } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 import { house } from './odd-browsers.mjs';
-import { addToBasket, alone, barriers, buy, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, setParty, showPlan, state, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, alone, barriers, buy, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, reachPaymentPage, setParty, showPlan, state, takeBest, visitor } from './visitor.mjs';
 
 const sums = (page) => page.locator('[data-total]').first().textContent();
 
@@ -26,7 +26,7 @@ async function payByKeys(page) {
   await page.keyboard.press('Tab');
   await page.keyboard.type('Grace Hopper');
   await page.keyboard.press('Enter');
-  await page.locator('input[name=number]').waitFor();
+  await reachPaymentPage(page);
   await page.locator('input[name=number]').focus();
   await page.keyboard.type('4242424242424242');
   await page.keyboard.press('Enter');

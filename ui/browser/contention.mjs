@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
 import { pretendUpgrade } from './old-browsers.mjs';
-import { addToBasket, alone, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, alone, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, reachPaymentPage, takeBest, visitor } from './visitor.mjs';
 
 /** All states of the page's map, and the same from a node, as digits. */
 const shown = (page) => page.evaluate(() => [...window.usherHouse.states].join(''));
@@ -58,8 +58,8 @@ export const contention = (demo) => ({
       await Promise.race([page.getByRole('heading', { name: 'Checkout' }).waitFor({ timeout: 60_000 }), late.waitFor({ timeout: 60_000 })]);
       if (await late.isVisible()) return 'late';
       await fillIn(page, `Person ${nth}`);
-      await page.getByRole('button', { name: /^Pay/ }).tap();
-      await page.locator('input[name=number]').waitFor({ timeout: 60_000 });
+      // In this crowd, the other payment methods can arrive late and move the button in the middle of a tap.
+      await page.getByRole('button', { name: /^Pay/, disabled: false }).press('Enter');
       await pay(page);
       await page.locator('h1[data-state=paid]').waitFor({ timeout: 60_000 });
       return page.locator('.pass .seat').first().textContent();
@@ -108,7 +108,7 @@ export const contention = (demo) => ({
     await page.route(/assets\//, (route) => route.fulfill({ status: 404, body: '' }));
     await fillIn(page);
     await page.getByRole('button', { name: /^Pay/ }).click();
-    await page.locator('input[name=number]').waitFor();
+    await reachPaymentPage(page);
     assert.equal(pages, 4, 'one for the map and one for the payment page');
   },
 
@@ -219,7 +219,7 @@ export const contention = (demo) => ({
     await fillIn(page);
     demo.kill(at);
     await page.getByRole('button', { name: /^Pay/ }).click();
-    await page.locator('input[name=number]').waitFor({ timeout: 30_000 });
+    await reachPaymentPage(page);
     await pay(page);
     await page.locator('h1[data-state=paid]').waitFor({ timeout: 60_000 });
     assert.notEqual(new URL(page.url()).origin, demo.urls[at]);

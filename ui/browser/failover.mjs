@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createInterface } from 'node:readline';
 import { chromium } from 'playwright-core';
-import { DESK, fillIn, pay, state, takeBest, visitor } from './visitor.mjs';
+import { DESK, fillIn, pay, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 
 const [showtime, lostAddress] = process.argv.slice(2);
 const input = createInterface({ input: process.stdin });
@@ -39,7 +39,7 @@ async function toCheckout(page) {
 
 async function toPayment(page) {
   await page.getByRole('button', { name: /^Pay/ }).click();
-  await page.locator('input[name=number]').waitFor();
+  await reachPaymentPage(page);
 }
 
 async function toTickets(page) {

@@ -3,7 +3,7 @@
 //! and also at a desk where the layout matters.
 import assert from 'node:assert/strict';
 import { api, letters, linkTo, until } from './demo.mjs';
-import { addToBasket, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, setParty, state, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, reachPaymentPage, setParty, state, takeBest, visitor } from './visitor.mjs';
 
 const both = (name, run) => Object.fromEntries(Object.entries({ 'on a phone': PHONE, 'at a desk': DESK }).map(([where, options]) => [`${name}, ${where}`, () => run(options)]));
 let made = 0;
@@ -32,7 +32,7 @@ async function toPayment(page, url, who) {
   await takeBest(page);
   await fillIn(page, 'Ada Lovelace', who);
   await page.getByRole('button', { name: /^Pay/ }).click();
-  await page.locator('input[name=number]').waitFor();
+  await reachPaymentPage(page);
 }
 
 /** Replaces the page's texts as Chromium's translation does, but for what it is told to leave. */

@@ -1,7 +1,7 @@
 //! Payments that do not go straight, time that runs out, and ways back: always the same order, and never a second charge.
 import assert from 'node:assert/strict';
 import { api, letters, showtimeLike, until } from './demo.mjs';
-import { addToBasket, barriers, buy, DESK, fillIn, findBest, holdInBasket, live, pay, PHONE, setParty, state, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, barriers, buy, DESK, fillIn, findBest, holdInBasket, live, pay, PHONE, reachPaymentPage, setParty, state, takeBest, visitor } from './visitor.mjs';
 
 const toCheckout = async (page, demo, id) => {
   await page.goto(`${demo.url}/s/${id}`);
@@ -12,11 +12,28 @@ const toPayment = async (page, demo, id) => {
   await toCheckout(page, demo, id);
   await fillIn(page);
   await page.getByRole('button', { name: /^Pay/ }).click();
-  await page.locator('input[name=number]').waitFor();
+  await reachPaymentPage(page);
 };
 const orderOf = (page, demo, hold, token) => api(demo, 'GET', `/api/v1/holds/${hold}`, undefined, { more: { authorization: '', 'x-hold-token': token } });
 
 export const paying = (demo) => ({
+  'a payment page that is not ready in time is reached from the order': async () => {
+    const { id } = await showtimeLike(demo, 'Theater am Ufer');
+    const page = await visitor({ ...PHONE, serviceWorkers: 'block' });
+    await page.route('**/api/v1/orders', async (route) => {
+      const response = await route.fetch();
+      const order = await response.json();
+      order.payments[0].page = null;
+      await route.fulfill({ response, json: order });
+    });
+    await toCheckout(page, demo, id);
+    await fillIn(page);
+    await page.getByRole('button', { name: /^Pay/, disabled: false }).press('Enter');
+    await state(page, 'pending');
+    await pay(page);
+    await state(page, 'paid');
+  },
+
   'a declined card can be followed by a good one': async () => {
     const page = await visitor(PHONE);
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
@@ -121,7 +138,7 @@ export const paying = (demo) => ({
     await second.getByRole('heading', { name: 'Checkout' }).waitFor();
     await second.close();
     await page.getByRole('button', { name: /^Pay/ }).dblclick();
-    await page.locator('input[name=number]').waitFor();
+    await reachPaymentPage(page);
     await pay(page);
     await state(page, 'paid');
     const order = page.url();

@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { api, showtimeLike, signIn, startDemo } from './demo.mjs';
 import { eachWay } from './looks.mjs';
-import { buy, chooseFromList, close, DESK, fillIn, holdInBasket, live, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { buy, chooseFromList, close, DESK, fillIn, holdInBasket, live, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 
 const folder = process.argv[2] ?? new URL('../screenshots', import.meta.url).pathname;
 mkdirSync(folder, { recursive: true });
@@ -33,7 +33,7 @@ async function wrong(page, shot) {
     await best();
     await fillIn(page);
     await page.getByRole('button', { name: /^Pay/ }).click();
-    await page.locator('input[name=number]').waitFor();
+    await reachPaymentPage(page);
   };
   await toPay();
   await shot('payment');
@@ -103,7 +103,7 @@ for (const [name, options] of Object.entries({
   await shot('checkout-wrong');
   await fillIn(page);
   await page.getByRole('button', { name: /^Pay/ }).click();
-  await page.locator('input[name=number]').waitFor();
+  await reachPaymentPage(page);
   await page.goBack();
   await page.getByRole('heading', { name: 'Payment not completed' }).first().waitFor();
   await shot('order-unpaid');

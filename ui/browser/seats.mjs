@@ -11,6 +11,7 @@ import {
   openLarge,
   openList,
   PHONE,
+  reachPaymentPage,
   setParty,
   showPlan,
   takeBest,
@@ -186,7 +187,7 @@ export const seats = (demo) => ({
     await addToBasket(page);
     await fillIn(page);
     await button(page, 'Pay €120.00').click();
-    await page.locator('input[name=number]').waitFor();
+    await reachPaymentPage(page);
     await page.goBack();
     await page.locator('h1[data-state]').waitFor();
     await page.goBack();

@@ -65,7 +65,16 @@ export async function fillIn(page, name = 'Ada Lovelace', email = 'ada@example.o
 }
 /** The id of the first hold in the basket. */
 export const holdInBasket = (page) => page.locator('[data-hold]').first().getAttribute('data-hold');
+/** If the provider takes over two seconds to create its page, the buyer is shown the order, which then links to it. */
+export async function reachPaymentPage(page) {
+  const [number, link] = [page.locator('input[name=number]'), page.locator('a.button.main[href*="/pay/"]')];
+  await number.or(link).first().waitFor();
+  // This fails if the page is already being left.
+  await link.evaluateAll((links) => links[0]?.click()).catch(() => undefined);
+  await number.waitFor();
+}
 export async function pay(page, card = '4242 4242 4242 4242') {
+  await reachPaymentPage(page);
   await page.locator('input[name=number]').fill(card);
   await page.locator('button').first().click();
 }
