@@ -134,6 +134,7 @@ ids! {
     /// A payment through the payment provider.
     PaymentId = "pay";
     RefundId = "ref";
+    ExchangeId = "exc";
     /// A task in the outbox, such as a call to the payment provider.
     TaskId = "tsk";
     /// A voucher or promo code (not the code itself).

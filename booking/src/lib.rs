@@ -17,6 +17,7 @@
 //! - `reservations`: holds that are kept under a buyer's name
 //! - `admission/`: scanning tickets at the door, and ticket transfers
 //! - `payments/`, `refunds/`, `tasks`: payments, refunds, and the outbox of calls to the provider
+//! - `exchanges/`: swapping tickets for others within an order
 //! - `bank/`: orders that await a bank transfer, and the credits that pay them
 //! - `books/`: the ledger, tills, gift vouchers, invoices and reports
 //! - `merchants/`: organizations' own Stripe accounts, the account that each order is paid to, and disputes
@@ -65,6 +66,7 @@ pub mod command;
 pub mod contacts;
 pub mod customers;
 pub mod example;
+pub mod exchanges;
 pub mod holds;
 pub mod idempotency;
 pub mod ids;

@@ -119,6 +119,14 @@ pub const ORDER_STEPS_MAX: usize = 400;
 /// If a showtime is moved by at least this much, it counts as a different date and buyers may return their tickets.
 pub const NEW_DATE_THRESHOLD_MS: u64 = 3 * 3_600_000;
 pub const REFUNDS_PER_ORDER_MAX: usize = 100;
+pub const EXCHANGES_PER_ORDER_MAX: usize = 50;
+/// The most exchanges that an event's rule can allow.
+pub const BUYER_EXCHANGES_MAX: u8 = 20;
+/// Void tickets count too.
+pub const TICKETS_PER_ORDER_MAX: usize = 13_000;
+/// How long the buyers of a showtime that is called off can be given to choose.
+pub const CHOICE_MIN_MS: u64 = DAY_MS / 24;
+pub const CHOICE_MAX_MS: u64 = 365 * DAY_MS;
 /// Characters in the description that the buyer sees on the payment provider's page. A longer description is truncated.
 pub const PAYMENT_DESCRIPTION_CHARS_MAX: usize = 200;
 /// How long an unpaid order is kept after its payment deadline. By then the buyer has seen that the order failed, and

@@ -92,3 +92,5 @@ pub const PRICE_DEFAULTS: u32 = 10;
 pub const FAILED_REFUND_PAYOUTS: u32 = 10;
 /// Orders and reservations are linked to customers.
 pub const CUSTOMERS: u32 = 10;
+/// Exchanges, returns for resale, and a choice for the buyers of a showtime that is called off.
+pub const EXCHANGES: u32 = 10;

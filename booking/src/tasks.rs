@@ -121,7 +121,7 @@ pub(crate) fn report_error(state: &mut State, cx: &mut Context, c: &ReportTaskEr
 pub(crate) fn retry(state: &mut State, cx: &mut Context, c: &RetryTask) -> Result<Arc<Task>, Rejection> {
     let task = find(state, c.id, c.organization)?;
     if let Operation::Refund(refund) = task.operation {
-        let order = task.order;
+        let order = state.paid_order(task.order).map_or(task.order, |paid| paid.id);
         refunds::reports::retry(state, cx, order, refund)?;
     }
     state.tasks.all.update(&mut cx.journal, c.id, |task| {
@@ -143,7 +143,7 @@ pub(crate) fn resolve(
     if task.error.is_none() {
         return Err(Conflict::TaskInProgress.into());
     }
-    let order = task.order;
+    let order = state.paid_order(task.order).map_or(task.order, |paid| paid.id);
     let payment_input = match (task.operation, c.done) {
         (Operation::Capture, true) => Some((PaymentInput::Captured, None)),
         (Operation::CreateIntent, true) => {
@@ -189,7 +189,7 @@ pub(crate) fn set_awaits_balance(
 ) {
     let Ok(task) = find(state, id, organization) else { return };
     let is_sent = |refund: &refunds::Refund| refund.task == Some(id) && refund.state == refunds::RefundState::Sent;
-    let is_sent = state.order(task.order).is_some_and(|order| order.refunds.iter().any(is_sent));
+    let is_sent = state.paid_order(task.order).is_some_and(|order| order.refunds.iter().any(is_sent));
     if is_sent && task.awaits_balance_since_ms.is_some() != awaits {
         let since_ms = Added(awaits.then_some(cx.now_ms));
         state.tasks.all.update(&mut cx.journal, id, |task| task.awaits_balance_since_ms = since_ms);

@@ -22,6 +22,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         messages::showtime::tick(state, cx);
         alerts::tick(state, cx);
         mailings::sending::tick(state, cx);
+        refunds::choice::tick(state, cx);
         refunds::showtime::tick(state, cx);
         inviting::tick(state, cx);
         if may_erase {

@@ -14,7 +14,7 @@ use crate::change::Change;
 use crate::command::{ChangePass, ChangeWallet, PassChange, WalletChange};
 use crate::ids::{OrganizationId, ShowtimeId, TicketId};
 use crate::merchants::Sealed;
-use crate::orders::Ticket;
+use crate::orders::{Order, Ticket};
 use crate::rejection::{Rejection, Resource};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -186,7 +186,7 @@ pub(crate) fn change_pass(state: &mut State, cx: &mut Context, c: &ChangePass) -
 fn add(state: &mut State, cx: &mut Context, id: PassId, push_token: &str) -> Result<(), Rejection> {
     text::at_most("pushToken", push_token, limits::PUSH_TOKEN_CHARS_MAX)?;
     let found = state.order_of_ticket(id.serial.ticket).and_then(|order| {
-        let part = order.parts.get(usize::from(order.ticket(id.serial.ticket)?.part))?;
+        let part = order.parts.get(usize::from(order.current_ticket(id.serial.ticket)?.part))?;
         Some((order.organization, part.showtime))
     });
     let (organization, showtime) = found.ok_or(Rejection::NotFound(Resource::Ticket))?;
@@ -205,6 +205,17 @@ fn add(state: &mut State, cx: &mut Context, id: PassId, push_token: &str) -> Res
     state.wallets.passes.insert(&mut cx.journal, id, Arc::new(pass));
     cx.changes.push(Change::PassDue(id));
     Ok(())
+}
+
+/// Files the passes of exchanged tickets under their new showtimes.
+pub(crate) fn follow_exchange(state: &mut State, cx: &mut Context, order: &Order) {
+    let void = order.tickets.iter().filter(|ticket| !ticket.is_valid());
+    for id in void.flat_map(|ticket| state.passes_of_ticket(ticket.id)).collect::<Vec<_>>() {
+        if let Some(part) = order.current_ticket(id.serial.ticket).and_then(|ticket| order.part_of(ticket)) {
+            state.wallets.passes.update(&mut cx.journal, id, |pass| pass.showtime = part.showtime);
+            cx.changes.push(Change::PassDue(id));
+        }
+    }
 }
 
 fn set_last_error(state: &mut State, cx: &mut Context, id: WalletId, last_error: Option<Box<str>>) {
@@ -289,9 +300,9 @@ impl State {
     fn content_hash(&self, id: PassId, pass: &Pass) -> Option<u64> {
         let wallet = self.wallet(WalletId { organization: pass.organization, platform: id.platform })?;
         let order = self.order_of_ticket(id.serial.ticket)?;
-        let ticket = order.ticket(id.serial.ticket)?;
+        let ticket = order.current_ticket(id.serial.ticket)?;
         if !id.serial.admits(ticket) {
-            // The pass is permanently void, so later changes to the ticket must not update it.
+            // A void pass must not show later changes to the ticket.
             return Some(0);
         }
         let (organization, showtime) = (self.organization(pass.organization)?, self.showtime(pass.showtime)?);
@@ -305,6 +316,7 @@ impl State {
             (details.starts_at_ms, details.ends_at_ms, &details.zone, details.plan, called_off),
             (ticket.place, &order.buyer.language),
         ));
-        Some(hash as u64)
+        // An exchange may change nothing but the code.
+        Some((hash ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
     }
 }

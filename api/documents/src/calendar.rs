@@ -104,17 +104,11 @@ pub fn build_calendar(product: &str, name: Option<&str>, entries: impl FnOnce(&m
 }
 
 /// Appends the entry for one of the order's showtimes. Returns `None` if the showtime's event or venue is missing.
-fn write_entry(
-    state: &State,
-    order: &Order,
-    part: u16,
-    view: &ShowtimeView,
-    base: &str,
-    out: &mut String,
-) -> Option<()> {
+fn write_entry(state: &State, order: &Order, view: &ShowtimeView, base: &str, out: &mut String) -> Option<()> {
     let showtime = &view.showtime;
     let event = state.event(showtime.event)?;
-    let valid_tickets = order.tickets.iter().filter(|ticket| ticket.part == part && ticket.is_valid());
+    let is_here = |ticket| order.part_of(ticket).is_some_and(|part| part.showtime == showtime.id);
+    let valid_tickets = order.tickets.iter().filter(|ticket| ticket.is_valid() && is_here(*ticket));
     let formatter = Formatter::for_language(order.buyer.language.as_deref());
     let places = formatter.format_places(view, valid_tickets.map(|ticket| ticket.place));
     let reference = format!("{}: {}", formatter.texts.booking_reference, order.booking_reference());
@@ -143,8 +137,10 @@ fn write_entry(
 pub fn order_calendar(state: &State, order: &Order, views: &[ShowtimeView], base: &str) -> Option<String> {
     let mut complete = true;
     let text = build_calendar("Tickets", None, |out| {
-        for (part, view) in (0_u16..).zip(views) {
-            complete &= write_entry(state, order, part, view, base, out).is_some();
+        // Several parts may be for one showtime, and entries with the same UID would replace each other.
+        let mut written = std::collections::BTreeSet::new();
+        for view in views.iter().filter(|view| written.insert(view.showtime.id)) {
+            complete &= write_entry(state, order, view, base, out).is_some();
         }
     });
     complete.then_some(text)

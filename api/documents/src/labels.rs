@@ -81,6 +81,7 @@ pub fn posting_label(kind: PostingKind, locale: Locale) -> &'static str {
     let labels = locale.labels();
     match kind {
         PostingKind::Sale(_) => labels.sale,
+        PostingKind::Exchange(..) => labels.exchange,
         PostingKind::Surplus(_) => labels.payment_without_tickets,
         PostingKind::Refund(..) => labels.refund,
         PostingKind::Payout(..) => labels.refund_paid,

@@ -1,5 +1,6 @@
 //! The cost breakdown of a hold or an order. All amounts are in minor units.
 
+use booking::exchanges::Exchange;
 use booking::money::Currency;
 use booking::orders::Order;
 use booking::prices::calculation::Charge;
@@ -9,6 +10,9 @@ use crate::showtime_view::ShowtimeView;
 
 /// The name of the unnamed fees of price tiers in the API. The pages and e-mails translate it.
 pub const TIER_FEES: &str = "Fees";
+pub const EXCHANGE_FEE: &str = "Exchange fee";
+/// The name of a lower price that the organization has kept in an exchange.
+pub const PRICE_DIFFERENCE: &str = "Price difference";
 
 /// The sum of all fees with the same name.
 #[derive(Debug)]
@@ -54,6 +58,9 @@ impl Receipt {
         for (part, view) in order.parts.iter().zip(views) {
             receipt.add(view, &part.places);
         }
+        for exchange in order.exchanges() {
+            receipt.add_exchange(order, views, exchange);
+        }
         receipt
     }
 
@@ -64,10 +71,36 @@ impl Receipt {
     /// Adds places of one showtime. Fees with the same name, and taxes with the same name and rate, are merged into one
     /// line.
     pub fn add(&mut self, view: &ShowtimeView, places: &PricedPlaces) {
-        self.subtotal += places.subtotal();
-        self.discount += places.discount();
-        self.total += places.total();
+        self.add_signed(view, places, 1);
+    }
+
+    /// Takes off the old tickets of an exchange, and adds its charges.
+    fn add_exchange(&mut self, order: &Order, views: &[ShowtimeView], exchange: &Exchange) {
+        let old: Vec<_> = order.tickets.iter().filter(|ticket| exchange.tickets.contains(&ticket.id)).collect();
+        for (index, (part, view)) in (0..).zip(order.parts.iter().zip(views)) {
+            let count = |line| old.iter().filter(|ticket| (ticket.part, ticket.line) == (index, line)).count() as u32;
+            self.add_signed(view, &part.places.with_quantities(count), -1);
+        }
+        let Some(view) = views.get(usize::from(exchange.parts.start)) else { return };
+        for (name, gross) in [(EXCHANGE_FEE, exchange.amounts.fee), (PRICE_DIFFERENCE, exchange.amounts.kept)] {
+            let mut added = 0;
+            view.prices.taxes_within(gross, name == EXCHANGE_FEE, &mut |tax, amount| {
+                self.add_tax(&tax.name, tax.rate, tax.included, amount);
+                added += if tax.included { 0 } else { amount };
+            });
+            self.add_fee(name, gross - added);
+            self.total += gross;
+        }
+        self.fees.retain(|fee| fee.amount != 0);
+        self.taxes.retain(|tax| tax.amount != 0);
+    }
+
+    fn add_signed(&mut self, view: &ShowtimeView, places: &PricedPlaces, sign: i64) {
+        self.subtotal += sign * places.subtotal();
+        self.discount += sign * places.discount();
+        self.total += sign * places.total();
         for (charge, amount) in places.breakdown(&view.prices) {
+            let amount = sign * amount;
             match charge {
                 Charge::TierFee => self.add_fee(TIER_FEES, amount),
                 Charge::Fee(fee) => {

@@ -57,7 +57,7 @@ struct LostSaleJson {
     /// Whether the buyer's codes work again once the order is restored. Otherwise they get new ones.
     keeps_codes: bool,
     /// Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`,
-    /// `gift_voucher_unavailable`, `showtime_cancelled` or `places_taken`.
+    /// `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken` or `exchange` (make it again).
     obstacle: Option<&'static str>,
     can_refund: bool,
 }
@@ -91,6 +91,7 @@ const fn obstacle_name(obstacle: Obstacle) -> &'static str {
         Obstacle::ShowtimeChanged => "showtime_changed",
         Obstacle::GiftUnavailable => "gift_voucher_unavailable",
         Obstacle::ShowtimeCancelled => "showtime_cancelled",
+        Obstacle::Exchange => "exchange",
         Obstacle::PlacesTaken => "places_taken",
     }
 }

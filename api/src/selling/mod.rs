@@ -4,6 +4,7 @@
 
 pub(crate) mod availability;
 pub(crate) mod door;
+pub(crate) mod exchanges;
 pub(crate) mod holds;
 pub(crate) mod imports;
 pub(crate) mod live;

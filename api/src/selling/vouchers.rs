@@ -8,7 +8,7 @@ use booking::limits;
 use booking::money::Money;
 use booking::prices::calculation::Discount;
 use booking::reply::NewVouchers;
-use booking::vouchers::{Code, Voucher, VoucherDetails, VoucherScope};
+use booking::vouchers::{Code, GENERATED_CODE_CHARS, Voucher, VoucherDetails, VoucherScope, code_from_bits};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -27,11 +27,8 @@ use crate::json::time::Time;
 
 /// The most vouchers to scan for one page of the list. This bounds how long the state is held.
 const SCANNED_MAX: usize = 5_000;
-/// The characters of generated codes, without easily confused ones. Twelve of them give 60 bits, too many to guess.
-const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
-const RANDOM_CHARS: usize = 12;
 /// The longest prefix that still leaves room in a code for a hyphen and the random part.
-const PREFIX_MAX: usize = limits::VOUCHER_CODE_CHARS_MAX - RANDOM_CHARS - 1;
+const PREFIX_MAX: usize = limits::VOUCHER_CODE_CHARS_MAX - GENERATED_CODE_CHARS - 1;
 
 /// Exactly one of `basis_points`, `amount` and `fixed_price`.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -244,13 +241,8 @@ fn view(v: &Voucher) -> VoucherJson {
 
 /// Generates an unguessable code, with a hyphen after `prefix` unless that is empty.
 pub(crate) fn random_code(prefix: &str) -> Box<str> {
-    let mut bits = random_u128();
-    let mut code = if prefix.is_empty() { String::new() } else { format!("{prefix}-") };
-    for _ in 0..RANDOM_CHARS {
-        code.push(char::from(ALPHABET.get((bits & 31) as usize).copied().unwrap_or(b'2')));
-        bits >>= 5;
-    }
-    code.into()
+    let code = code_from_bits(random_u128());
+    if prefix.is_empty() { code.into() } else { format!("{prefix}-{code}").into() }
 }
 
 #[utoipa::path(post, path = "/api/v1/vouchers", tag = "Vouchers", summary = "Create a voucher",

@@ -64,7 +64,7 @@ pub enum Verdict {
     NotInside,
     /// The ticket is for this other showtime.
     WrongShowtime(ShowtimeId),
-    /// The ticket was refunded.
+    /// The ticket was refunded, exchanged or returned for resale.
     Void,
     /// The code is out of date: the ticket has since been transferred or reissued.
     Replaced,
@@ -261,7 +261,7 @@ fn transfer_to(
         return Err(Conflict::TicketTransferred.into());
     }
     if !ticket.is_valid() {
-        return Err(Conflict::TicketRefunded.into());
+        return Err(order.void_reason(ticket).unwrap_or(Conflict::TicketRefunded).into());
     }
     if ticket.admission.is_some() {
         return Err(Conflict::TicketUsed.into());

@@ -246,4 +246,8 @@ actions! {
     CustomerErased = "customer_erased",
     CustomersImported = "customers_imported",
     CustomerSettingsChanged = "customer_settings_changed",
+    TicketsExchanged = "tickets_exchanged",
+    TicketReturned = "ticket_returned",
+    TicketTakenBack = "ticket_taken_back",
+    ChoiceOffered = "choice_offered",
 }

@@ -122,6 +122,8 @@ fn event(old: &Event, c: &UpdateEvent) -> Vec<FieldChange> {
         .fact("images", |e| &e.images)
         .fact("accessibility", |e| &e.accessibility)
         .fact("refunds", |e| &e.refunds)
+        .fact("exchanges", |e| &e.exchanges)
+        .fact("resale", |e| &e.resale)
         .fact("questions", |e| &e.questions)
         .finish()
 }

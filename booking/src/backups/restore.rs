@@ -96,6 +96,8 @@ impl Command {
             Self::PlaceHold(_)
                 | Self::ChangeHold(_)
                 | Self::PlaceOrder(_)
+                | Self::ExchangeTickets(_)
+                | Self::SetResale(_)
                 | Self::Reserve(_)
                 | Self::OfferSeats(_)
                 | Self::SellGift(_)

@@ -80,6 +80,17 @@ impl Index<Block> for BlockIndex {
     }
 }
 
+/// Moves the note that a place came from a block to another part of its order.
+pub(crate) fn hand_over(from: &mut Option<Box<FromBlock>>, to: &mut Option<Box<FromBlock>>, place: TicketPlace) {
+    let Some(one) = split_off(from, place) else { return };
+    let all = to.get_or_insert_with(|| FromBlock { seats: Box::default(), areas: Box::default(), ..one }.into());
+    all.seats = [&*all.seats, &one.seats].concat().into();
+    match all.areas.iter_mut().find(|known| TicketPlace::Area(known.area) == place) {
+        Some(known) => known.quantity += 1,
+        None => all.areas = [&*all.areas, &one.areas].concat().into(),
+    }
+}
+
 impl State {
     pub fn block(&self, id: BlockId) -> Option<&Arc<Block>> {
         self.blocks.all.get(&id)

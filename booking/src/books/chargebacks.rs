@@ -27,16 +27,17 @@ pub(crate) fn lost_amount(state: &State, order: &Order) -> i64 {
 
 /// Posts a chargeback. A negative amount takes one back, for a dispute that was won on appeal.
 pub(crate) fn post_chargeback(state: &mut State, cx: &mut Context, order: &Order, amount: i64, reference: &str) {
-    let is_chargeback = |posting: &&Posting| posting.kind == PostingKind::Chargeback(order.id);
-    let earlier = state.postings_of(order.id).map(|(_, posting)| posting).filter(is_chargeback);
+    let id = order.paid_order();
+    let is_chargeback = |posting: &&Posting| posting.kind == PostingKind::Chargeback(id);
+    let earlier = state.postings_of(id).map(|(_, posting)| posting).filter(is_chargeback);
     let amount = amount.max(earlier.map(|posting| posting.by_method(Method::Online)).sum());
     if amount == 0 || !state.follows(rules_version::CORRECTIONS) {
         return;
     }
     // An order from before the ledger existed has to be posted first.
-    order_postings::post_order(state, cx, order.id, None);
+    order_postings::post_order(state, cx, id, None);
     let tenders = [Tender { method: Method::Online, amount: -amount, reference: reference.into(), gift: None }].into();
-    let posting = Posting::new(PostingKind::Chargeback(order.id), Actor::Node, order.total.currency);
+    let posting = Posting::new(PostingKind::Chargeback(id), Actor::Node, order.total.currency);
     post(state, cx, order.organization, cx.now_ms, Posting { tenders, ..posting });
 }
 

@@ -60,7 +60,7 @@ impl ManualPosting {
     }
 
     pub fn check_reversible(&self, state: &State) -> Result<(), Rejection> {
-        if matches!(self.original.kind, PostingKind::Sale(_) | PostingKind::GiftSold(_)) {
+        if matches!(self.original.kind, PostingKind::Sale(_) | PostingKind::Exchange(..) | PostingKind::GiftSold(_)) {
             return Err(Conflict::SaleNotReversible.into());
         }
         if self.is_reversed {
@@ -260,6 +260,10 @@ pub(crate) fn change_method(
         change(state, cx, order, |order, now_ms| {
             if matches!(kind, PostingKind::Sale(_)) {
                 order.payment = Payment::Desk(Box::new(manual.payment));
+            } else if let PostingKind::Exchange(_, nth) = kind
+                && let Some(exchange) = order.exchanges.as_mut().and_then(|all| all.get_mut(usize::from(nth)))
+            {
+                exchange.paid = manual.payment;
             }
             add_step(order, now_ms, actor, OrderStep::MethodChanged);
         });
@@ -270,7 +274,7 @@ pub(crate) fn change_method(
 /// Validates the tenders of a change of method.
 fn new_tenders(state: &State, manual: &ManualPosting, input: &DeskPaymentInput) -> Result<DeskPayment, Rejection> {
     let kind = manual.original.kind;
-    let purpose = if matches!(kind, PostingKind::Sale(_)) {
+    let purpose = if matches!(kind, PostingKind::Sale(_) | PostingKind::Exchange(..)) {
         TenderPurpose::Sale
     } else if matches!(kind, PostingKind::InvoicePaid(_)) {
         TenderPurpose::Invoice
@@ -330,6 +334,12 @@ impl State {
         }
         if let PostingKind::Sale(order) = posting.kind {
             return self.order(order).is_some_and(|order| order.payment.is_at_desk());
+        }
+        if let PostingKind::Exchange(order, _) = posting.kind {
+            return self
+                .order(order)
+                .and_then(|order| order.exchange_behind(posting.kind))
+                .is_some_and(|one| one.is_at_desk);
         }
         if posting.kind == PostingKind::Float {
             // What goes back to the safe at the closing follows from the count.

@@ -71,7 +71,9 @@ impl State {
     /// The tickets and fees that a posting pays for or pays back, by tax rate. Empty if it is not about tickets.
     fn goods_of(&self, kind: PostingKind) -> Vec<TaxSum> {
         let source = if let PostingKind::Payout(order, refund) | PostingKind::Credited(order, refund) = kind {
-            Some(PostingKind::Refund(order, refund))
+            self.order(order).map(|order| order.posting_behind(refund))
+        } else if let PostingKind::Exchange(..) = kind {
+            Some(kind)
         } else {
             kind.order().map(PostingKind::Sale)
         };

@@ -326,6 +326,14 @@ fn check_exemption_reason(reason: Option<&str>) -> Result<(), Rejection> {
 
 /// The invoice for the part of an order that has not been refunded, as it would be issued at `now_ms`.
 pub fn draft(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft, Rejection> {
+    let draft = compose(state, c, now_ms)?;
+    let earlier = state.invoices_of(c.order).filter(|invoice| invoice.corrects.is_none()).count();
+    let max = limits::INVOICES_PER_ORDER_MAX + state.order(c.order).map_or(0, |order| order.exchanges().len());
+    text::count("invoices for an order", earlier + 1, 1, max)?;
+    Ok(draft)
+}
+
+fn compose(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
     c.buyer.check("buyer")?;
     text::at_most("language", c.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
@@ -335,10 +343,8 @@ pub fn draft(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraf
     if order.tickets.is_empty() || order.received() == order.refunded_amount() {
         return Err(Conflict::NothingToInvoice.into());
     }
-    let earlier = state.invoices_of(c.order).filter(|invoice| invoice.corrects.is_none()).count();
-    text::count("invoices for an order", earlier + 1, 1, limits::INVOICES_PER_ORDER_MAX)?;
     // The credit note that cancels an earlier invoice takes a number first.
-    let sequence = next_sequence(state, c.organization) + u32::from(earlier > 0);
+    let sequence = next_sequence(state, c.organization) + u32::from(state.current_invoice(c.order).is_some());
     let mut invoice = Invoice {
         id: InvoiceId { organization: c.organization, sequence },
         order: c.order,
@@ -355,6 +361,9 @@ pub fn draft(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraf
         series: series(state),
     };
     invoice.add_items(state, &order, PostingKind::Sale(c.order), None);
+    for nth in 0..order.exchanges().len() as u16 {
+        invoice.add_items(state, &order, PostingKind::Exchange(c.order, nth), None);
+    }
     for refund in &order.refunds {
         invoice.add_items(state, &order, PostingKind::Refund(c.order, refund.id), None);
     }
@@ -376,7 +385,31 @@ pub(crate) fn issue(state: &mut State, cx: &mut Context, c: &IssueInvoice) -> Re
     // Refunds from before the ledger must be posted now; otherwise the backfill would issue credit notes for them
     // later.
     order_postings::post_order(state, cx, c.order, None);
-    if let Some(previous) = net_invoice(state, c.order) {
+    cancel(state, cx, c.order);
+    Ok(file(state, cx, invoice))
+}
+
+/// Replaces an order's invoice, if it has one, with one for its new tickets.
+pub(crate) fn correct_after_exchange(state: &mut State, cx: &mut Context, order: &Order) {
+    let Some(old) = state.current_invoice(order.id) else { return };
+    let same_details = IssueInvoice {
+        organization: order.organization,
+        order: order.id,
+        buyer: old.buyer.clone(),
+        language: old.language.clone(),
+        purchase_order: Added(old.details.as_ref().map(|details| details.purchase_order.clone())),
+        exemption_reason: Added(old.details.as_ref().map(|details| details.exemption_reason.clone())),
+    };
+    cancel(state, cx, order.id);
+    // There is no new invoice if the new tickets are free.
+    if let Ok(new) = compose(state, &same_details, cx.now_ms) {
+        file(state, cx, new.invoice);
+    }
+}
+
+/// Adds a credit note for whatever remains of an order's invoice.
+fn cancel(state: &mut State, cx: &mut Context, order: OrderId) {
+    if let Some(previous) = net_invoice(state, order).filter(|previous| !previous.lines.is_empty()) {
         let mut cancellation = previous.credit_note();
         for line in previous.lines {
             cancellation.add(InvoiceLine { quantity: -line.quantity, gross: -line.gross, ..line });
@@ -384,7 +417,6 @@ pub(crate) fn issue(state: &mut State, cx: &mut Context, c: &IssueInvoice) -> Re
         previous.taxes.iter().for_each(|sum| TaxSum::add(&mut cancellation.taxes, sum.rate, -sum.gross, -sum.tax));
         file(state, cx, cancellation);
     }
-    Ok(file(state, cx, invoice))
 }
 
 /// Adds a credit note for a refund, if the order has an invoice.

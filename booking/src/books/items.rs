@@ -6,6 +6,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::books::ledger::PostingKind;
+use crate::exchanges::Exchange;
+use crate::ids::TicketId;
 use crate::orders::{Order, OrderPart};
 use crate::prices::Prices;
 use crate::prices::calculation::TaxedAmount;
@@ -96,6 +98,22 @@ impl Collector<'_> {
         }
     }
 
+    /// The fee of an exchange, and a lower price that was kept, count with its first new part.
+    fn exchange_charges(&mut self, exchange: &Exchange, sign: i64) {
+        for (amount, is_fee) in [(exchange.amounts.fee, true), (exchange.amounts.kept, false)] {
+            if amount != 0 && self.index == exchange.parts.start {
+                let each = self.prices.taxes_within(amount, is_fee, &mut |_, _| {});
+                self.items.push(Item::fees(self.index, None, sign, each));
+            }
+        }
+    }
+
+    fn all_tickets(&mut self) {
+        for line in self.part.places.lines() {
+            self.tickets(line, line.quantity.into(), true);
+        }
+    }
+
     fn fees_per_order(&mut self, sign: i64) {
         if let Some(per_order) = self.part.places.extras.as_ref().filter(|per_order| per_order.fees != 0) {
             self.items.push(Item::fees(self.index, None, sign, self.prices.taxed(per_order.fees, true)));
@@ -104,21 +122,31 @@ impl Collector<'_> {
 }
 
 impl State {
-    /// The items of a sale or a refund. Other postings have none.
+    /// The items of a sale, an exchange or a refund. Other postings have none.
     pub fn posting_items(&self, kind: PostingKind) -> Vec<Item> {
         let Some(order) = kind.order().and_then(|id| self.order(id)).filter(|order| order.gift_purchase().is_none())
         else {
             return Vec::new();
         };
         if let PostingKind::Refund(_, id) = kind {
-            let refund = order.refunds.iter().find(|refund| refund.id == id);
+            let refund = order.refund(id).filter(|refund| refund.has_own_posting());
             return refund.map(|refund| self.refund_items(order, refund)).unwrap_or_default();
         }
         let mut items = Vec::new();
         if let PostingKind::Sale(_) = kind {
             self.collect_items(order, &mut items, |collector| {
-                collector.part.places.lines().for_each(|line| collector.tickets(line, line.quantity.into(), true));
-                collector.fees_per_order(1);
+                if usize::from(collector.index) < order.first_parts().len() {
+                    collector.all_tickets();
+                    collector.fees_per_order(1);
+                }
+            });
+        } else if let Some(exchange) = order.exchange_behind(kind) {
+            items = self.void_items(order, &exchange.tickets, true);
+            self.collect_items(order, &mut items, |collector| {
+                if exchange.parts.contains(&collector.index) {
+                    collector.all_tickets();
+                    collector.exchange_charges(exchange, 1);
+                }
             });
         }
         items
@@ -131,23 +159,32 @@ impl State {
         }
     }
 
-    fn refund_items(&self, order: &Order, refund: &Refund) -> Vec<Item> {
+    fn void_items(&self, order: &Order, tickets: &[TicketId], with_fees: bool) -> Vec<Item> {
         let mut counts: BTreeMap<(u16, u16), i64> = BTreeMap::new();
-        for ticket in order.tickets.iter().filter(|ticket| refund.tickets.contains(&ticket.id)) {
+        for ticket in order.tickets.iter().filter(|ticket| tickets.contains(&ticket.id)) {
             *counts.entry((ticket.part, ticket.line)).or_default() -= 1;
         }
         let mut items = Vec::new();
         self.collect_items(order, &mut items, |collector| {
             for (&(_, line), &count) in counts.range((collector.index, 0)..=(collector.index, u16::MAX)) {
                 if let Some(line) = collector.part.places.line(line) {
-                    collector.tickets(line, count, !refund.keeps_fees);
+                    collector.tickets(line, count, with_fees);
                 }
             }
         });
-        let unexplained = |items: &[Item]| refund.amount + items.iter().map(|item| item.gross).sum::<i64>();
+        items
+    }
+
+    fn refund_items(&self, order: &Order, refund: &Refund) -> Vec<Item> {
+        let (mut items, total) =
+            (self.void_items(order, &refund.tickets, !refund.keeps_fees), order.refund_total(refund.id));
+        let unexplained = |items: &[Item]| total + items.iter().map(|item| item.gross).sum::<i64>();
         // Per-order fees are refunded with the last ticket.
         if unexplained(&items) != 0 && !refund.tickets.is_empty() {
-            self.collect_items(order, &mut items, |collector| collector.fees_per_order(-1));
+            self.collect_items(order, &mut items, |collector| {
+                collector.fees_per_order(-1);
+                order.exchanges().iter().for_each(|exchange| collector.exchange_charges(exchange, -1));
+            });
         }
         // Any amount left over is fees that an earlier refund kept. Such fees are refunded when example data is
         // removed.

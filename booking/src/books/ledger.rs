@@ -12,6 +12,8 @@ use crate::books::{gift_changes, gift_tax, gifts, tills};
 use crate::command::Actor;
 use crate::ids::{CreditId, GiftId, OrderId, OrganizationId, RefundId, TillId};
 use crate::money::Currency;
+use crate::orders::Order;
+use crate::refunds::RefundState;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
@@ -90,6 +92,8 @@ pub enum PostingKind {
     ChargebackSetOff(OrderId, RefundId),
     /// All or part of a refund reduced the order's unpaid invoice.
     SetOff(OrderId, RefundId),
+    /// The order's exchange with this index. The tenders pay a higher price, and a lower one is owed to the buyer.
+    Exchange(OrderId, u16),
 }
 
 impl PostingKind {
@@ -109,6 +113,7 @@ impl PostingKind {
     pub fn order(self) -> Option<OrderId> {
         match self {
             Self::Sale(order)
+            | Self::Exchange(order, _)
             | Self::Surplus(order)
             | Self::Refund(order, _)
             | Self::Payout(order, _)
@@ -138,6 +143,7 @@ impl PostingKind {
         matches!(
             self,
             Self::Surplus(_)
+                | Self::Exchange(..)
                 | Self::Refund(..)
                 | Self::Payout(..)
                 | Self::PayoutFailed(..)
@@ -394,7 +400,10 @@ impl State {
 
     /// The orders that have both an unpaid invoice and a refund to pay out.
     pub(crate) fn orders_to_set_off(&self) -> impl Iterator<Item = OrderId> {
-        self.books.ledger.index().to_set_off.range(..).map(|(id, ())| *id)
+        // After an exchange, the refund may be one that the provider is making.
+        let has_due = |order: &Arc<Order>| order.refunds.iter().any(|refund| refund.state == RefundState::Due);
+        let ids = self.books.ledger.index().to_set_off.range(..).map(|(id, ())| *id);
+        ids.filter(move |id| self.order(*id).is_some_and(has_due))
     }
 
     /// The orders on invoice that are not fully paid, starting at id `from`, oldest first.

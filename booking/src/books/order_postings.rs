@@ -71,7 +71,7 @@ pub(crate) fn post_changes(state: &mut State, cx: &mut Context, actor: Actor, co
 
 /// Adds the postings that an order is missing. A sale or refund that `clerk` has just made counts in the clerk's till.
 pub(crate) fn post_order(state: &mut State, cx: &mut Context, id: OrderId, clerk: Option<Actor>) {
-    let has_money = |order: &&Arc<Order>| order.was_paid() || order.received() != 0;
+    let has_money = |order: &&Arc<Order>| order.paid_order() == id && (order.was_paid() || order.received() != 0);
     let Some(order) = state.order(id).filter(has_money).cloned() else { return };
     let posted: Vec<PostingKind> = state.postings_of(id).map(|(_, posting)| posting.kind).collect();
     let reversals = state.postings_of(id).filter(|(_, posting)| posting.correction.is_some());
@@ -103,7 +103,7 @@ pub(crate) fn post_order(state: &mut State, cx: &mut Context, id: OrderId, clerk
 
 pub(crate) fn post_newest_refund(state: &mut State, cx: &mut Context, id: OrderId) {
     let Some(order) = state.order(id).cloned() else { return };
-    if let Some(refund) = order.refunds.last() {
+    if let Some(refund) = order.newest_refund() {
         post_refund(state, cx, &order, refund, None);
     }
 }
@@ -111,7 +111,7 @@ pub(crate) fn post_newest_refund(state: &mut State, cx: &mut Context, id: OrderI
 /// Posts an order's newest refund, and the part of it that is credited to gift vouchers.
 pub(crate) fn post_gift_credit(state: &mut State, cx: &mut Context, by: Actor, id: OrderId, tenders: Vec<Tender>) {
     let Some(order) = state.order(id).cloned() else { return };
-    let Some(refund) = order.refunds.last() else { return };
+    let Some(refund) = order.newest_refund() else { return };
     post_refund(state, cx, &order, refund, None);
     let owed = tenders.iter().map(|tender| tender.amount).sum();
     let posting = Posting::new(PostingKind::Credited(id, refund.id), by, order.total.currency);
@@ -175,6 +175,9 @@ fn remote_tenders(state: &State, order: &Order, gifts: &[Tender]) -> Box<[Tender
 }
 
 fn post_refund(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, till: Option<TillId>) {
+    if !refund.has_own_posting() {
+        return;
+    }
     let by = last_step(order, &OrderStep::Refunding(refund.id)).map_or(Actor::Node, |(_, by)| by);
     let posting = Posting::new(PostingKind::Refund(order.id, refund.id), by, order.total.currency);
     // A refund normally counts in a till when it is paid out. A refund of zero is never paid out, so it counts now.
@@ -187,7 +190,7 @@ fn post_refund(state: &mut State, cx: &mut Context, order: &Order, refund: &Refu
         cx,
         order.organization,
         refund.requested_at_ms,
-        Posting { till, tenders, owed: refund.amount, ..posting },
+        Posting { till, tenders, owed: order.refund_total(refund.id), ..posting },
     );
     if let Some(gift) = gift {
         gift_changes::purchase_refunded(state, cx, gift, by, &refund.reason);
@@ -206,7 +209,8 @@ fn post_payout(state: &mut State, cx: &mut Context, order: &Order, refund: &Refu
     };
     let (at_ms, by) =
         last_step(order, &OrderStep::Refunded(refund.id)).unwrap_or((refund.requested_at_ms, Actor::Node));
-    let tenders = Tender::only(method(&order.payment), owed);
+    let method = order.refunded_payment(refund).map_or_else(|| method(&order.payment), |_| Method::Online);
+    let tenders = Tender::only(method, owed);
     let posting = Posting { tenders, owed, ..Posting::new(kind, by, order.total.currency) };
     post(state, cx, order.organization, if is_backfill { at_ms } else { cx.now_ms }, posting);
 }

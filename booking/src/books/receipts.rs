@@ -6,7 +6,7 @@ use crate::books::items::TaxSum;
 use crate::books::ledger::{Posting, PostingId, PostingKind};
 use crate::books::tenders::{Method, Tender};
 use crate::command::Actor;
-use crate::ids::{GiftId, TillId};
+use crate::ids::{GiftId, RefundId, TillId};
 use crate::money::Currency;
 use crate::orders::Order;
 use crate::refunds::{Refund, RefundState};
@@ -20,6 +20,7 @@ pub enum ReceiptKind {
     GiftSale,
     /// A gift voucher was voided, or the order that bought it was refunded.
     GiftRefund,
+    Exchange,
 }
 
 /// Amounts are in minor units, and negative if the organization pays.
@@ -59,10 +60,12 @@ impl State {
             } else if posting.kind == PostingKind::InvoicePaid(order.id) {
                 self.receipt(ReceiptKind::InvoicePayment, &[id])
             } else {
-                None
+                let returned = self.completed_refund(order, RefundId(order.exchange_behind(posting.kind)?.id.0))?;
+                let receipt = self.receipt(ReceiptKind::Exchange, &[vec![id], returned].concat())?;
+                Some(self.with_items(receipt, order, posting.kind))
             }
         });
-        let refunds = order.refunds.iter().filter(|refund| refund.state == RefundState::Done && order.was_paid());
+        let refunds = order.refunds.iter().filter(|refund| refund.has_own_posting() && order.was_paid());
         let mut all: Vec<Receipt> = payments.chain(refunds.filter_map(|one| self.refund_receipt(order, one))).collect();
         all.sort_by_key(|receipt| receipt.posting);
         all
@@ -83,9 +86,16 @@ impl State {
         receipts.collect()
     }
 
+    /// The postings of a refund and its parts; `None` until all of them are paid.
+    fn completed_refund(&self, order: &Order, id: RefundId) -> Option<Vec<PostingId>> {
+        let parts = order.refund_parts(id).map(|part| (part.state == RefundState::Done).then_some(Some(part.id)));
+        let parts = parts.collect::<Option<Vec<_>>>()?;
+        let is_part = |posting: &Posting| posting.correction.is_none() && parts.contains(&posting.kind.refund());
+        Some(self.postings_of(order.id).filter(|(_, one)| is_part(one)).map(|(id, _)| id).collect())
+    }
+
     fn refund_receipt(&self, order: &Order, refund: &Refund) -> Option<Receipt> {
-        let is_part = |posting: &Posting| posting.correction.is_none() && posting.kind.refund() == Some(refund.id);
-        let ids: Vec<_> = self.postings_of(order.id).filter(|(_, one)| is_part(one)).map(|(id, _)| id).collect();
+        let ids = self.completed_refund(order, refund.id)?;
         let kind = if order.gift_purchase().is_some() { ReceiptKind::GiftRefund } else { ReceiptKind::Refund };
         Some(self.with_items(self.receipt(kind, &ids)?, order, PostingKind::Refund(order.id, refund.id)))
     }
@@ -98,7 +108,7 @@ impl State {
         let opposite_side = match kind {
             ReceiptKind::InvoicePayment => Some(Method::Invoice),
             ReceiptKind::GiftSale | ReceiptKind::GiftRefund => Some(Method::Gift),
-            ReceiptKind::Sale | ReceiptKind::Refund => None,
+            ReceiptKind::Sale | ReceiptKind::Refund | ReceiptKind::Exchange => None,
         };
         let mut tenders = Tender::net(all().flat_map(|posting| &posting.tenders));
         tenders.retain(|tender| Some(tender.method) != opposite_side);
@@ -116,7 +126,7 @@ impl State {
         let (by, till, currency) = (last.by, last.till, last.currency);
         let (lines, taxes) = (Vec::new(), Vec::new());
         let receipt = Receipt { posting: id, kind, by, till, currency, lines, taxes, tenders, rounding };
-        (receipt.total() != 0 || kind == ReceiptKind::Sale).then_some(receipt)
+        (receipt.total() != 0 || matches!(kind, ReceiptKind::Sale | ReceiptKind::Exchange)).then_some(receipt)
     }
 
     fn with_items(&self, mut receipt: Receipt, order: &Order, kind: PostingKind) -> Receipt {

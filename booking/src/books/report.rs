@@ -88,6 +88,11 @@ pub struct Figures {
     pub sold: i64,
     /// The total refunded, as a positive amount.
     pub refunded: i64,
+    /// The new tickets of exchanges.
+    pub exchanged_in: i64,
+    pub exchanged_out: i64,
+    /// The new tickets and the fees of exchanges, less their old tickets.
+    pub exchanged: i64,
     /// The part of the takings that was sold online.
     pub online: i64,
     /// The fees included in the takings, net of refunds.
@@ -99,9 +104,9 @@ pub struct Figures {
 }
 
 impl Figures {
-    /// Sales less refunds, with tax.
+    /// Sales and exchanges less refunds, with tax.
     pub fn takings(&self) -> i64 {
-        self.sold - self.refunded
+        self.sold + self.exchanged - self.refunded
     }
 
     /// Adds the part of an order's figures that lies between two running totals of its payments. Tickets cannot be
@@ -112,8 +117,11 @@ impl Figures {
             self.tickets += whole.tickets;
             self.free += whole.free;
             self.returned += whole.returned;
+            self.exchanged_in += whole.exchanged_in;
+            self.exchanged_out += whole.exchanged_out;
         }
         self.sold += share(whole.sold);
+        self.exchanged += share(whole.exchanged);
         self.refunded += share(whole.refunded);
         self.online += share(whole.online);
         self.fees += share(whole.fees);
@@ -121,8 +129,12 @@ impl Figures {
         self.tax += share(whole.tax);
     }
 
-    fn add(&mut self, item: &Item, channel: Channel) {
-        if item.quantity > 0 {
+    fn add(&mut self, item: &Item, channel: Channel, kind: PostingKind) {
+        if let PostingKind::Exchange(..) = kind {
+            self.exchanged_in += item.tickets().max(0);
+            self.exchanged_out -= item.tickets().min(0);
+            self.exchanged += item.gross;
+        } else if item.quantity > 0 {
             self.tickets += item.tickets();
             self.free += if item.gross == 0 { item.tickets() } else { 0 };
             self.sold += item.gross;
@@ -208,6 +220,7 @@ impl Payments {
             PostingKind::ProviderFee => Some(&mut self.provider_fees),
             PostingKind::ProviderPayout => Some(&mut self.provider_payouts),
             PostingKind::Sale(_)
+            | PostingKind::Exchange(..)
             | PostingKind::Surplus(_)
             | PostingKind::Refund(..)
             | PostingKind::Payout(..)
@@ -326,26 +339,29 @@ impl State {
                     continue;
                 };
                 let section = sections.entry(posting.currency).or_default();
-                section.total.add(&item, order.channel());
+                section.total.add(&item, order.channel(), posting.kind);
                 if query.group_by == GroupBy::Tender {
-                    undivided.add(&item, order.channel());
+                    undivided.add(&item, order.channel(), posting.kind);
                 } else {
                     let key = self.row_key(query, id.at_ms, posting, order, part, &item).unwrap_or(RowKey::None);
-                    section.rows.entry(key).or_default().add(&item, order.channel());
+                    section.rows.entry(key).or_default().add(&item, order.channel(), posting.kind);
                 }
             }
             if undivided != Figures::default() {
-                let shares = self.payment_shares(order, *index);
+                let shares = self.payment_shares(order, posting, *index);
                 sections.entry(posting.currency).or_default().add_by_tender(&undivided, &shares);
             }
         }
         sections
     }
 
-    /// How much of an order's price each method paid, as of a log index, largest first. Never empty.
-    fn payment_shares(&self, order: &Order, index: u64) -> Vec<(RowKey, i64)> {
+    /// How much each method paid of an order's price or of an exchange's difference, as of a log index, largest first.
+    /// Never empty.
+    fn payment_shares(&self, order: &Order, of: &Posting, index: u64) -> Vec<(RowKey, i64)> {
+        let is_paid_exchange = matches!(of.kind, PostingKind::Exchange(..)) && !of.tenders.is_empty();
+        let kind = if is_paid_exchange { of.kind } else { PostingKind::Sale(order.id) };
         let mut amounts: BTreeMap<Method, i64> = BTreeMap::new();
-        let mut next = self.postings_of(order.id).find(|(_, posting)| posting.kind == PostingKind::Sale(order.id));
+        let mut next = self.postings_of(order.id).find(|(_, posting)| posting.kind == kind);
         // A sale's only corrections are changes of its payment method.
         while let Some((id, posting)) = next.filter(|(id, _)| id.index <= index) {
             let tenders = posting.tenders.iter().map(|tender| (tender.method, tender.amount));
@@ -370,6 +386,7 @@ impl State {
         let placed_by =
             order.filter(|order| order.channel() == Channel::Online).and_then(|order| order.history.first());
         placed_by.is_some_and(|(_, by, _)| *by == posting.by)
+            || order.and_then(|order| order.exchange_behind(posting.kind)).is_some_and(|exchange| !exchange.is_at_desk)
     }
 
     fn row_key(

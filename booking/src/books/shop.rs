@@ -90,6 +90,18 @@ pub(crate) fn check_refund_to_gift(state: &State, order: &Order, new: &NewGift) 
     gifts::check_new(state, order.organization, new)
 }
 
+/// The gift vouchers that paid for an order or its exchanges, each with the amount that it has not got back.
+pub(crate) fn refundable_to_gifts(state: &State, order: &Order) -> Vec<(GiftId, i64)> {
+    let tenders = order.gifts().iter().chain(order.exchanges().iter().flat_map(|exchange| &exchange.paid.tenders));
+    let refundable = |paid: Tender| {
+        let id = paid.gift?;
+        let earlier = order.refunds.iter().flat_map(|refund| state.refund_gift_credits(order.id, refund.id));
+        let refunded: i64 = earlier.filter(|tender| tender.gift == Some(id)).map(|tender| -tender.amount).sum();
+        Some((id, if order.was_paid() { (paid.amount - refunded).max(0) } else { 0 }))
+    };
+    Tender::net(tenders).into_iter().filter_map(refundable).collect()
+}
+
 /// The parts of a refund that go to gift vouchers. Vouchers that paid for the order are refunded first, so a voucher
 /// never turns into money. With `new_gift`, the rest also goes to a voucher: to the first active one that paid for the
 /// order or, if none did, to `new_gift`.
@@ -102,10 +114,8 @@ pub(crate) fn refund_tenders(
 ) -> Vec<Tender> {
     let mut left = amount;
     let mut parts: Vec<(GiftId, i64)> = Vec::new();
-    for (id, paid) in order.gifts().iter().filter_map(|tender| Some((tender.gift?, tender.amount))) {
-        let earlier = order.refunds.iter().flat_map(|refund| state.refund_gift_credits(order.id, refund.id));
-        let refunded: i64 = earlier.filter(|tender| tender.gift == Some(id)).map(|tender| -tender.amount).sum();
-        let part = if order.was_paid() { (paid - refunded).clamp(0, left) } else { 0 };
+    for (id, refundable) in refundable_to_gifts(state, order) {
+        let part = refundable.min(left);
         parts.push((id, part));
         left -= part;
     }

@@ -76,7 +76,7 @@ impl Tender {
 }
 
 /// A validated payment at the desk.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct DeskPayment {
     pub tenders: Box<[Tender]>,
     /// The gain or loss from cash rounding, in minor units. The tenders include it.

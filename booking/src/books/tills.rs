@@ -337,9 +337,13 @@ impl Goods {
     /// The share of a refund that a payout or a set-off settles. A reversal gives the share that it takes back. The VAT
     /// is divided in proportion, and the tickets count with the last part. The ledger must not contain the posting.
     fn settled(state: &State, posting: &Posting, order: OrderId, refund: RefundId) -> Self {
-        let whole = Self::of(state, PostingKind::Refund(order, refund));
+        let Some(found) = state.order(order) else { return Self::default() };
+        let whole = Self::of(state, found.posting_behind(refund));
         let parts = [PostingKind::SetOff(order, refund), PostingKind::Payout(order, refund)];
-        if posting.kind == PostingKind::Payout(order, refund) && state.refund_set_off(order, refund) == 0 {
+        if posting.kind == PostingKind::Payout(order, refund)
+            && state.refund_set_off(order, refund) == 0
+            && found.exchanges().is_empty()
+        {
             return whole;
         }
         let earlier = state.postings_of(order).filter(|(_, other)| parts.contains(&other.kind));
@@ -383,6 +387,7 @@ pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign
 
         PostingKind::Sale(_) => (Goods::of(state, posting.kind), true, 0),
         PostingKind::Refund(..)
+        | PostingKind::Exchange(..)
         | PostingKind::Surplus(_)
         | PostingKind::PayoutFailed(..)
         | PostingKind::MethodChanged(_)

@@ -6,6 +6,7 @@ use crate::catalogue::completeness::{self, Gap};
 use crate::catalogue::{Event, EventDetails, EventState, questions};
 use crate::change::Change;
 use crate::command::{CreateEvent, DeleteEvent, SetPromoterLink, UpdateEvent};
+use crate::exchanges::ExchangeRule;
 use crate::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::rejection::{Conflict, Rejection, Resource};
 use crate::state::{Context, State};
@@ -13,6 +14,7 @@ use crate::waitlist::joining;
 use crate::{Added, alerts, images, limits, text};
 
 fn check(details: &EventDetails) -> Result<(), Rejection> {
+    details.exchanges.iter().try_for_each(ExchangeRule::check)?;
     text::name("title", &details.title)?;
     text::at_most("summary", &details.summary, limits::NAME_CHARS_MAX * 2)?;
     text::at_most("description", &details.description, limits::TEXT_CHARS_MAX)?;

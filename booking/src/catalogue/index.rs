@@ -26,6 +26,8 @@ pub(crate) struct ShowtimeIndex {
     notifying: ChunkMap<ShowtimeId, ()>,
     /// Showtimes with a pending change, by the time at which it takes effect.
     pending: ChunkMap<(u64, ShowtimeId), ()>,
+    /// Showtimes whose buyers can choose, by their deadline.
+    choices: ChunkMap<(u64, ShowtimeId), ()>,
 }
 
 /// The fields of a showtime that the index depends on.
@@ -38,6 +40,7 @@ pub(crate) struct ShowtimeEntry {
     is_refunding: bool,
     is_notifying: bool,
     change_due_ms: Option<u64>,
+    choice_until_ms: Option<u64>,
 }
 
 impl Index<Showtime> for ShowtimeIndex {
@@ -52,6 +55,7 @@ impl Index<Showtime> for ShowtimeIndex {
             is_refunding: showtime.refunding.as_ref().is_some_and(|refunding| refunding.done_at_ms.is_none()),
             is_notifying: showtime.notifying.is_some(),
             change_due_ms: showtime.pending.as_ref().map(|pending| pending.due_ms),
+            choice_until_ms: showtime.choice.as_ref().map(|choice| choice.until_ms),
         }
     }
 
@@ -63,6 +67,9 @@ impl Index<Showtime> for ShowtimeIndex {
         }
         self.refunding.set(entry.id, (), is_present && entry.is_refunding);
         self.notifying.set(entry.id, (), is_present && entry.is_notifying);
+        if let Some(until_ms) = entry.choice_until_ms {
+            self.choices.set((until_ms, entry.id), (), is_present);
+        }
         if let Some(due_ms) = entry.change_due_ms {
             self.pending.set((due_ms, entry.id), (), is_present);
         }
@@ -70,6 +77,11 @@ impl Index<Showtime> for ShowtimeIndex {
 }
 
 impl State {
+    /// The choice that ends first, with its deadline.
+    pub(crate) fn next_choice(&self) -> Option<(u64, ShowtimeId)> {
+        self.catalogue.showtimes.index().choices.first().map(|(key, ())| *key)
+    }
+
     pub fn showtime(&self, id: ShowtimeId) -> Option<&Arc<Showtime>> {
         self.catalogue.showtimes.get(&id)
     }

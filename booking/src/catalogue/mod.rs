@@ -10,6 +10,7 @@ use crate::Added;
 
 use crate::catalogue::questions::Question;
 
+use crate::exchanges::ExchangeRule;
 use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use crate::images::EventImage;
 use crate::limits;
@@ -18,6 +19,7 @@ use crate::money::Currency;
 use crate::plan::Plan;
 use crate::prices::{PriceTier, Prices};
 use crate::refunds::RefundRule;
+use crate::refunds::choice::BuyerChoice;
 use crate::refunds::showtime::RefundProgress;
 use crate::store::quota::QuotaCounter;
 use crate::store::table::{Table, owner};
@@ -88,6 +90,10 @@ pub struct EventDetails {
     pub descriptions: Added<BTreeMap<Box<str>, Box<str>>, 10>,
     /// Present if the showtimes are entry slots. They overlap on purpose, and share the venue with other events.
     pub timed_entry: Added<(), 10>,
+    /// Whether and how buyers may exchange their own tickets.
+    pub exchanges: Added<ExchangeRule, 10>,
+    /// Present if buyers may return their tickets for resale.
+    pub resale: Added<(), 10>,
 }
 
 impl EventDetails {
@@ -192,7 +198,7 @@ pub struct Showtime {
     pub was_offered: bool,
     /// The last change of the start time that was made while places were in use or the showtime was postponed.
     pub moved: Option<Moved>,
-    /// The progress of refunding all tickets. Set only for a cancelled showtime.
+    /// The progress of refunding all tickets. Set only while it is called off.
     pub refunding: Option<Box<RefundProgress>>,
     /// The progress of notifying ticket holders of a change, while that is under way.
     pub notifying: Option<Box<NotificationProgress>>,
@@ -204,6 +210,8 @@ pub struct Showtime {
     pub briefing: Added<Box<str>, 9>,
     /// A change that can still be undone. Nothing is sold meanwhile.
     pub pending: Added<Box<changes::pending::PendingChange>, 10>,
+    /// Only while it is called off.
+    pub choice: Added<Box<BuyerChoice>, 10>,
 }
 
 /// A change of a showtime's start time.
@@ -216,6 +224,10 @@ pub struct Moved {
 }
 
 impl Showtime {
+    pub fn is_called_off(&self) -> bool {
+        matches!(self.details.state, ShowtimeState::Cancelled | ShowtimeState::Postponed)
+    }
+
     /// Whether the showtime is postponed, or has moved to another date since `bought_at_ms` and not begun yet. If so, a
     /// ticket bought at that time can be refunded with all fees, regardless of the event's refund rule.
     pub fn date_changed_since(&self, bought_at_ms: u64, now_ms: u64) -> bool {

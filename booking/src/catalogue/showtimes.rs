@@ -15,6 +15,7 @@ use crate::messages::showtime::NotificationProgress;
 use crate::plan::Plan;
 use crate::prices::check::{check as check_prices, check_tiers_kept};
 use crate::prices::{Prices, PricesId};
+use crate::refunds::choice::BuyerChoice;
 use crate::refunds::showtime::RefundProgress;
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
@@ -207,6 +208,7 @@ pub(crate) fn insert(
         notifying: None,
         briefing: Added(None),
         pending: Added(None),
+        choice: Added(None),
         version: cx.at.index,
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
@@ -238,6 +240,14 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateShowtime) ->
     let checked = check_update(state, &showtime, &c.details, false)?;
     apply_update(state, cx, &showtime, &c.details, checked);
     find(state, c.id, c.organization).cloned()
+}
+
+pub(crate) fn set_choice(state: &mut State, cx: &mut Context, id: ShowtimeId, choice: Option<BuyerChoice>) {
+    let version = cx.at.index;
+    state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| {
+        (*showtime.choice, showtime.version) = (choice.map(Box::new), version);
+    });
+    cx.changes.push(Change::ShowtimeChanged(id));
 }
 
 /// What checking an update has found out, and applying it needs.
@@ -322,7 +332,8 @@ pub(super) fn apply_update(
         showtime.moved = moved;
         // A new state overrules a change that was waiting.
         showtime.pending.take_if(|_| details.state != was);
-        showtime.refunding.take_if(|_| details.state != ShowtimeState::Cancelled);
+        showtime.refunding.take_if(|_| details.state != was);
+        showtime.choice.take_if(|_| details.state != was);
         showtime.version = cx.at.index;
         showtime.changed_at_ms = cx.now_ms;
     });

@@ -27,7 +27,9 @@ pub(super) fn change_events(
         }};
     }
     let (organization, events) = match after.or(before) {
-        Some(Record::Order(latest)) => (latest.organization, diff_order(latest, both!(Record::Order))),
+        Some(Record::Order(latest)) if latest.top_up.is_none() => {
+            (latest.organization, diff_order(latest, both!(Record::Order)))
+        }
         Some(Record::Event(latest)) => (latest.organization, diff_event(latest, both!(Record::Event))),
         Some(Record::Showtime(latest)) => (latest.organization, diff_showtime(latest, both!(Record::Showtime))),
         Some(Record::Entry(latest)) => (latest.organization, diff_entry(latest, both!(Record::Entry))),
@@ -70,7 +72,7 @@ fn diff_showtime(latest: &Showtime, (before, after): BeforeAndAfter<Showtime>) -
     let kind = match before {
         None => Kind::ShowtimeCreated,
         Some(before) if is_cancelled(&after) && !is_cancelled(&before) => Kind::ShowtimeCancelled,
-        Some(before) if before.details != after.details => Kind::ShowtimeChanged,
+        Some(before) if before.details != after.details || before.choice != after.choice => Kind::ShowtimeChanged,
         Some(_) => return Vec::new(),
     };
     // A briefing may name people, and personal data stays out of the feed.
@@ -122,8 +124,10 @@ fn diff_order(latest: &Order, (before, after): BeforeAndAfter<Order>) -> EventLi
 
 /// The event for the order's state transition, if there was one.
 fn transition(before: Option<&Order>, after: &Order) -> Option<Kind> {
-    let void = |order: &Order| order.tickets.iter().filter(|ticket| !ticket.is_valid()).count();
-    if before.is_some_and(|before| before.state == after.state && void(before) == void(after)) {
+    let refunded = |order: &Order| order.refunds.iter().map(|refund| refund.tickets.len()).sum::<usize>();
+    if before.is_some_and(|before| before.exchanges().len() < after.exchanges().len()) {
+        return Some(Kind::OrderExchanged);
+    } else if before.is_some_and(|before| before.state == after.state && refunded(before) == refunded(after)) {
         return None;
     }
     match after.state {
@@ -141,7 +145,7 @@ fn differs(before: &Order, after: &Order) -> bool {
         || after.history.iter().skip(before.history.len()).any(|(.., step)| *step != OrderStep::Authorised)
 }
 
-/// Compares tickets by position, because they are all issued at once and never reordered.
+/// Compares tickets by position, because they are only ever appended.
 fn diff_tickets(before: &[Ticket], order: &Order) -> EventList {
     let mut events = Vec::new();
     for (nth, ticket) in order.tickets.iter().enumerate().filter(|(nth, ticket)| before.get(*nth) != Some(ticket)) {
@@ -151,8 +155,8 @@ fn diff_tickets(before: &[Ticket], order: &Order) -> EventList {
         let kind = match was {
             None => Some(Kind::TicketIssued),
             Some(was) if was.is_valid() && !ticket.is_valid() => Some(Kind::TicketVoided),
-            Some(was) => ((was.place, was.generation, &was.holder)
-                != (ticket.place, ticket.generation, &ticket.holder))
+            Some(was) => ((was.place, was.generation, &was.holder, was.state, &was.resale)
+                != (ticket.place, ticket.generation, &ticket.holder, ticket.state, &ticket.resale))
                 .then_some(Kind::TicketChanged),
         };
         events.extend(kind.map(|kind| (kind, Object::Ticket(Box::new(redacted())))));

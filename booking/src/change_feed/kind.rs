@@ -59,6 +59,7 @@ kinds! {
     CustomerChanged = "customer.changed",
     CustomerMerged = "customer.merged",
     CustomerDeleted = "customer.deleted",
+    OrderExchanged = "order.exchanged",
 }
 
 impl Kind {

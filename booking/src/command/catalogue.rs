@@ -12,6 +12,7 @@ use crate::catalogue::{EventDetails, ShowtimeDetails, VenueDetails};
 use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId, VenueId};
 use crate::plan::Plan;
 use crate::prices::PriceDefaults;
+use crate::refunds::choice::BuyerChoice;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateVenue {
@@ -167,6 +168,8 @@ pub enum CancellationRefunds {
     Later,
     Full,
     WithoutFees,
+    /// This also applies to the showtimes that the change postpones.
+    Choice(BuyerChoice),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

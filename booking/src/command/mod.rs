@@ -29,6 +29,7 @@ mod customers;
 mod define;
 mod desk;
 mod example;
+mod exchanges;
 mod images;
 mod imports;
 mod issuer;
@@ -80,6 +81,7 @@ pub use customers::{
 };
 pub use desk::{ChangeGift, GiftChange, SetDeskSettings};
 pub use example::{ExampleEvent, ExampleSale, MakeExample, RemoveExample};
+pub use exchanges::{ExchangeTickets, OfferChoice, SetResale, StaffTerms};
 pub use images::SetImageStyle;
 pub use imports::{ImportOrder, ImportOrders, ImportShowtime, ImportTicket, SendImported};
 pub use issuer::{

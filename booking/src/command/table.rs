@@ -41,7 +41,7 @@ use crate::plan::Plan;
 use crate::queues::JoinOutcome;
 use crate::reply::{Erased, GrantStatus, ImportTotals, LinkOutcome, NewVouchers, Reserved, SendProgress, Ticked};
 use crate::rules_version::{
-    BACKUPS, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, CUSTOMERS,
+    BACKUPS, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES,
     FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES,
     PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME,
     SHOWTIME_CHANGES, WAITLISTS, WITHDRAWALS,
@@ -1037,5 +1037,21 @@ commands! {
         rule: customers::settings::set(state, cx, c)?,
         since: CUSTOMERS, priority: New, weight: 4,
         audit: entry(c.organization, A::CustomerSettingsChanged, c.organization),
+    }
+    174 ExchangeTickets(Box<ExchangeTickets>) -> Arc<Order> {
+        rule: crate::exchanges::completing::exchange(state, cx, actor, c)?,
+        since: EXCHANGES, priority: InProgress, weight: 16,
+        audit: entry(c.staff?.organization, A::TicketsExchanged, c.order),
+    }
+    /// Returns a ticket for resale, or takes it back.
+    175 SetResale(SetResale) -> Arc<Order> {
+        rule: refunds::resale::set(state, cx, actor, c)?,
+        since: EXCHANGES, priority: InProgress, weight: 4,
+        audit: entry(c.organization?, if c.is_returned { A::TicketReturned } else { A::TicketTakenBack }, c.ticket),
+    }
+    176 OfferChoice(Box<OfferChoice>) -> Arc<Showtime> {
+        rule: refunds::choice::offer(state, cx, c)?,
+        since: EXCHANGES, priority: New, weight: 1,
+        audit: entry(c.organization, A::ChoiceOffered, c.showtime).named(state.showtime_title(c.showtime)),
     }
 }

@@ -16,10 +16,10 @@ use crate::holds::{self, HoldState};
 use crate::ids::{EntryId, HoldId, MessageId, RefundId};
 use crate::inventory::PlaceState;
 use crate::orders::tickets::derive_id;
-use crate::orders::{Order, Ticket, ownership};
-use crate::payments::{OnlineState, PaymentInput, reports};
+use crate::orders::{Order, OrderState, Ticket, ownership};
+use crate::payments::{OnlinePayment, OnlineState, PaymentInput, reports};
 use crate::plan::Plan;
-use crate::refunds::{self, NewRefund, RefundState};
+use crate::refunds::{self, NewRefund, Refund, RefundState};
 use crate::rejection::{Conflict, Rejection};
 use crate::state::{Context, State};
 use crate::waitlist::{EntryState, joining};
@@ -90,7 +90,7 @@ pub(crate) fn clear_at_once(state: &mut State, cx: &mut Context, showtime: &Show
     let holds = state.active_holds(showtime.id).take(limit).count();
     let waiting = state.waitlists.of_showtime(showtime.id, None).take(limit).count();
     let orders = || state.orders_of_showtime(showtime.id).take(limit);
-    let are_removable = orders().all(|order| example.contains_order(state, order) && is_settled(order));
+    let are_removable = orders().all(|order| example.contains_order(state, order) && is_settled(state, order));
     if orders().count() + holds + waiting >= limit || !are_removable {
         return Err(Conflict::ExampleShowtimeTooLarge.into());
     }
@@ -163,7 +163,7 @@ impl Sweep<'_> {
         for order in orders {
             if !self.example.contains_order(state, &order) {
                 (self.budget, is_clear) = (self.budget - 1, false);
-            } else if is_settled(&order) {
+            } else if is_settled(state, &order) {
                 remove_order(state, cx, &order);
                 self.count_removed();
             } else {
@@ -191,11 +191,16 @@ fn release(state: &mut State, cx: &mut Context, hold: HoldId) {
 
 /// Whether an order has no pending payment or refund, and all money taken online has been refunded. Payments at the
 /// desk were not real and need no refund.
-fn is_settled(order: &Order) -> bool {
-    let Some(online) = order.online() else { return true };
-    matches!(online.state(), OnlineState::Captured | OnlineState::Voided)
-        && order.received() == order.refunded_amount()
-        && order.refunds.iter().all(|refund| refund.state == RefundState::Done && refund.task.is_none())
+fn is_settled(state: &State, order: &Order) -> bool {
+    let has_ended = |online: &OnlinePayment| matches!(online.state(), OnlineState::Captured | OnlineState::Voided);
+    let has_real_money = order.online().is_some() || order.exchanges().iter().any(|one| one.top_up.is_some());
+    let is_paid = |refund: &Refund| match order.refunded_payment(refund) {
+        Some(_) => refund.state == RefundState::Done && refund.task.is_none(),
+        None => true,
+    };
+    order.online().is_none_or(has_ended)
+        && state.top_ups_of(order.id).all(|top_up| top_up.state == OrderState::Paid || is_settled(state, top_up))
+        && (!has_real_money || (order.received() == order.refunded_amount() && order.refunds.iter().all(is_paid)))
 }
 
 /// Asks the payment provider to cancel an order's payment, or to refund all of it.
@@ -207,7 +212,7 @@ fn cancel_or_refund(state: &mut State, cx: &mut Context, by: Actor, order: &Arc<
         return;
     }
     if order.place_state() == Some(PlaceState::Sold) {
-        let tickets: Vec<Ticket> = order.tickets.iter().filter(|ticket| ticket.is_valid()).cloned().collect();
+        let tickets: Vec<Ticket> = order.tickets.iter().filter(|ticket| ticket.is_paid_for()).cloned().collect();
         let refund = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));
         cx.refunds_created += 1;
         refunds::start_refund(
@@ -239,6 +244,9 @@ fn remove_order(state: &mut State, cx: &mut Context, order: &Arc<Order>) {
         messages::remove(state, cx, message);
     }
 
+    for top_up in state.top_ups_of(order.id).cloned().collect::<Vec<_>>() {
+        remove_order(state, cx, &top_up);
+    }
     ledger::remove_example_order(state, cx, order.id);
     orders::remove(state, cx, order.id);
 }

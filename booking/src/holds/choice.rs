@@ -8,8 +8,9 @@ use crate::holds::{FromBlock, check_seats};
 use crate::inventory::Inventory;
 use crate::orders::TicketPlace;
 use crate::prices::places::{PricedPlaces, PricedPlacesBuilder, Unit};
-use crate::prices::{PriceTier, Prices, TicketType};
+use crate::prices::{PriceTier, Prices, TicketType, quotas};
 use crate::rejection::{Rejection, Resource, Violation};
+use crate::state::State;
 use crate::vouchers::redemption::Redemption;
 use crate::{best_available, limits, orphans};
 
@@ -60,6 +61,30 @@ impl PreviousPlaces<'_> {
 pub(super) struct Choice {
     pub(super) places: PricedPlaces,
     pub(super) from_block: Option<Box<FromBlock>>,
+}
+
+/// What a hold without a voucher would cost now, or why its places cannot be held.
+pub(crate) fn price_as_hold(
+    state: &State,
+    showtime: &Showtime,
+    wanted: &PlaceHold,
+    by_staff: bool,
+    now_ms: u64,
+) -> Result<PricedPlaces, Rejection> {
+    let chooser = Chooser {
+        inventory: state.inventory(showtime.id).ok_or(Rejection::NotFound(Resource::Showtime))?,
+        showtime,
+        now_ms,
+        is_staff: by_staff,
+        is_seller: by_staff,
+        is_group: by_staff,
+        redemption: None,
+        staff_block: None,
+        previous: None,
+    };
+    let places = chooser.choose(wanted)?.places;
+    quotas::check(state, showtime, &[&places], None)?;
+    Ok(places)
 }
 
 impl Chooser<'_> {

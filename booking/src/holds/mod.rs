@@ -30,6 +30,7 @@ pub(crate) mod change;
 mod choice;
 mod expiry;
 
+pub(crate) use choice::price_as_hold;
 pub(crate) use expiry::{expire_due, expire_earliest, next_due, purge_ended};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -177,6 +177,8 @@ fn create_order(
         updated_at_ms: Added(None),
         reference_attempt: Added(None),
         waiver: Added(None),
+        exchanges: Added(None),
+        top_up: Added(None),
         customer: Added(None),
     };
     let codes = codes(&order, by_showtime);

@@ -35,7 +35,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
         }
     }
     for (id, order) in Order::scan(state).filter(|_| state.ledger_complete_since().is_some()) {
-        if !is_posted(state, order) {
+        if order.paid_order() == id && !is_posted(state, order) {
             broken.push(format!("the ledger does not say what {id} says: {order:?}"));
         }
     }
@@ -124,13 +124,15 @@ fn is_posted(state: &State, order: &Order) -> bool {
     let owed =
         postings().filter(|posting| posting.kind != PostingKind::InvoicePaid(order.id)).map(|posting| posting.owed);
     let in_money: i64 = order.refunds.iter().map(|refund| state.refund_money_amount(order.id, refund)).sum();
-    let valid = order.tickets.iter().filter(|ticket| ticket.is_valid()).count();
+    let valid = order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count();
     let invoiced: i64 = state.invoices_of(order.id).map(|invoice| invoice.total()).sum();
     let kept = order.received() - order.refunded_amount();
     items().map(|item| item.gross).sum::<i64>() == order.gift_purchase().map_or(kept, |_| 0)
         && usize::try_from(items().map(|item| item.tickets()).sum::<i64>()) == Ok(valid)
         && owed.sum::<i64>() + by_transfer == open_refunds(state, order)
-        && (order.gifts().is_empty() || !order.was_paid() || in_money <= order.due().amount)
+        && (order.gifts().is_empty()
+            || !order.was_paid()
+            || in_money <= order.due().amount + order.total.amount - order.first_total())
         && state.unpaid(order.organization, order.id) >= 0
         && (state.invoices_of(order.id).next().is_none() || invoiced == kept)
 }

@@ -10,7 +10,9 @@ pub(super) fn check(state: &State) -> Vec<String> {
     let mut imported = 0;
     for (id, order) in Order::scan(state).filter(|(_, order)| matches!(order.payment, Payment::Imported(_))) {
         imported += 1;
-        if state.old_codes(id).len() != order.tickets.len() {
+        if state.old_codes(id).len()
+            != order.exchanges().first().map_or(order.tickets.len(), |first| first.first_ticket.into())
+        {
             broken.push(format!("{id} was imported and does not have an old code for each ticket"));
         }
     }

@@ -27,6 +27,7 @@ mod books;
 mod change_feed;
 mod contacts;
 mod customers;
+mod exchanges;
 mod extra_dates;
 mod imports;
 mod issuer;
@@ -244,8 +245,10 @@ fn check_prices(state: &State, broken: &mut Vec<String>) {
     }
     for (id, order) in Order::scan(state) {
         let comp = order.payment == Payment::Comp;
-        let is_correct = |part: &OrderPart| agrees(part.showtime, &part.places) && part.places.complimentary == comp;
-        if !order.parts.iter().all(is_correct) {
+        let is_correct = |part: &OrderPart| agrees(part.showtime, &part.places);
+        if !order.parts.iter().all(is_correct)
+            || order.first_parts().iter().any(|part| part.places.complimentary != comp)
+        {
             broken.push(format!("the lines of {id} are not what its prices say: {:?}", order.parts));
         }
         if !answers::are_valid(order) {

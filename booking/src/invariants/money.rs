@@ -14,7 +14,8 @@ pub(crate) fn check(state: &State) -> Vec<String> {
     for (id, order) in Order::scan(state) {
         let mut wrong: Vec<&str> = Vec::new();
         wrong.extend(check_tickets(state, order));
-        wrong.extend(check_sums(order));
+        wrong.extend(check_sums(order).filter(|_| order.top_up.is_none()));
+        wrong.extend(super::exchanges::fault(state, order));
         wrong.extend(check_payment_state(order));
         wrong.extend(check_tasks(state, order));
         broken.extend(wrong.into_iter().map(|problem| format!("{id}: {problem}: {order:?}")));
@@ -29,18 +30,21 @@ pub(crate) fn check(state: &State) -> Vec<String> {
 fn check_tickets(state: &State, order: &Order) -> Option<&'static str> {
     let places: u32 = order.parts.iter().map(|p| p.places.count()).sum();
     let issued = order.tickets.len();
-    let valid = order.tickets.iter().filter(|t| t.is_valid()).count();
+    let valid = order.tickets.iter().filter(|t| t.is_paid_for()).count();
+    let exchanged: usize = order.exchanges().iter().map(|exchange| exchange.tickets.len()).sum();
     let refunded: usize = order.refunds.iter().map(|refund| refund.tickets.len()).sum();
     let count_matches = match order.state {
         OrderState::Pending | OrderState::Cancelled | OrderState::Failed => issued == 0,
-        OrderState::Paid => issued == places as usize && valid == issued,
-        OrderState::PartlyRefunded => issued == places as usize && valid > 0 && valid < issued,
+        OrderState::Paid => issued == places as usize && refunded == 0,
+        OrderState::PartlyRefunded => issued == places as usize && valid > 0 && refunded > 0,
         OrderState::Refunded => issued == places as usize && valid == 0,
     };
     let void = |t: &crate::orders::Ticket| {
-        order.refunds.iter().filter(|r| r.tickets.contains(&t.id)).count() == usize::from(t.state == TicketState::Void)
+        let lists = order.refunds.iter().map(|r| &r.tickets).chain(order.exchanges().iter().map(|e| &e.tickets));
+        lists.filter(|list| list.contains(&t.id)).count() + usize::from(t.resale.is_some())
+            == usize::from(t.state == TicketState::Void)
     };
-    if !count_matches || issued - valid != refunded || !order.tickets.iter().all(void) {
+    if !count_matches || issued - valid != refunded + exchanged || !order.tickets.iter().all(void) {
         return Some("its tickets are not those of its places, or not those that were given back");
     }
     let found = order.tickets.iter().all(|t| state.order_of_ticket(t.id).is_some_and(|owner| owner.id == order.id));
@@ -51,15 +55,16 @@ fn check_tickets(state: &State, order: &Order) -> Option<&'static str> {
 }
 
 fn check_sums(order: &Order) -> Option<&'static str> {
-    let total: i64 =
-        order.parts.iter().map(|p| p.places.total()).chain(order.gift_purchase().map(|_| order.total.amount)).sum();
-    if total != order.total.amount {
+    let first = order.first_parts().iter().map(|p| p.places.total());
+    let total = order.total.amount;
+    let returned: i64 = order.exchanges().iter().map(|exchange| -exchange.amounts.difference().min(0)).sum();
+    if first.chain(order.gift_purchase().map(|_| total)).sum::<i64>() != order.first_total() {
         return Some("its total is not the sum of its parts");
     }
     let (received, refunded) = (order.received(), order.refunded_amount());
     let agree = match order.state {
         OrderState::Pending => received == 0 && refunded == 0,
-        OrderState::Paid => received == total && refunded == 0,
+        OrderState::Paid => received == total && refunded == returned,
         OrderState::PartlyRefunded | OrderState::Refunded => {
             let all_fees_back = order.refunds.iter().all(|refund| !refund.keeps_fees);
             // A withdrawal does not refund the part of a gift voucher that was spent.
@@ -71,7 +76,7 @@ fn check_sums(order: &Order) -> Option<&'static str> {
     };
     // The money that has not been refunded covers the valid tickets; any excess is retained fees.
     let left: i64 =
-        order.tickets.iter().filter(|t| t.is_valid()).filter_map(|t| Some(t.line(order)?.unit_total())).sum();
+        order.tickets.iter().filter(|t| t.is_paid_for()).filter_map(|t| Some(t.line(order)?.unit_total())).sum();
     let is_covered = received - refunded >= left;
     (!agree || !is_covered).then_some("what came in and what went back do not agree with its places")
 }
@@ -108,9 +113,9 @@ fn tasks_of(order: &Order) -> impl Iterator<Item = (crate::ids::TaskId, Operatio
 
 fn check_tasks(state: &State, order: &Order) -> Option<&'static str> {
     let tasks_exist = tasks_of(order).all(|(id, operation)| {
-        state
-            .task(id)
-            .is_some_and(|t| (t.order, t.organization, t.operation) == (order.id, order.organization, operation))
+        let refund = order.refunds.iter().find(|refund| refund.task == Some(id));
+        let paid = refund.and_then(|refund| order.refunded_payment(refund)).unwrap_or(order.id);
+        state.task(id).is_some_and(|t| (t.order, t.organization, t.operation) == (paid, order.organization, operation))
     });
     let payment_task_matches = order.online().is_none_or(|o| {
         let needs_task = !matches!(o.state(), OnlineState::Awaiting | OnlineState::Captured | OnlineState::Voided);
@@ -124,7 +129,9 @@ fn check_tasks(state: &State, order: &Order) -> Option<&'static str> {
         }),
         RefundState::Failed => true,
         // A refund that failed at the provider is due at the desk once its payout there has been reversed.
-        RefundState::Due if order.online().is_some() => state.manual_postings_of(order.id).any(|paid| paid.is_reversed),
+        RefundState::Due if order.refunded_payment(r).is_some() => {
+            state.manual_postings_of(order.id).any(|paid| paid.is_reversed)
+        }
         RefundState::Due => r.task.is_none() && r.amount > 0,
     });
     (!tasks_exist || !payment_task_matches || !refunds).then_some("the outbox does not have what it asks for")

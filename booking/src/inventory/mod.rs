@@ -398,13 +398,16 @@ impl Inventory {
 
     /// Whether the category has a free place that is neither a wheelchair space nor a companion seat.
     pub fn has_free_general_place(&self, category: u16) -> bool {
-        let free =
-            self.by_category.get(usize::from(category)).map_or(0, |counts| counts.get(PlaceState::Free)) as usize;
-        let accessible = &self.layout.accessible_seats;
+        let free = self.by_category.get(usize::from(category)).map_or(0, |counts| counts.get(PlaceState::Free));
+        free as usize > self.layout.accessible_seats.len() || (free > 0 && self.free_general_places(category) > 0)
+    }
+
+    pub(crate) fn free_general_places(&self, category: u16) -> u32 {
+        let free = self.by_category.get(usize::from(category)).map_or(0, |counts| counts.get(PlaceState::Free));
         let is_free_here = |seat: u32| {
             self.plan.seats.get(seat as usize).is_some_and(|s| s.category == category) && self.is_free(seat)
         };
-        free > accessible.len() || (free > 0 && free > accessible.iter().filter(|seat| is_free_here(**seat)).count())
+        free.saturating_sub(self.layout.accessible_seats.iter().filter(|seat| is_free_here(**seat)).count() as u32)
     }
 
     /// The counts for each section, indexed like the plan's sections.

@@ -8,7 +8,9 @@ use crate::change::Change;
 use crate::command::AreaQuantity;
 use crate::ids::{PlanId, ShowtimeId};
 use crate::inventory::{AreaCounts, Cell, Inventory, PlaceState};
+use crate::orders::TicketPlace;
 use crate::plan::Plan;
+use crate::refunds::resale::PlaceMove;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::loader::{LoadError, Loading};
@@ -159,12 +161,17 @@ impl State {
         PlaceSet { seats, areas }: PlaceSet<impl Iterator<Item = u32> + Clone, impl Iterator<Item = AreaQuantity>>,
         Transition { from, to }: Transition,
     ) {
+        let is_sold = to == PlaceState::Sold;
+        let has_returns = (is_sold || to == PlaceState::Free) && self.returns().places_at(showtime).next().is_some();
+        let for_resale = |place, count| has_returns.then_some(PlaceMove { showtime, place, count, is_sold });
         let Some(inventory) = self.inventories.get_mut(&showtime) else { return };
         for seat in seats.clone() {
+            cx.resale_moves.extend(for_resale(TicketPlace::Seat(seat), 1));
             inventory.set_seat(&mut cx.journal, cx.at.index, seat, Cell::new(to, owner));
         }
         let mut freed_areas = Vec::new();
         for AreaQuantity { area, quantity } in areas {
+            cx.resale_moves.extend(for_resale(TicketPlace::Area(area), quantity));
             if to == PlaceState::Free {
                 freed_areas.push(AreaQuantity { area, quantity });
             }

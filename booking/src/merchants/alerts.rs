@@ -104,7 +104,7 @@ impl State {
     pub fn is_due_for_balance_retry(&self, task: &Task, now_ms: u64) -> bool {
         let Some(failed_ms) = task.failed_for_balance_ms() else { return false };
         let days = now_ms.saturating_sub(failed_ms) / limits::DAY_MS;
-        let mut refunds = self.order(task.order).into_iter().flat_map(|order| &order.refunds);
+        let mut refunds = self.paid_order(task.order).into_iter().flat_map(|order| &order.refunds);
         (1..=BALANCE_RETRIES_MAX.into()).contains(&days)
             && refunds.any(|refund| {
                 refund.task == Some(task.id)

@@ -93,8 +93,8 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> 
     state.merchants.disputes.insert(&mut cx.journal, (c.organization, c.order), Arc::new(Disputes(disputes)));
     let newly_lost = chargebacks::lost_amount(state, &order) - lost_before;
     chargebacks::post_chargeback(state, cx, &order, newly_lost, &c.dispute.reference);
-    chargebacks::settle_failed_refunds(state, cx, c.order);
+    chargebacks::settle_failed_refunds(state, cx, order.paid_order());
     // Staff see disputes as part of the order, so the order gets a new version.
-    orders::change(state, cx, c.order, |_, _| {});
+    orders::change(state, cx, order.paid_order(), |_, _| {});
     Ok(())
 }

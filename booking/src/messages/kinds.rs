@@ -82,6 +82,11 @@ pub enum MessageKind {
     /// Tells an owner that another sensitive setting has changed.
     SettingChanged(Box<SettingChange>),
     ConfirmConsent(Box<ConsentRequest>),
+    /// The new tickets of the order's exchange with this index.
+    Exchanged(OrderId, u16),
+    ExchangeFailed(OrderId),
+    /// Tickets were returned for resale.
+    Resale(OrderId),
 }
 
 #[derive(Clone, Copy)]
@@ -149,6 +154,9 @@ impl MessageKind {
             Self::Reminder(m) => row("reminder", to(m.order, m.ticket), O::Reminder, &[Bulk, Sms]),
             Self::Thanks(m) => row("thanks", to(m.order, m.ticket), O::Thanks, &[Bulk, Optional]),
             Self::Announcement(m) => row("message", to(m.order, m.ticket), None, &[Bulk]),
+            Self::Exchanged(order, _) => row("exchanged", Buyer(*order), None, &[]),
+            Self::ExchangeFailed(order) => row("exchange_failed", Buyer(*order), None, &[]),
+            Self::Resale(order) => row("resale", Buyer(*order), None, &[]),
             Self::OrderLinks(order) => row("orders", Buyer(*order), None, &[]),
             Self::BankTransfer(order, _) => row("transfer", Buyer(*order), None, &[]),
             Self::Gift(order) => row("gift_voucher", Buyer(*order), None, &[]),

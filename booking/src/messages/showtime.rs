@@ -85,7 +85,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         }
         let is_this_showtime = |part: u16| order.parts.get(usize::from(part)).is_some_and(|part| part.showtime == id);
         let mut notified = BTreeSet::new();
-        for ticket in order.tickets.iter().filter(|ticket| ticket.is_valid() && is_this_showtime(ticket.part)) {
+        for ticket in order.tickets.iter().filter(|ticket| ticket.is_paid_for() && is_this_showtime(ticket.part)) {
             let holder = ticket.holder.as_ref().map(|holder| (&holder.email, Some(ticket.id)));
             for (to, ticket) in [Some((&order.buyer.email, None)), holder].into_iter().flatten() {
                 if notified.insert(to.trim_ascii().to_ascii_lowercase()) {

@@ -114,6 +114,28 @@ pub(crate) fn collect(
     Ok(questions_asked.into())
 }
 
+/// An order's questions after an exchange. Each pair of `positions` is an old ticket and the new one that takes over
+/// its answers. The questions of a new event are added without answers.
+pub(crate) fn carried_over(
+    state: &State,
+    order: &Order,
+    parts: &[OrderPart],
+    positions: &[(u16, u16)],
+) -> Box<[OrderQuestion]> {
+    let mut questions = order.questions.to_vec();
+    for asked in questions.iter_mut().filter(|asked| asked.question.per == Per::Ticket) {
+        let at_event: BTreeMap<u16, ShowtimeId> = tickets_at(state, parts, asked.event).into_iter().collect();
+        for (old, new) in positions.iter().filter(|(_, new)| at_event.contains_key(new)) {
+            if let Some(answer) = asked.answers.remove(old) {
+                asked.answers.insert(*new, answer);
+            }
+        }
+    }
+    let current = collect(state, parts, &[], true).unwrap_or_default();
+    questions.extend(current.into_iter().filter(|asked| tickets_at(state, &order.parts, asked.event).is_empty()));
+    questions.into()
+}
+
 /// Returns an order's answers with the given corrections applied. A buyer can correct an answer only until the showtime
 /// that it concerns starts, and cannot remove a required answer.
 pub(crate) fn correct(

@@ -26,6 +26,7 @@ const SUFFIX_COUNT: u64 = BASE.pow(SUFFIX_CHARS);
 /// Has no factor in common with [`SUFFIX_COUNT`], so multiplying by it shuffles the suffixes without repeating one.
 const SUFFIX_STEP: u64 = 8_549;
 
+const _: () = assert!(limits::TICKETS_PER_ORDER_MAX as u64 <= SUFFIX_COUNT);
 const _: () = assert!(limits::HOLDS_PER_ORDER_MAX as u64 * limits::GROUP_PLACES_MAX as u64 <= SUFFIX_COUNT);
 
 /// An order's booking reference, such as `K7TM-4QXP`.
@@ -59,7 +60,7 @@ impl BookingReference {
     /// The number of one of the order's tickets. It names the ticket, not its code, so it stays the same when the
     /// ticket is moved, transferred or reissued.
     pub fn ticket_number(self, ticket: TicketId) -> TicketNumber {
-        // The ids of an order's tickets are consecutive, so their remainders differ.
+        // The remainders of an order's ticket ids are consecutive, so they differ.
         let remainder = (ticket.0 % u128::from(SUFFIX_COUNT)) as u64;
         TicketNumber { reference: self, suffix: (remainder * SUFFIX_STEP + self.0) % SUFFIX_COUNT }
     }
@@ -68,7 +69,8 @@ impl BookingReference {
 impl Order {
     /// The name by which customers and staff know the order.
     pub fn booking_reference(&self) -> BookingReference {
-        BookingReference::derive(self.id, self.reference_attempt.unwrap_or(0))
+        let own = || BookingReference::derive(self.id, self.reference_attempt.unwrap_or(0));
+        self.top_up.as_ref().map_or_else(own, |top_up| top_up.reference)
     }
 
     /// The number of one of this order's tickets.
@@ -83,6 +85,12 @@ impl State {
         let tickets = self.orders_by_reference(organization, number.reference).flat_map(|order| order.tickets.iter());
         tickets.map(|ticket| ticket.id).find(|id| number.reference.ticket_number(*id) == number)
     }
+}
+
+/// How many ids after `next` lies the one whose ticket number follows that of `last`.
+pub(super) fn ids_to_skip(last: TicketId, next: TicketId) -> usize {
+    let count = u128::from(SUFFIX_COUNT);
+    ((last.0 % count + 1 + count - next.0 % count) % count) as usize
 }
 
 /// The value of [`Order::reference_attempt`] that gives an order a reference which no order has.

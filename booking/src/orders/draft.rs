@@ -152,6 +152,8 @@ impl OrderDraft<'_> {
             updated_at_ms: Added(None),
             reference_attempt: Added(None),
             waiver: Added(None),
+            exchanges: Added(None),
+            top_up: Added(None),
             customer: Added(None),
         }
     }

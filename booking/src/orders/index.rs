@@ -6,6 +6,7 @@ use std::ops::{Bound, RangeInclusive};
 use std::sync::Arc;
 
 use crate::admission::Attendances;
+use crate::catalogue::Showtime;
 use crate::customers::linking::{self, ByCustomer};
 use crate::ids::{CustomerId, OrderId, OrganizationId, PlanId, ShowtimeId, TicketId};
 use crate::orders::buyers::BuyerIndex;
@@ -13,6 +14,8 @@ use crate::orders::pending::PendingIndex;
 use crate::orders::takings::Takings;
 use crate::orders::{BookingReference, Order, Ticket};
 use crate::prices::quotas::TypeCounts;
+use crate::refunds::resale::Returns;
+use crate::rejection::{Rejection, Resource};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
 use crate::store::deadlines::{Deadlines, Due};
@@ -43,6 +46,9 @@ pub(crate) struct OrderIndex {
     attendances: Attendances,
     by_type: TypeCounts,
     by_customer: ByCustomer<OrderId>,
+    /// By the exchanged order, and the time at which they were placed.
+    top_ups: ChunkMap<(OrderId, u64, OrderId), ()>,
+    returns: Returns,
 }
 
 impl Index<Order> for OrderIndex {
@@ -67,7 +73,7 @@ impl OrderIndex {
         // Computing a reference costs a hash, and hardly any change affects it.
         if before.map(|order| *order.reference_attempt) != after.map(|order| *order.reference_attempt) {
             for (order, present) in [(before, false), (after, true)] {
-                let Some(order) = order else { continue };
+                let Some(order) = order.filter(|order| order.top_up.is_none()) else { continue };
                 let reference = order.booking_reference();
                 self.by_reference.set((reference, order.id), (), present);
                 let is_duplicate = self.with_reference(reference).nth(1).is_some();
@@ -87,6 +93,8 @@ impl OrderIndex {
         self.attendances.update(before, after);
         self.by_customer.replace_entries(customer_entries(before), customer_entries(after));
         self.by_type.update(before, after);
+        self.top_ups.replace_entries(top_up_entries(before), top_up_entries(after));
+        self.returns.update(before, after);
     }
 
     /// The orders of any organization that have this reference, oldest first.
@@ -96,7 +104,11 @@ impl OrderIndex {
 }
 
 fn organization_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, OrderId), ())> + Clone {
-    order.map(|order| ((order.organization, order.id), ())).into_iter()
+    order.filter(|order| order.top_up.is_none()).map(|order| ((order.organization, order.id), ())).into_iter()
+}
+
+fn top_up_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrderId, u64, OrderId), ())> + Clone {
+    order.and_then(|order| Some(((order.top_up.as_ref()?.order, order.placed_at_ms, order.id), ()))).into_iter()
 }
 
 fn customer_entries(order: Option<&Order>) -> impl Iterator<Item = ((CustomerId, OrderId), ())> + Clone {
@@ -118,9 +130,9 @@ fn ticket_entries(order: Option<&Order>) -> impl Iterator<Item = (TicketId, Orde
 fn deadlines(order: Option<&Order>) -> impl Iterator<Item = Due<OrderId>> + Clone {
     let timed = order.and_then(|order| Some((order.lapses_at_ms()?, order)));
     timed.into_iter().flat_map(|(at_ms, order)| {
-        // A gift voucher order has no showtime, so it is filed under showtime 0.
+        // An order without places is filed under showtime 0.
         let showtimes =
-            order.parts.iter().map(|part| part.showtime).chain(order.gift_purchase().map(|_| ShowtimeId(0)));
+            order.parts.iter().map(|part| part.showtime).chain(order.parts.is_empty().then_some(ShowtimeId(0)));
         showtimes.map(move |showtime| (at_ms, showtime, order.id))
     })
 }
@@ -132,6 +144,23 @@ pub struct DeadlineCursor(Due<OrderId>);
 impl State {
     pub fn order(&self, id: OrderId) -> Option<&Arc<Order>> {
         self.orders.all.get(&id)
+    }
+
+    pub fn showtime_of(&self, order: &Order, ticket: &Ticket) -> Result<&Arc<Showtime>, Rejection> {
+        order
+            .part_of(ticket)
+            .and_then(|part| self.showtime(part.showtime))
+            .ok_or(Rejection::NotFound(Resource::Showtime))
+    }
+
+    /// The top-ups for an order's exchanges, including those that failed, newest first.
+    pub fn top_ups_of(&self, order: OrderId) -> impl Iterator<Item = &Arc<Order>> {
+        let ids = self.orders.all.index().top_ups.range((order, 0, OrderId(0))..=(order, u64::MAX, OrderId(u128::MAX)));
+        ids.rev().filter_map(|((.., id), ())| self.orders.all.get(id))
+    }
+
+    pub(crate) fn returns(&self) -> &Returns {
+        &self.orders.all.index().returns
     }
 
     pub fn orders_len(&self) -> usize {

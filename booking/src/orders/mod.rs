@@ -24,8 +24,9 @@ use serde::{Deserialize, Serialize};
 use crate::Added;
 use crate::books::tenders::DeskPayment;
 use crate::command::Actor;
+use crate::exchanges::{Exchange, TopUp};
 use crate::holds::FromBlock;
-use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId, RefundId, ShowtimeId, TicketId, UserId};
+use crate::ids::{CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, RefundId, ShowtimeId, TicketId, UserId};
 use crate::inventory::PlaceState;
 use crate::money::Money;
 use crate::payments::OnlinePayment;
@@ -187,6 +188,12 @@ pub enum OrderStep {
     Withdrawn,
     /// The order was booked again, after a restore had lost it.
     Restored,
+    Exchanged(ExchangeId),
+    /// The difference of an exchange was not paid, or its old tickets changed meanwhile.
+    ExchangeFailed,
+    /// A ticket was returned for resale.
+    Returned(TicketId),
+    TakenBack(TicketId),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -197,6 +204,7 @@ pub struct Order {
     pub buyer: Buyer,
     /// One part for each hold.
     pub parts: Box<[OrderPart]>,
+    /// Everything that was charged, including the differences of exchanges.
     pub total: Money,
     pub payment: Payment,
     /// In the order of the places. Empty until the order is paid.
@@ -227,6 +235,9 @@ pub struct Order {
     pub waiver: Added<Box<Waiver>, 10>,
     /// This may be a record that has been merged into another.
     pub customer: Added<CustomerId, 10>,
+    pub exchanges: Added<Shared<[Exchange]>, 10>,
+    /// Present if this order only pays the difference of another order's exchange.
+    pub top_up: Added<Box<TopUp>, 10>,
 }
 
 impl Order {
@@ -297,6 +308,10 @@ impl Order {
     /// Whether staff made the refund instead of restoring the order.
     pub fn is_refund_of_lost_sale(&self, refund: &Refund) -> bool {
         self.history.iter().any(|(at_ms, _, step)| *step == OrderStep::Restored && *at_ms == refund.requested_at_ms)
+    }
+
+    pub fn part_of(&self, ticket: &Ticket) -> Option<&OrderPart> {
+        self.parts.get(usize::from(ticket.part))
     }
 
     pub fn ticket(&self, id: TicketId) -> Option<&Ticket> {

@@ -25,10 +25,18 @@ pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> A
     order
 }
 
-/// Adds a step to an order's history, unless the history is full. Repeatable steps (declines, reseats and reissues) may
+/// Adds a step to an order's history, unless the history is full. Repeatable steps, such as declines and reseats, may
 /// fill only half of it, which leaves room for the important ones.
 pub(crate) fn add_step(order: &mut Order, now_ms: u64, actor: Actor, step: OrderStep) {
-    let is_repeatable = matches!(step, OrderStep::Declined(_) | OrderStep::Reseated(..) | OrderStep::Reissued(_));
+    let is_repeatable = matches!(
+        step,
+        OrderStep::Declined(_)
+            | OrderStep::Reseated(..)
+            | OrderStep::Reissued(_)
+            | OrderStep::ExchangeFailed
+            | OrderStep::Returned(_)
+            | OrderStep::TakenBack(_)
+    );
     let max_steps = if is_repeatable { limits::ORDER_STEPS_MAX / 2 } else { limits::ORDER_STEPS_MAX };
     if order.history.len() < max_steps {
         order.history.push((now_ms, actor, step));

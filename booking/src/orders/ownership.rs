@@ -60,7 +60,9 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, order: &Order, serials: 
 /// Whether a lapsed order can get its places back. They must all be free, within quotas, on the same plan and at
 /// showtimes that still take place; its vouchers must still exist; and its gift vouchers must still cover their part.
 pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
-    if !redemption::uses(&order.parts).iter().all(|id| state.voucher(*id).is_some())
+    // The buyer has been told that the old tickets of a lapsed exchange stay.
+    if order.top_up.is_some()
+        || !redemption::uses(&order.parts).iter().all(|id| state.voucher(*id).is_some())
         || !shop::can_pay_again(state, order)
     {
         return false;
@@ -93,7 +95,7 @@ pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
 /// Whether all showtimes of the order were cancelled.
 pub(crate) fn all_showtimes_cancelled(state: &State, order: &Order) -> bool {
     let mut showtimes = order.parts.iter().filter_map(|part| state.showtime(part.showtime));
-    order.gift_purchase().is_none() && showtimes.all(|showtime| showtime.details.state == ShowtimeState::Cancelled)
+    !order.parts.is_empty() && showtimes.all(|showtime| showtime.details.state == ShowtimeState::Cancelled)
 }
 
 /// Holds the places again, without a deadline. Returns the new serial numbers of the parts.

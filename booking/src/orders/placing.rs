@@ -106,8 +106,10 @@ pub(crate) fn place(
 /// Stores a new order, and sends the buyer the tickets or the bank transfer instructions.
 pub(crate) fn store_new(state: &mut State, cx: &mut Context, mut order: Order) -> Arc<Order> {
     *order.payee = order.online().and_then(|_| state.selling_account(order.organization)).map(|(id, _)| id.number);
-    let contents =
-        order.online().filter(|_| state.follows(rules_version::LOST_SALES)).map(|_| OrderContents::of(&order));
+    let contents = order
+        .online()
+        .filter(|_| state.follows(rules_version::LOST_SALES) && order.top_up.is_none())
+        .map(|_| OrderContents::of(&order));
     if let Some(reference) = order.online_mut().and_then(|online| online.reference.as_mut()) {
         *reference.contents = contents;
     }
@@ -179,12 +181,15 @@ fn check_pay(c: &PlaceOrder) -> Result<(), Rejection> {
 /// Checks the buyer and the payment fields of an order that is not sold at the box office.
 pub(crate) fn check_remote(buyer: &Buyer, pay: &PayRest) -> Result<(), Rejection> {
     if let PayRest::Online { return_url, token, .. } = pay {
-        let max_chars = limits::PROVIDER_TEXT_CHARS_MAX;
-        text::at_most("payment.return_url", return_url.as_deref().unwrap_or_default(), max_chars)?;
-        text::at_most("payment.token", token.as_deref().unwrap_or_default(), limits::NAME_CHARS_MAX)?;
+        check_intent(return_url.as_deref(), token.as_deref())?;
     }
     text::name("buyer.name", &buyer.name)?;
     text::name("buyer.email", &buyer.email)
+}
+
+pub(crate) fn check_intent(return_url: Option<&str>, token: Option<&str>) -> Result<(), Rejection> {
+    text::at_most("payment.return_url", return_url.unwrap_or_default(), limits::PROVIDER_TEXT_CHARS_MAX)?;
+    text::at_most("payment.token", token.unwrap_or_default(), limits::NAME_CHARS_MAX)
 }
 
 /// Checks that a free order is still free. Its voucher may have changed since the buyer saw the price.
@@ -196,7 +201,11 @@ fn check_free(c: &PlaceOrder, total: Money) -> Result<(), Rejection> {
 }
 
 /// Checks that the holds exist, belong to one organization (the caller's, for staff), are active and are not repeated.
-fn check_holds(state: &State, holds: &[HoldId], staff: Option<OrganizationId>) -> Result<Vec<Arc<Hold>>, Rejection> {
+pub(crate) fn check_holds(
+    state: &State,
+    holds: &[HoldId],
+    staff: Option<OrganizationId>,
+) -> Result<Vec<Arc<Hold>>, Rejection> {
     let mut order_holds: Vec<Arc<Hold>> = Vec::with_capacity(holds.len());
     for id in holds {
         let organization = order_holds.first().map(|h| h.organization).or(staff);
@@ -213,7 +222,7 @@ fn check_holds(state: &State, holds: &[HoldId], staff: Option<OrganizationId>) -
 
 /// Checks that no showtime is cancelled or about to change, and that several holds together stay within the limits for
 /// one order. A single hold was checked against the limits when it was placed.
-fn check_showtimes(state: &State, order_holds: &[Arc<Hold>], is_group: bool) -> Result<(), Rejection> {
+pub(crate) fn check_showtimes(state: &State, order_holds: &[Arc<Hold>], is_group: bool) -> Result<(), Rejection> {
     for hold in order_holds {
         let showtime = state.showtime(hold.showtime).ok_or(Rejection::NotFound(Resource::Showtime))?;
         if showtime.details.state == ShowtimeState::Cancelled || showtime.pending.is_some() {
@@ -286,7 +295,7 @@ pub(crate) fn check_buyer(buyer: &Buyer) -> Result<(), Rejection> {
     text::at_most("buyer.language", buyer.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)
 }
 
-fn part_from_hold(hold: &Hold) -> OrderPart {
+pub(crate) fn part_from_hold(hold: &Hold) -> OrderPart {
     OrderPart {
         hold: hold.id,
         showtime: hold.showtime,

@@ -2,16 +2,18 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::admission::{Admission, Holder, Scan};
 use crate::command::AreaQuantity;
 use crate::ids::{TicketId, compose};
 use crate::inventory::PlaceSet;
-use crate::orders::{Order, OrderPart};
+use crate::orders::{Order, OrderPart, booking_reference};
 use crate::prices::places::{Line, Unit};
+use crate::refunds::resale::Resale;
 use crate::state::{Context, Position};
 use crate::store::shared::Shared;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum TicketPlace {
     /// A seat, by its index in the plan.
     Seat(u32),
@@ -35,7 +37,7 @@ impl TicketPlace {
 pub enum TicketState {
     /// The ticket admits one person.
     Valid,
-    /// The ticket was refunded and no longer owns its place.
+    /// The ticket was refunded, exchanged or returned for resale, and no longer owns its place.
     Void,
 }
 
@@ -56,11 +58,18 @@ pub struct Ticket {
     pub admission: Option<Box<Admission>>,
     /// In chronological order; at most [`crate::limits::SCANS_PER_TICKET_MAX`].
     pub scans: Vec<Scan>,
+    /// Present while the ticket waits to be sold again.
+    pub resale: Added<Box<Resale>, 10>,
 }
 
 impl Ticket {
     pub fn is_valid(&self) -> bool {
         self.state == TicketState::Valid
+    }
+
+    /// Whether the organization has the ticket's price: it is valid, or waits to be sold again.
+    pub fn is_paid_for(&self) -> bool {
+        self.is_valid() || self.resale.is_some()
     }
 
     /// The ticket's price line in its order.
@@ -95,8 +104,17 @@ pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
                 holder: None,
                 admission: None,
                 scans: Vec::new(),
+                resale: Added(None),
             });
         }
     }
     tickets.into_iter().collect()
+}
+
+/// Issues the tickets of those `parts` that the order does not have yet.
+pub(crate) fn issue_more(cx: &mut Context, order: &Order, parts: &[OrderPart]) -> Vec<Ticket> {
+    let next = TicketId(derive_id(cx.now_ms, cx.at, cx.tickets_created));
+    cx.tickets_created += order.tickets.last().map_or(0, |last| booking_reference::ids_to_skip(last.id, next));
+    let issued = issue(cx, parts.get(order.parts.len()..).unwrap_or_default());
+    issued.iter().map(|ticket| Ticket { part: ticket.part + order.parts.len() as u16, ..ticket.clone() }).collect()
 }

@@ -54,6 +54,7 @@ impl Order {
     pub fn is_comp(&self, ticket: &Ticket) -> bool {
         let has_free_places = self.waiver.as_ref().is_some_and(|waiver| waiver.free_places > 0);
         let is_free = ticket.line(self).is_some_and(|line| line.discount > 0 && line.unit_total() == 0);
-        self.payment == Payment::Comp || (has_free_places && is_free)
+        let is_first = self.exchange_of(ticket).is_none();
+        (self.payment == Payment::Comp && (is_first || is_free)) || (has_free_places && is_free)
     }
 }

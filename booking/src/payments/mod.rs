@@ -56,6 +56,8 @@ pub(crate) enum PaymentInput {
     Lapsed,
     /// The order was cancelled.
     Abandoned,
+    /// The order is a top-up, and the tickets that it would exchange have changed.
+    Outdated,
 }
 
 /// What a transition does with the order's places.
@@ -100,7 +102,7 @@ pub(crate) fn transition(state: OnlineState, input: PaymentInput, places_free: b
         }
         (Creating | Awaiting, PaymentInput::Lapsed) => step(Lapsing, Failed, Release),
         (Creating | Awaiting, PaymentInput::Abandoned) => step(Voiding, Cancelled, Release),
-        (Creating | Awaiting | Capturing, PaymentInput::WrongAmount { captured: false }) => {
+        (Creating | Awaiting | Capturing, PaymentInput::WrongAmount { captured: false } | PaymentInput::Outdated) => {
             step(Voiding, Failed, Release)
         }
         (Creating | Awaiting | Capturing, PaymentInput::WrongAmount { captured: true }) => refund(Failed, Release),
@@ -124,6 +126,7 @@ pub(crate) fn transition(state: OnlineState, input: PaymentInput, places_free: b
         | (Capturing | Captured | Voiding | Voided, PaymentInput::Authorised)
         | (Captured, PaymentInput::Captured | PaymentInput::WrongAmount { .. })
         | (Voiding | Voided, PaymentInput::WrongAmount { captured: false })
+        | (Captured | Lapsing | Voiding | Voided, PaymentInput::Outdated)
         | (Captured | Voided, PaymentInput::Cancelled)
         | (Capturing | Captured | Lapsing | Voiding | Voided, PaymentInput::Lapsed | PaymentInput::Abandoned) => None,
     }

@@ -72,7 +72,7 @@ impl Order {
     /// The amount to be paid through the provider or the bank: the total minus what gift vouchers cover.
     pub fn due(&self) -> Money {
         let covered: i64 = self.gifts().iter().map(|tender| tender.amount).sum();
-        Money { amount: self.total.amount - covered, ..self.total }
+        Money { amount: self.first_total() - covered, ..self.total }
     }
 
     /// Whether the buyer got what was ordered, even if it has been refunded since.

@@ -5,6 +5,7 @@ use crate::bank::transfers;
 use crate::books::{order_postings, shop};
 use crate::change::Change;
 use crate::command::{Actor, CancelOrder, Command, PaymentEvent, RefundEvent, ReportPayment};
+use crate::exchanges::top_up;
 use crate::ids::OrderId;
 use crate::merchants::alerts;
 use crate::messages::{self, MessageKind};
@@ -147,7 +148,7 @@ impl State {
                     | (Some(OnlineState::Lapsing | OnlineState::Voiding), PaymentEvent::Cancelled { .. })
             )
         } else if let Command::ReportRefund(c) = report {
-            let refund = self.order(c.order).and_then(|o| o.refunds.iter().find(|r| r.id == c.refund));
+            let refund = self.paid_order(c.order).and_then(|o| o.refund(c.refund));
             let pending = refund.is_some_and(|r| r.state == RefundState::Pending && r.attempt == c.attempt);
             pending && !matches!(c.event, RefundEvent::Failed { .. })
         } else {
@@ -236,6 +237,13 @@ pub(crate) fn set_order_state(
     after: OrderState,
     edit: impl FnOnce(&mut Order, u64),
 ) {
+    if let Some(top_up) = order.top_up.as_ref().filter(|_| order.state == OrderState::Pending) {
+        if after == OrderState::Paid {
+            return top_up::complete(state, cx, order, edit);
+        } else if after == OrderState::Failed {
+            top_up::report_failure(state, cx, top_up.order);
+        }
+    }
     let id = order.id;
     let serials = move_places(state, cx, order, places);
     let issued = (after == OrderState::Paid).then(|| tickets::issue(cx, &order.parts));
@@ -263,7 +271,7 @@ pub(crate) fn set_order_state(
     inviting::order_paid(state, cx, id);
     shop::deliver(state, cx, &order);
     messages::orders::notify_buyer(state, cx, id, MessageKind::for_paid_order(&order));
-    refunds::showtime::rewind_for_late_payment(state, cx, &order);
+    refunds::showtime::rewind_for_late_payment(state, cx, id, &order.parts);
     if !order.gifts().is_empty() {
         // Charge the gift vouchers now: they are no longer reserved, and this command may pay another order with them.
         order_postings::post_order(state, cx, id, None);
@@ -303,6 +311,7 @@ fn history_steps(input: PaymentInput, step: Transition, reason: Option<&str>) ->
         PaymentInput::Refused | PaymentInput::Cancelled if ended => vec![failed("the payment was cancelled")],
         // A decline has already been recorded with its reason.
         PaymentInput::Created | PaymentInput::Declined | PaymentInput::Refused | PaymentInput::Cancelled => Vec::new(),
+        PaymentInput::Outdated => vec![failed("the old tickets changed before the difference was paid")],
         PaymentInput::Lapsed => vec![OrderStep::Lapsed],
         PaymentInput::Abandoned => vec![OrderStep::Cancelled],
     }

@@ -187,6 +187,16 @@ impl Prices {
         }
     }
 
+    /// Calls `each` with the taxes in an amount that includes them all, even those that are added to prices.
+    pub fn taxes_within(&self, gross: i64, is_fee: bool, each: &mut dyn FnMut(&Tax, i64)) -> TaxedAmount {
+        let (taxes, vat) = (|| self.taxes.iter().filter(|tax| tax.applies_to(is_fee)), self.vat(is_fee));
+        let (rate, vat_rate) = (taxes().map(|tax| tax.rate).sum(), vat.map_or(0, |(_, vat)| vat.rate));
+        let due = |own_rate| fraction(gross, own_rate, BASIS_POINTS_WHOLE.saturating_add(rate));
+        taxes().for_each(|tax| each(tax, due(tax.rate)));
+        let tax: i64 = taxes().map(|tax| due(tax.rate)).sum();
+        TaxedAmount { gross, rate, tax, vat_rate, levy: tax.saturating_sub(due(vat_rate)) }
+    }
+
     /// The VAT on tickets or on fees, with its index: the tax that is named so, or else the first that is not named
     /// like a levy.
     pub(crate) fn vat(&self, is_fee: bool) -> Option<(u16, &Tax)> {

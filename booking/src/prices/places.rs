@@ -97,6 +97,8 @@ pub struct OrderExtras {
     /// Whether the voucher is used once for all the order's parts together, rather than for this hold.
     pub by_order: bool,
     pub without_fees: Added<WithoutFees, 10>,
+    /// Present for the places of an exchange, whose order has already paid its per-order fees.
+    pub of_exchange: Added<(), 10>,
 }
 
 /// The places for which staff have charged no fees. Append-only.
@@ -232,6 +234,35 @@ impl PricedPlaces {
         places
     }
 
+    /// Rebuilds the places without per-order fees. With `frees_fees`, those that cost nothing have no fees at all.
+    pub(crate) fn for_exchange(&self, units: &[Unit], prices: &Prices, frees_fees: bool) -> Self {
+        let places = if frees_fees {
+            self.with_waiver(units, prices, false)
+        } else {
+            Self {
+                extras: self.extras.clone(),
+                ..Self::from_units(units, self.prices, prices, self.currency, self.plan)
+            }
+        };
+        places.without_order_fees()
+    }
+
+    /// The places with only some tickets of each line, for a breakdown of their cost.
+    #[must_use]
+    pub fn with_quantities(&self, quantity_of_line: impl Fn(u16) -> u32) -> Self {
+        let mut places = self.clone();
+        for (index, line) in (0..).zip(std::iter::once(&mut places.first).chain(&mut places.more)) {
+            line.quantity = quantity_of_line(index);
+        }
+        places.without_order_fees()
+    }
+
+    fn without_order_fees(mut self) -> Self {
+        let extras = self.extras.get_or_insert_default();
+        (extras.fees, extras.tax, *extras.of_exchange) = (0, 0, Some(()));
+        self
+    }
+
     fn without_fees(&self) -> Option<WithoutFees> {
         *self.extras.as_ref()?.without_fees
     }
@@ -363,7 +394,8 @@ impl PricedPlaces {
             let quantity = i64::from(line.quantity);
             line.charges(prices, self.without_fees(), &mut |part, amount| add(part, amount * quantity));
         }
-        if self.without_fees() != Some(WithoutFees::AllPlaces) {
+        let is_of_exchange = self.extras.as_ref().is_some_and(|extras| extras.of_exchange.is_some());
+        if self.without_fees() != Some(WithoutFees::AllPlaces) && !is_of_exchange {
             let waived = self.extras.as_ref().is_some_and(|b| b.waived);
             prices.order_charges(self.subtotal() - self.discount(), waived, &mut add);
         }

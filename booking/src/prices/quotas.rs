@@ -21,11 +21,12 @@ fn of_places(showtime: ShowtimeId, places: &PricedPlaces) -> impl Iterator<Item 
     places.lines().map(move |line| ((showtime, places.prices, line.tier, line.ticket_type), line.quantity))
 }
 
-/// The places of an order that awaits payment, or else its valid tickets.
+/// The places of an order that awaits payment, or else its tickets. A returned ticket may be taken back, so it counts.
 fn of_order(order: Option<&Order>) -> impl Iterator<Item = (TypeKey, u32)> {
     order.into_iter().flat_map(|order| {
-        let held = order.parts.iter().filter(|_| order.place_state() == Some(PlaceState::Held));
-        let sold = order.tickets.iter().filter(|ticket| ticket.is_valid()).filter_map(|ticket| {
+        let retyped = order.top_up.iter().flat_map(|top_up| &top_up.retyped);
+        let held = order.parts.iter().chain(retyped).filter(|_| order.place_state() == Some(PlaceState::Held));
+        let sold = order.tickets.iter().filter(|ticket| ticket.is_paid_for()).filter_map(|ticket| {
             let (part, line) = (order.parts.get(usize::from(ticket.part))?, ticket.line(order)?);
             Some(((part.showtime, part.places.prices, line.tier, line.ticket_type), 1))
         });

@@ -1,14 +1,23 @@
 //! Refunds. The tickets are voided and their places freed immediately; the money follows.
 //!
 //! - `mod`: the refund record, and calculating and starting a refund
+//! - `rule`: what buyers may do themselves
 //! - `reports`: updates from the provider and from staff
-//! - `showtime`: refunding all orders of a cancelled showtime
+//! - `split`: which of an order's payments get the money
+//! - `showtime`, `choice`: refunding all orders of a showtime that is called off; letting its buyers choose first
+//! - `resale`: refunds that wait until the place is sold again
 //!
 //! A ticket is refunded at the amount in its price line. Per-order fees were paid once, so they are refunded once, with
 //! the last ticket, if fees are refunded at all.
 
+pub mod choice;
 pub(crate) mod reports;
+pub mod resale;
+mod rule;
 pub mod showtime;
+pub mod split;
+
+pub use rule::{RefundRule, RefundTerms};
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -16,6 +25,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::backups::lost_sales::refunds as lost_refunds;
+use crate::books::ledger::PostingKind;
 use crate::books::{chargebacks, order_postings, shop};
 use crate::command::{Actor, CancelOrder, NewGift, RefundOrder};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId, TicketId};
@@ -25,6 +35,7 @@ use crate::orders::tickets::derive_id;
 use crate::orders::{
     NO_SERIAL, Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, add_step, change, ownership,
 };
+use crate::refunds::split::RefundSplit;
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
 use crate::tasks::{self, Operation};
@@ -52,7 +63,7 @@ pub struct Refund {
     pub state: RefundState,
     /// In minor units of the order's currency.
     pub amount: i64,
-    /// The refunded tickets. Empty if the refund is for a payment that never led to tickets.
+    /// The refunded tickets. Empty for a payment that never led to tickets, an exchange, or a part of another refund.
     pub tickets: Box<[TicketId]>,
     /// Whether the organization keeps the fees instead of refunding them.
     pub keeps_fees: bool,
@@ -68,15 +79,90 @@ pub struct Refund {
     /// The task that is working on the refund.
     pub task: Option<TaskId>,
     pub requested_at_ms: u64,
+    pub cause: Added<RefundCause, 10>,
+    /// Empty if the money goes back the way that the order was first paid.
+    pub route: Added<RefundRoute, 10>,
 }
 
-/// When buyers may refund their tickets themselves.
+/// Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct RefundRule {
-    /// Refunds close this long before the showtime starts.
-    pub until_before_start_ms: u64,
-    /// Whether the organization keeps the fees instead of refunding them.
-    pub keeps_fees: bool,
+pub enum RefundCause {
+    /// The lower price of the order's exchange with this index.
+    Exchange(u16),
+    /// The part of that refund which goes to another payment.
+    PartOf(RefundId),
+    Resale,
+}
+
+/// Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum RefundRoute {
+    Desk,
+    TopUp(OrderId),
+}
+
+impl Refund {
+    pub(crate) fn new(id: RefundId, amount: i64, now_ms: u64) -> Self {
+        Self {
+            id,
+            state: RefundState::Done,
+            amount,
+            tickets: Box::default(),
+            keeps_fees: false,
+            reason: Box::default(),
+            reference: None,
+            superseded_references: Vec::new(),
+            attempt: 0,
+            task: None,
+            requested_at_ms: now_ms,
+            cause: Added(None),
+            route: Added(None),
+        }
+    }
+
+    pub fn part_of(&self) -> Option<RefundId> {
+        if let Some(RefundCause::PartOf(id)) = *self.cause { Some(id) } else { None }
+    }
+
+    /// The debt of the others is posted with their exchange, or with the refund that they are a part of.
+    pub(crate) fn has_own_posting(&self) -> bool {
+        matches!(*self.cause, None | Some(RefundCause::Resale))
+    }
+}
+
+impl Order {
+    /// Why a ticket is void, unless it was refunded.
+    pub fn void_reason(&self, ticket: &Ticket) -> Option<Conflict> {
+        let returned = ticket.resale.as_ref().map(|_| Conflict::TicketReturned);
+        returned.or_else(|| self.was_exchanged(ticket).then_some(Conflict::TicketExchanged))
+    }
+
+    pub fn refund(&self, id: RefundId) -> Option<&Refund> {
+        self.refunds.iter().find(|refund| refund.id == id)
+    }
+
+    /// A refund, and then its parts that go to other payments.
+    pub fn refund_parts(&self, id: RefundId) -> impl Iterator<Item = &Refund> {
+        self.refunds.iter().filter(move |refund| refund.id == id || refund.part_of() == Some(id))
+    }
+
+    /// The amount of a refund with its parts, in minor units.
+    pub fn refund_total(&self, id: RefundId) -> i64 {
+        self.refund_parts(id).map(|part| part.amount).sum()
+    }
+
+    pub(crate) fn newest_refund(&self) -> Option<&Refund> {
+        self.refunds.iter().rfind(|refund| refund.part_of().is_none())
+    }
+
+    /// The posting whose items a refund pays back.
+    pub(crate) fn posting_behind(&self, id: RefundId) -> PostingKind {
+        match self.refund(id).and_then(|refund| *refund.cause) {
+            Some(RefundCause::Exchange(nth)) => PostingKind::Exchange(self.id, nth),
+            Some(RefundCause::PartOf(whole)) => self.posting_behind(whole),
+            Some(RefundCause::Resale) | None => PostingKind::Refund(self.id, id),
+        }
+    }
 }
 
 /// Finds an order. For staff, `organization` must be the order's. For a buyer, pass `None`: `api` has already checked
@@ -128,13 +214,13 @@ fn reduces_invoice(state: &State, order: &Order) -> bool {
 fn validate(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, Vec<Ticket>, bool), Rejection> {
     text::at_most("reason", &c.reason, limits::REASON_CHARS_MAX)?;
     let order = find(state, c.order, c.organization)?;
-    if order.place_state() != Some(PlaceState::Sold) {
+    if order.place_state() != Some(PlaceState::Sold) || order.top_up.is_some() {
         return Err(Conflict::NothingToRefund.into());
     }
     if order.refunds.len() >= limits::REFUNDS_PER_ORDER_MAX {
         return Err(Conflict::TooManyRefunds.into());
     }
-    let tickets = tickets(&order, &c.tickets)?;
+    let tickets = select(&order, &c.tickets, Ticket::is_paid_for)?;
     let mut keeps_fees = c.keeps_fees && order.gift_purchase().is_none();
     if let Some(purchase) = order.gift_purchase() {
         // The gift voucher may have been given to somebody else, so only staff can refund it.
@@ -145,7 +231,7 @@ fn validate(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, 
         }
     }
     if c.organization.is_none() {
-        keeps_fees = check_buyer_refund(state, now_ms, &order, &tickets)?;
+        keeps_fees = rule::check_buyer_refund(state, now_ms, &order, &tickets)?;
     }
     if order.refunds.iter().any(|refund| refund.id == c.id) {
         return Err(Conflict::RefundIdTaken.into());
@@ -184,15 +270,19 @@ pub(crate) fn cancel(
 
 /// Looks up tickets by id. The tickets must be valid and distinct. An empty list selects all valid tickets.
 pub(crate) fn tickets(order: &Order, ids: &[TicketId]) -> Result<Vec<Ticket>, Rejection> {
+    select(order, ids, Ticket::is_valid)
+}
+
+fn select(order: &Order, ids: &[TicketId], is_eligible: fn(&Ticket) -> bool) -> Result<Vec<Ticket>, Rejection> {
     if ids.is_empty() {
-        return Ok(order.tickets.iter().filter(|t| t.is_valid()).cloned().collect());
+        return Ok(order.tickets.iter().filter(|t| is_eligible(t)).cloned().collect());
     }
     let mut seen = BTreeSet::new();
     let mut found = Vec::with_capacity(ids.len().min(order.tickets.len()));
     for id in ids {
         let ticket = order.ticket(*id).ok_or(Rejection::NotFound(Resource::Ticket))?;
-        if !ticket.is_valid() {
-            return Err(Conflict::AlreadyRefunded.into());
+        if !is_eligible(ticket) {
+            return Err(order.void_reason(ticket).unwrap_or(Conflict::AlreadyRefunded).into());
         }
         if !seen.insert(*id) {
             return Err(Violation::DuplicateTicket.into());
@@ -202,26 +292,8 @@ pub(crate) fn tickets(order: &Order, ids: &[TicketId]) -> Result<Vec<Ticket>, Re
     Ok(found)
 }
 
-/// Checks that the buyer may refund these tickets now. Returns whether the organization keeps the fees.
-fn check_buyer_refund(state: &State, now_ms: u64, order: &Order, tickets: &[Ticket]) -> Result<bool, Rejection> {
-    let mut keeps_fees = false;
-    if tickets.iter().any(|ticket| ticket.admission.is_some()) {
-        return Err(Violation::UsedTicketRefund.into());
-    }
-    for ticket in tickets {
-        let part = order.parts.get(usize::from(ticket.part));
-        let showtime = part.and_then(|p| state.showtime(p.showtime)).ok_or(Rejection::NotFound(Resource::Showtime))?;
-        if showtime.date_changed_since(order.placed_at_ms, now_ms) {
-            continue;
-        }
-        let rule = state.event(showtime.event).and_then(|e| e.details.refunds);
-        let rule = rule.ok_or(Violation::NotRefundable)?;
-        if now_ms.saturating_add(rule.until_before_start_ms) > showtime.details.starts_at_ms {
-            return Err(Violation::RefundTooLate.into());
-        }
-        keeps_fees |= rule.keeps_fees;
-    }
-    Ok(keeps_fees)
+fn are_last(order: &Order, tickets: &[Ticket]) -> bool {
+    order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count() == tickets.len()
 }
 
 /// The amount to refund for some tickets, in minor units.
@@ -237,8 +309,8 @@ pub(crate) fn refund_amount(state: &State, order: &Order, tickets: &[Ticket], ke
         };
         sum = sum.saturating_add(if part.places.complimentary { 0 } else { each });
     }
-    let valid = order.tickets.iter().filter(|t| t.is_valid()).count();
-    if valid == tickets.len() && !keeps_fees {
+    if !keeps_fees && are_last(order, tickets) {
+        sum += order.exchanges().iter().map(|exchange| exchange.amounts.fee + exchange.amounts.kept).sum::<i64>();
         sum += order.parts.iter().map(|part| part.places.extras_total()).sum::<i64>();
     }
     // Never refund more than remains of the payment, however the parts were rounded.
@@ -277,68 +349,91 @@ pub(crate) fn record_refund(
     as_gift: Option<&NewGift>,
 ) -> MessageKind {
     let amount = refund_amount(state, order, tickets, keeps_fees);
-    let charged_back = state.open_chargeback(order.id).min(amount);
-    let credits = shop::refund_tenders(state, cx, order, amount - charged_back, as_gift);
-    let in_money = amount - charged_back + credits.iter().map(|tender| tender.amount).sum::<i64>();
-    if !credits.is_empty() {
-        // An order from before the ledger existed has to be posted to the ledger first.
-        order_postings::post_order(state, cx, order.id, None);
-    }
     let mut parts = order.parts.clone();
-    for ticket in tickets {
+    for ticket in tickets.iter().filter(|ticket| ticket.is_valid()) {
         release_place(state, cx, &mut parts, ticket);
     }
-    let is_full_refund = order.tickets.iter().filter(|t| t.is_valid()).count() == tickets.len();
+    let is_full_refund = are_last(order, tickets);
     if is_full_refund {
         ownership::release_voucher_uses(state, cx, order);
     }
-    let by_provider = order.online().is_some() && in_money > 0;
-    let task = by_provider.then(|| tasks::add(state, cx, order.organization, order.id, Operation::Refund(id)));
-    let initial_state = match in_money {
-        _ if by_provider => RefundState::Pending,
-        1.. if state.follows(rules_version::BOOKS) => RefundState::Due,
-        _ => RefundState::Done,
-    };
-    let refund = Refund {
-        id,
-        state: initial_state,
-        amount,
-        tickets: tickets.iter().map(|t| t.id).collect(),
-        keeps_fees,
-        reason: reason.into(),
-        reference: None,
-        superseded_references: Vec::new(),
-        attempt: 0,
-        task,
-        requested_at_ms: cx.now_ms,
-    };
-    change(state, cx, order.id, |order, now_ms| {
+    let is_plain = order.gift_purchase().is_none() && order.transfer().is_none() && order.exchanges().is_empty();
+    let is_plain = is_plain && !(amount > 0 && reduces_invoice(state, order));
+    let (tickets, reason) = (tickets.iter().map(|t| t.id).collect(), reason.into());
+    let refund = Refund { tickets, keeps_fees, reason, ..Refund::new(id, amount, cx.now_ms) };
+    let split = pay_back(state, cx, actor, order, refund, as_gift, |order, refund| {
         for ticket in order.tickets.iter_mut().filter(|t| refund.tickets.contains(&t.id)) {
-            ticket.state = TicketState::Void;
+            (ticket.state, *ticket.resale) = (TicketState::Void, None);
         }
         order.parts = parts;
         order.state = if is_full_refund { OrderState::Refunded } else { OrderState::PartlyRefunded };
-        order.refunds.push(refund);
-        add_step(order, now_ms, actor, OrderStep::Refunding(id));
-        if initial_state == RefundState::Done {
-            add_step(order, now_ms, actor, OrderStep::Refunded(id));
-        }
     });
-    let is_plain = credits.is_empty() && order.gift_purchase().is_none() && order.transfer().is_none();
-    let is_plain = is_plain && !(amount > 0 && reduces_invoice(state, order));
-    if !credits.is_empty() {
-        order_postings::post_gift_credit(state, cx, actor, order.id, credits);
-    } else if charged_back > 0 {
-        order_postings::post_newest_refund(state, cx, order.id);
-    }
-    if charged_back > 0 {
-        chargebacks::set_off(state, cx, actor, order, id, charged_back);
-    }
-    if is_plain && charged_back == 0 {
+    if is_plain && split.to_gifts == 0 && split.charged_back == 0 {
         MessageKind::Refund(order.id, id)
     } else {
         MessageKind::RefundByGiftOrBank(order.id, id)
     }
+}
+
+/// Where the number of a part goes in its refund's id. The ids follow from each other, so that the provider recognises
+/// the parts of a refund that is booked again after a restore.
+const PART_ID_SHIFT: u32 = 72;
+
+/// Stores a refund together with `edit`, and sends its money on its way.
+pub(crate) fn pay_back(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    order: &Order,
+    mut refund: Refund,
+    as_gift: Option<&NewGift>,
+    edit: impl FnOnce(&mut Order, &Refund),
+) -> RefundSplit {
+    let (id, split) = (refund.id, RefundSplit::new(state, order, refund.amount, as_gift.is_some()));
+    let credits = shop::refund_tenders(state, cx, order, split.to_gifts, as_gift);
+    if !credits.is_empty() {
+        // An order from before the ledger existed has to be posted to the ledger first.
+        order_postings::post_order(state, cx, order.id, None);
+    }
+    let mut parts = Vec::new();
+    for (nth, (route, amount)) in (0_u128..).zip(split.routes(order)) {
+        if nth > 0 {
+            refund.amount -= amount;
+            let (cause, reason) = (Added(Some(RefundCause::PartOf(id))), refund.reason.clone());
+            parts.push(Refund {
+                reason,
+                cause,
+                ..Refund::new(RefundId(id.0 ^ (nth << PART_ID_SHIFT)), amount, cx.now_ms)
+            });
+        }
+        let part = parts.last_mut().unwrap_or(&mut refund);
+        *part.route = route;
+        if let Some(paid) = order.refunded_payment(part) {
+            part.task = Some(tasks::add(state, cx, order.organization, paid, Operation::Refund(part.id)));
+            part.state = RefundState::Pending;
+        } else if state.follows(rules_version::BOOKS) {
+            part.state = RefundState::Due;
+        }
+    }
+    change(state, cx, order.id, |order, now_ms| {
+        edit(order, &refund);
+        for part in [refund].into_iter().chain(parts) {
+            add_step(order, now_ms, actor, OrderStep::Refunding(part.id));
+            if part.state == RefundState::Done {
+                add_step(order, now_ms, actor, OrderStep::Refunded(part.id));
+            }
+            order.refunds.push(part);
+        }
+    });
+    if !credits.is_empty() {
+        order_postings::post_gift_credit(state, cx, actor, order.id, credits);
+    } else if split.charged_back > 0 {
+        order_postings::post_newest_refund(state, cx, order.id);
+    }
+    if split.charged_back > 0 {
+        chargebacks::set_off(state, cx, actor, order, id, split.charged_back);
+    }
+    split
 }
 
 /// Frees the place of a ticket, or puts it back into the block that it came from.
@@ -362,7 +457,12 @@ pub(crate) fn refund_unfulfilled(state: &mut State, cx: &mut Context, actor: Act
     }
     let refund = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));
     cx.refunds_created += 1;
-    request_without_tickets(state, cx, actor, &order, NewRefund { id: refund, keeps_fees: false, reason }, amount);
+    if order.exchanges().is_empty() {
+        request_without_tickets(state, cx, actor, &order, NewRefund { id: refund, keeps_fees: false, reason }, amount);
+    } else {
+        let rest = Refund { reason: reason.into(), ..Refund::new(refund, amount, cx.now_ms) };
+        pay_back(state, cx, actor, &order, rest, None, |_, _| {});
+    }
     messages::orders::notify_buyer(state, cx, id, MessageKind::Refund(id, refund));
 }
 
@@ -377,17 +477,10 @@ pub(crate) fn request_without_tickets(
     let task = tasks::add(state, cx, order.organization, order.id, Operation::Refund(refund));
     change(state, cx, order.id, |order, now_ms| {
         order.refunds.push(Refund {
-            id: refund,
             state: RefundState::Pending,
-            amount,
-            tickets: Box::default(),
-            keeps_fees: false,
             reason: reason.into(),
-            reference: None,
-            superseded_references: Vec::new(),
-            attempt: 0,
             task: Some(task),
-            requested_at_ms: now_ms,
+            ..Refund::new(refund, amount, now_ms)
         });
         add_step(order, now_ms, actor, OrderStep::Refunding(refund));
     });

@@ -7,7 +7,7 @@
 
 use crate::books::chargebacks;
 use crate::command::{Actor, RefundEvent, ReportRefund};
-use crate::ids::{OrderId, OrganizationId, RefundId, TaskId};
+use crate::ids::{OrderId, RefundId, TaskId};
 use crate::limits;
 use crate::orders::{Order, OrderStep, add_step, change};
 use crate::refunds::{Refund, RefundState, find};
@@ -48,10 +48,15 @@ fn effect_of(refund: &Refund, c: &ReportRefund) -> Option<ReportEffect> {
     }
 }
 
+/// A report can only be about a refund of the payment that it names.
+fn reported<'a>(order: &'a Order, c: &ReportRefund) -> Option<&'a Refund> {
+    order.refund(c.refund).filter(|refund| order.refunded_payment(refund) == Some(c.order))
+}
+
 /// Whether a report would change nothing, now or later.
 pub(crate) fn is_redundant(state: &State, c: &ReportRefund) -> bool {
-    let order = state.order(c.order).filter(|o| o.organization == c.organization && o.online().is_some());
-    let refund = order.and_then(|o| o.refunds.iter().find(|r| r.id == c.refund));
+    let order = state.paid_order(c.order).filter(|o| o.organization == c.organization);
+    let refund = order.and_then(|order| reported(order, c));
     // A report about an attempt that this node has not seen yet may still become relevant.
     refund.is_some_and(|refund| c.attempt <= refund.attempt && effect_of(refund, c).is_none())
 }
@@ -63,11 +68,9 @@ pub(crate) fn report(
     actor: Actor,
     c: &ReportRefund,
 ) -> Result<Arc<Order>, Rejection> {
-    let order = find(state, c.order, Some(c.organization))?;
-    // Orders that were not paid through the provider are refunded by hand, so a provider's report cannot be about their
-    // refunds.
-    let mut by_provider = order.refunds.iter().filter(|_| order.online().is_some());
-    let refund = by_provider.find(|r| r.id == c.refund).ok_or(Rejection::NotFound(Resource::Refund))?;
+    let order = find(state, find(state, c.order, Some(c.organization))?.paid_order(), None)?;
+    let refund = reported(&order, c).ok_or(Rejection::NotFound(Resource::Refund))?;
+    let c = &ReportRefund { order: order.id, ..c.clone() };
     match effect_of(refund, c) {
         None => return Ok(order),
         Some(ReportEffect::NewState(to)) => {
@@ -125,7 +128,7 @@ fn set_state(
             }
         }
         RefundState::Failed => {
-            task = Some(fail_task(state, cx, stored_order.organization, order, id, task, &why));
+            task = Some(fail_task(state, cx, &stored_order, refund, &why));
         }
         RefundState::Pending | RefundState::Sent | RefundState::Due => {}
     }
@@ -147,16 +150,9 @@ fn set_state(
 }
 
 /// Marks the refund's task as permanently failed, for staff to resolve. Creates a task if there is none.
-fn fail_task(
-    state: &mut State,
-    cx: &mut Context,
-    organization: OrganizationId,
-    order: OrderId,
-    refund: RefundId,
-    task: Option<TaskId>,
-    why: &str,
-) -> TaskId {
-    let task = task.unwrap_or_else(|| tasks::add(state, cx, organization, order, Operation::Refund(refund)));
+fn fail_task(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, why: &str) -> TaskId {
+    let (paid, operation) = (order.refunded_payment(refund).unwrap_or(order.id), Operation::Refund(refund.id));
+    let task = refund.task.unwrap_or_else(|| tasks::add(state, cx, order.organization, paid, operation));
     let error = TaskError { since_ms: cx.now_ms, reason: why.into(), is_permanent: true };
     tasks::set_error(state, cx, task, error);
     task
@@ -172,7 +168,7 @@ fn record_duplicate(state: &mut State, cx: &mut Context, actor: Actor, c: &Repor
         "the money went twice, the second time as {provider_id}: get it back from the buyer, then resolve this"
     );
     let why: Box<str> = why.chars().take(limits::REASON_CHARS_MAX).collect();
-    let task = fail_task(state, cx, stored_order.organization, c.order, c.refund, refund.task, &why);
+    let task = fail_task(state, cx, &stored_order, refund, &why);
     change(state, cx, c.order, |order, now_ms| {
         if let Some(refund) = order.refunds.iter_mut().find(|r| r.id == c.refund) {
             refund.task = Some(task);

@@ -2,22 +2,23 @@
 //! the showtime's record, so a new leader can continue. The work pauses while the organization has
 //! `REFUNDS_PENDING_MAX` refunds that the provider has not accepted yet.
 
-use super::NewRefund;
+use super::{NewRefund, choice};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-use crate::catalogue::showtimes::change_refunding;
+use crate::books::shop;
+use crate::catalogue::showtimes::{change_refunding, set_choice};
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::{Actor, RefundShowtime};
 use crate::ids::{OrderId, RefundId, ShowtimeId};
 use crate::inventory::PlaceState;
 use crate::orders::tickets::derive_id;
-use crate::orders::{Order, Ticket};
+use crate::orders::{OrderPart, Ticket};
 use crate::refunds::start_refund;
 use crate::rejection::{Conflict, Rejection, Resource};
 use crate::rules_version::SHOWTIME_CHANGES;
 use crate::state::{Context, State};
-use crate::{limits, text};
+use crate::{Added, limits, text};
 
 /// The progress of refunding a cancelled showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -37,6 +38,30 @@ pub struct RefundProgress {
     pub since_ms: u64,
     /// When the last order was processed. Some of the money may still be on its way.
     pub done_at_ms: Option<u64>,
+    /// Present if buyers get credit. The codes of their gift vouchers are derived from it.
+    pub credit_secret: Added<u128, 10>,
+}
+
+impl RefundProgress {
+    /// Starts from the first order again, mainly to catch orders that were paid at the last moment.
+    pub(super) fn new(showtime: &Showtime, by: Actor, reason: &str, now_ms: u64) -> Self {
+        let before = showtime.refunding.as_deref();
+        Self {
+            keeps_fees: false,
+            reason: reason.into(),
+            by,
+            last_order: OrderId(0),
+            orders: before.map_or(0, |r| r.orders),
+            tickets: before.map_or(0, |r| r.tickets),
+            since_ms: now_ms,
+            done_at_ms: None,
+            credit_secret: Added(None),
+        }
+    }
+}
+
+pub(super) fn start(state: &mut State, cx: &mut Context, showtime: ShowtimeId, progress: RefundProgress) {
+    change_refunding(state, cx, showtime, |stored| *stored = Some(Box::new(progress)));
 }
 
 pub(crate) fn begin(
@@ -54,19 +79,11 @@ pub(crate) fn begin(
     if showtime.refunding.as_ref().is_some_and(|refunding| refunding.done_at_ms.is_none()) {
         return Err(Conflict::RefundsInProgress.into());
     }
-    // Restart from the first order, mainly to catch orders that were paid at the last moment.
-    let before = showtime.refunding.as_deref();
-    let refunding = RefundProgress {
-        keeps_fees: c.keeps_fees,
-        reason: c.reason.clone(),
-        by: actor,
-        last_order: OrderId(0),
-        orders: before.map_or(0, |r| r.orders),
-        tickets: before.map_or(0, |r| r.tickets),
-        since_ms: cx.now_ms,
-        done_at_ms: None,
-    };
-    change_refunding(state, cx, c.showtime, |stored| *stored = Some(Box::new(refunding)));
+    let progress = RefundProgress::new(showtime, actor, &c.reason, cx.now_ms);
+    if showtime.choice.is_some() {
+        set_choice(state, cx, c.showtime, None);
+    }
+    start(state, cx, c.showtime, RefundProgress { keeps_fees: c.keeps_fees, ..progress });
     state.showtime(c.showtime).cloned().ok_or(Rejection::NotFound(Resource::Showtime))
 }
 
@@ -90,15 +107,15 @@ fn next_showtime(state: &State) -> Option<(ShowtimeId, usize)> {
 
 /// If an order is paid after the refund run of its cancelled showtime has passed its id, moves the run back so that the
 /// order is refunded too.
-pub(crate) fn rewind_for_late_payment(state: &mut State, cx: &mut Context, order: &Order) {
-    for part in &order.parts {
+pub(crate) fn rewind_for_late_payment(state: &mut State, cx: &mut Context, order: OrderId, parts: &[OrderPart]) {
+    for part in parts {
         let found = state.showtime(part.showtime);
-        if found.is_none_or(|showtime| showtime.refunding.as_ref().is_none_or(|r| r.last_order < order.id)) {
+        if found.is_none_or(|showtime| showtime.refunding.as_ref().is_none_or(|r| r.last_order < order)) {
             continue;
         }
         change_refunding(state, cx, part.showtime, |stored| {
             if let Some(stored) = stored {
-                stored.last_order = OrderId(order.id.0.saturating_sub(1));
+                stored.last_order = OrderId(order.0.saturating_sub(1));
                 stored.done_at_ms = None;
             }
         });
@@ -147,7 +164,7 @@ fn refund_order(
     };
     let is_refundable = |ticket: &&Ticket| {
         let part = order.parts.get(usize::from(ticket.part));
-        ticket.is_valid() && part.is_some_and(|part| part.showtime == showtime)
+        ticket.is_paid_for() && part.is_some_and(|part| part.showtime == showtime)
     };
     let tickets: Vec<Ticket> = order.tickets.iter().filter(is_refundable).cloned().collect();
     // The limit of refunds per order is not checked here: each of its showtimes adds at most one more.
@@ -156,6 +173,10 @@ fn refund_order(
     }
     let refund = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));
     cx.refunds_created += 1;
+    // A buyer without an address would never learn the code, so their money waits at the box office instead.
+    let credit = progress.credit_secret.filter(|_| !order.buyer.email.is_empty());
+    let credit = credit.map(|secret| choice::credit_voucher(secret, refund));
+    let credit = credit.filter(|gift| shop::check_refund_to_gift(state, &order, gift).is_ok());
     start_refund(
         state,
         cx,
@@ -163,7 +184,7 @@ fn refund_order(
         &order,
         &tickets,
         NewRefund { id: refund, keeps_fees: progress.keeps_fees, reason: &progress.reason },
-        None,
+        credit.as_ref(),
     );
     tickets.len() as u32
 }

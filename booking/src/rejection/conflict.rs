@@ -242,4 +242,12 @@ reasons! {
     CustomerMerged => "this customer has been merged into another",
     SameCustomer => "a customer cannot be merged with itself",
     ConsentRequestOutdated => "this link is out of date, because there has been a newer request or answer",
+    DifferenceChanged => "the difference has changed since the preview: look at it again",
+    TicketExchanged => "the ticket has been exchanged for another",
+    TicketReturned => "the ticket has been returned for resale",
+    NotSoldOut => "a ticket can only be returned for resale once its price tier is sold out",
+    ResaleClosed => "this showtime is no longer on sale",
+    NotReturned => "this ticket is not waiting to be sold again",
+    ChoiceNotPossible => "buyers can only be offered a choice while the showtime is cancelled or postponed and its \
+        refunds have not begun, and they can only keep their tickets if it is postponed",
 }

@@ -127,6 +127,15 @@ reasons! {
     QuotasDiffer { id: Box<str> } => "the ticket type {id} must have the same quota in all tiers, which share it",
     WaiverNeedsDesk => "only a sale at the box office can have free places or waived fees",
     CustomerWithoutContact => "an imported customer needs an e-mail address, a phone number or a postal address",
+    NotExchangeable => "these tickets cannot be exchanged online: ask the box office",
+    ExchangeTooLate => "it is too late to exchange these tickets online",
+    TooManyExchanges => "this order cannot be exchanged any more often",
+    ExchangeTarget => "these tickets cannot be exchanged for that event",
+    ExchangeCount => "an exchange needs as many new places as old tickets",
+    ExchangeNeedsStaff => "only staff can set the terms of an exchange, or settle it at the box office",
+    SameTicketType => "the ticket already has this ticket type",
+    ChoiceDeadline => "the deadline for choosing must be between an hour and 365 days from now",
+    ResaleNotOffered => "tickets for this event cannot be returned for resale",
 }
 
 reasons! {

@@ -14,6 +14,7 @@ use crate::certificates::Certificates;
 use crate::change::{Applied, Change};
 use crate::change_feed::{self, ChangeFeed};
 use crate::command::{Command, Proposal};
+use crate::exchanges::top_up;
 use crate::holds::{self, HoldState};
 use crate::idempotency::{IdempotencyRecord, IdempotencyRecords};
 use crate::ids::{CustomerId, ShowtimeId};
@@ -21,6 +22,7 @@ use crate::legacy::records::{self as legacy, DigestOffset, SideTables};
 use crate::merchants::Merchants;
 use crate::orders::pending;
 use crate::queues::Queues;
+use crate::refunds::resale::{self, PlaceMove};
 use crate::rejection::Rejection;
 use crate::reply::Reply;
 use crate::rules_version::FIRST_RULES_VERSION;
@@ -89,6 +91,7 @@ pub(crate) struct Context {
     /// Showtimes whose waitlists have to be offered places before the proposal ends, each with the places that the
     /// proposal has freed.
     pub(crate) to_allocate: BTreeMap<ShowtimeId, FreedPlaces>,
+    pub(crate) resale_moves: Vec<PlaceMove>,
 }
 
 /// All records, grouped by the module that owns them. Each module keeps its tables private and offers functions to
@@ -170,6 +173,7 @@ impl State {
             customers_created: 0,
             customers_left: Vec::new(),
             to_allocate: BTreeMap::new(),
+            resale_moves: Vec::new(),
         };
         self.idempotency_records.evict(&mut cx.journal, stamp_ms);
         self.purge(&mut cx);
@@ -183,7 +187,11 @@ impl State {
         let reply = restore::check_open(self, &request.command)
             .and_then(|()| request.command.run(self, &mut cx, request.actor));
         let reply = self.for_rules_in_force(reply);
+        top_up::fail_outdated(self, &mut cx);
+        // A seller who wants a place back comes before the waitlist, which may itself free places.
+        resale::settle(self, &mut cx);
         allocation::run_scheduled(self, &mut cx);
+        resale::settle(self, &mut cx);
         order_postings::post_changes(self, &mut cx, request.actor, &request.command);
         for draft in drafts {
             audit::write(self, &mut cx, request, draft, &reply);

@@ -58,6 +58,7 @@ impl State {
             .chain(schedule::next_ms(self))
             .chain(reminders::next_ms(self))
             .chain(crate::catalogue::changes::pending::next_ms(self))
+            .chain(refunds::choice::next_ms(self))
             .min()
     }
 }

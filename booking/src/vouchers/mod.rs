@@ -311,6 +311,16 @@ impl Index<Voucher> for VoucherIndex {
     }
 }
 
+/// The length of a generated code.
+pub const GENERATED_CODE_CHARS: usize = 12;
+
+/// A code without characters that look alike. It is as hard to guess as the lowest 60 of the bits.
+pub fn code_from_bits(bits: u128) -> String {
+    const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+    let digits = (0..GENERATED_CODE_CHARS).filter_map(|nth| ALPHABET.get((bits >> (5 * nth)) as usize % 32));
+    digits.map(|byte| char::from(*byte)).collect()
+}
+
 impl State {
     /// Finds a voucher, even if it has ended.
     pub fn voucher(&self, id: VoucherId) -> Option<&Arc<Voucher>> {

@@ -99,7 +99,8 @@ async fn find_order<P: Provider>(provider: &P, state: &State, made: &mut MadeRef
     };
     // Staff may have made it to settle a refund that had failed, and then it is in the books.
     let is_settled = |refund: &Refund| refund.amount == made.refund.amount && refund.reference.is_none();
-    made.order = order.filter(|(_, id)| !state.order(*id).is_some_and(|order| order.refunds.iter().any(is_settled)));
+    made.order =
+        order.filter(|(_, id)| !state.paid_order(*id).is_some_and(|order| order.refunds.iter().any(is_settled)));
     Ok(())
 }
 

@@ -153,7 +153,8 @@ async fn refund(
     order: &Order,
     id: RefundId,
 ) -> AttemptOutcome {
-    let refund = order.refunds.iter().find(|refund| refund.id == id);
+    let Some(owner) = cluster.state().paid_order(order.id).cloned() else { return AttemptOutcome::Done };
+    let refund = owner.refund(id);
     let intent = order.online().and_then(|online| online.intent().map(Box::<str>::from));
     let (Some(refund), Some(intent)) = (refund, intent) else {
         return AttemptOutcome::Impossible("the refund's payment is unknown".to_owned());
@@ -164,8 +165,8 @@ async fn refund(
         refund: id,
         attempt: refund.attempt,
         intent,
-        amount: Money { amount: cluster.state().refund_money_amount(order.id, refund), ..order.total },
-        tickets: order.positions_of(refund),
+        amount: Money { amount: cluster.state().refund_money_amount(owner.id, refund), ..order.total },
+        tickets: owner.positions_of(refund),
         keeps_fees: refund.keeps_fees,
     };
     let result = match &refund.reference {

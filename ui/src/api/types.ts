@@ -2538,6 +2538,86 @@ export interface paths {
         patch: operations["patch_orders_order_contact"];
         trace?: never;
     };
+    "/api/v1/orders/{order}/exchanges": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Exchange tickets
+         * @description Voids the tickets and adds new ones to the same order, in one step. For staff with the scope `sell`, and for buyers if the event allows it; they need the tokens of the order and of the holds. If the difference is paid through the provider, the old tickets stay valid until then: see `exchange_payment`.
+         */
+        post: operations["post_orders_order_exchanges"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{order}/exchanges/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Calculate an exchange
+         * @description Changes nothing. Refused if the exchange would be, except for its payment.
+         */
+        post: operations["post_orders_order_exchanges_preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{order}/exchanges/proposals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List dates to exchange tickets for
+         * @description By date, each with the same places if they are free, or else the best in the same price tiers. Nothing is held. A page has 20 dates by default, and at most 50.
+         */
+        get: operations["get_orders_order_exchanges_proposals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{order}/exchanges/{exchange}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Give up an exchange that has not been paid
+         * @description Releases the new places. Refused once the payment is being captured.
+         */
+        delete: operations["delete_orders_order_exchanges_exchange"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders/{order}/invoices": {
         parameters: {
             query?: never;
@@ -2597,6 +2677,23 @@ export interface paths {
          * @description To the order's current e-mail address. To correct the address, change the order first.
          */
         post: operations["post_orders_order_letters"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{order}/options": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Ask what can be done with an order's tickets */
+        get: operations["get_orders_order_options"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4060,6 +4157,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/showtimes/{showtime}/choice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Offer buyers a choice
+         * @description For a showtime that is cancelled or postponed, and whose refunds have not begun. Its buyers get an e-mail, and another if the choice is changed. Refunding the showtime ends the choice.
+         */
+        put: operations["put_showtimes_showtime_choice"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/showtimes/{showtime}/door-list": {
         parameters: {
             query?: never;
@@ -4723,6 +4840,30 @@ export interface paths {
          */
         post: operations["post_tickets_ticket_passes"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tickets/{ticket}/return": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return a ticket for resale
+         * @description The ticket becomes void, and its place goes to the waitlist or on sale. Its price without fees is refunded when the place is sold. For staff with the scope `sell`, and for buyers if the event has `resale` and the price tier is sold out.
+         */
+        post: operations["post_tickets_ticket_return"];
+        /**
+         * Take back a returned ticket
+         * @description If somebody holds its place, the ticket's `resale` becomes `wanted_back`, and it is valid again unless they buy.
+         */
+        delete: operations["delete_tickets_ticket_return"];
         options?: never;
         head?: never;
         patch?: never;
@@ -6539,6 +6680,12 @@ export interface components {
             /** @description Null removes the phone number. Text messages follow the number, and stop if it is removed or incomplete. */
             phone?: string | null;
         };
+        /** @description Until the deadline, buyers can exchange their tickets without a fee, or have them refunded in full or as credit. */
+        BuyerChoice: {
+            default: components["schemas"]["ChoiceDefault"];
+            /** @description Between an hour and 365 days ahead. */
+            until: components["schemas"]["Time"];
+        };
         CancelBody: {
             /** @default  */
             reason: string;
@@ -6612,6 +6759,7 @@ export interface components {
              * @example customer.changed
              * @example customer.merged
              * @example customer.deleted
+             * @example order.exchanged
              */
             type: string;
         };
@@ -6730,6 +6878,11 @@ export interface components {
             /** @description Send this as `after` in the next request, even if there were no items. */
             next: string;
         };
+        /**
+         * @description What buyers get who have not chosen. `keep` is for a postponed showtime, whose tickets then stay valid.
+         * @enum {string}
+         */
+        ChoiceDefault: "refund" | "credit" | "keep";
         /**
          * RegisteredClient
          * @description An OAuth client: an application that acts for users or for itself.
@@ -7191,7 +7344,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -7268,7 +7421,7 @@ export interface components {
             total: number;
         };
         /** @enum {string} */
-        DeskReceiptKind: "sale" | "invoice_payment" | "refund" | "gift_voucher_sale" | "gift_voucher_refund";
+        DeskReceiptKind: "sale" | "invoice_payment" | "refund" | "gift_voucher_sale" | "gift_voucher_refund" | "exchange";
         DeskReceiptLine: {
             fee: boolean;
             /** Format: int64 */
@@ -7428,6 +7581,7 @@ export interface components {
             descriptions?: {
                 [key: string]: string;
             };
+            exchanges?: components["schemas"]["ExchangeRule"] | null;
             id: string;
             /** @description The most important image first. */
             images?: components["schemas"]["EventImage"][];
@@ -7444,6 +7598,8 @@ export interface components {
             /** @description Questions for buyers, in this order. Orders keep the questions they were placed with. */
             questions?: components["schemas"]["Question"][];
             refunds?: components["schemas"]["RefundRule"] | null;
+            /** @description Whether buyers can return a ticket for resale once its price tier is sold out. */
+            resale?: boolean;
             state?: components["schemas"]["EventState"];
             /** @description A one-sentence summary. */
             summary?: string;
@@ -7469,6 +7625,7 @@ export interface components {
             descriptions?: {
                 [key: string]: string;
             };
+            exchanges?: components["schemas"]["ExchangeRule"] | null;
             /** @description The most important image first. */
             images?: components["schemas"]["EventImage"][];
             /**
@@ -7481,6 +7638,8 @@ export interface components {
             /** @description Questions for buyers, in this order. Orders keep the questions they were placed with. */
             questions?: components["schemas"]["Question"][];
             refunds?: components["schemas"]["RefundRule"] | null;
+            /** @description Whether buyers can return a ticket for resale once its price tier is sold out. */
+            resale?: boolean;
             state?: components["schemas"]["EventState"];
             /** @description A one-sentence summary. */
             summary?: string;
@@ -7524,12 +7683,14 @@ export interface components {
             descriptions?: {
                 [key: string]: string;
             };
+            exchanges?: components["schemas"]["ExchangeRule"] | null;
             images?: components["schemas"]["EventImage"][];
             /** Format: int32 */
             intervals?: number | null;
             languages?: string[];
             questions?: components["schemas"]["Question"][];
             refunds?: components["schemas"]["RefundRule"] | null;
+            resale?: boolean;
             state?: components["schemas"]["EventState"];
             summary?: string;
             tags?: string[];
@@ -7577,6 +7738,104 @@ export interface components {
         ExampleGuest: {
             id: string;
             title: string;
+        };
+        Exchange: components["schemas"]["ExchangeAmounts"] & {
+            at: components["schemas"]["Time"];
+            id: string;
+            new_tickets: string[];
+            /** @description The old tickets. */
+            tickets: string[];
+        };
+        ExchangeAmounts: {
+            /** @description `new_value` + `fee` + `kept` − `old_value`. Negative if money goes back. */
+            difference: components["schemas"]["Money"];
+            fee: components["schemas"]["Money"];
+            /** @description The part of a lower price that the organization keeps. */
+            kept: components["schemas"]["Money"];
+            new_value: components["schemas"]["Money"];
+            old_value: components["schemas"]["Money"];
+        };
+        ExchangeBody: {
+            /** @description Staff only: ignore the limits for each buyer and each order. */
+            beyond_limit?: boolean;
+            /**
+             * Format: int64
+             * @description In minor units. The exchange is refused if the difference is another.
+             */
+            expected_difference?: number | null;
+            /**
+             * Format: int64
+             * @description Staff only: in minor units, with tax. By default there is none.
+             */
+            fee?: number | null;
+            /** @description The new places. Buyers need as many as they give back. */
+            holds?: string[];
+            lower_price?: components["schemas"]["LowerPrice"] | null;
+            payment?: components["schemas"]["PaymentBody"] | null;
+            /** @description Tickets that keep their place and only change their type. They need no hold. */
+            ticket_types?: components["schemas"]["TicketTypeChange"][];
+            /** @description The old tickets. */
+            tickets?: string[];
+            /** @description Staff only: the new tickets cost no more than the old ones. */
+            waive_difference?: boolean;
+        };
+        /** @description For staff, `fee` and `lower_price` are what the event's rule would ask of the buyer. */
+        ExchangeOption: {
+            any_event: boolean;
+            fee: components["schemas"]["Money"];
+            lower_price: components["schemas"]["LowerPrice"];
+            until?: components["schemas"]["Time"] | null;
+        };
+        /** @description The latest exchange, if its difference is paid through the provider and it has not been completed. */
+        ExchangePayment: {
+            id: string;
+            items: components["schemas"]["OrderItem"][];
+            payment: components["schemas"]["OrderPayment"];
+            refunded?: components["schemas"]["Money"] | null;
+            /** @description `pending`, `failed` or `cancelled`. */
+            state: string;
+            /** @description The old tickets, which are not affected yet. */
+            tickets: string[];
+        };
+        ExchangePreview: components["schemas"]["ExchangeAmounts"] & {
+            returned?: components["schemas"]["ExchangeReturn"] | null;
+        };
+        ExchangeProposal: {
+            /** @description `same_seats`, `other_seats`, `choose` (places are free, but none like the old), `sold_out` or `not_on_sale`. */
+            availability: string;
+            /** @description Whether the tickets are for this showtime now. */
+            current: boolean;
+            difference?: components["schemas"]["Money"] | null;
+            hold?: components["schemas"]["ProposedHold"] | null;
+            labels?: string[];
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            zone: string;
+        };
+        /** @description Where a negative difference goes. */
+        ExchangeReturn: {
+            /** @description Set off against an unpaid invoice or a chargeback. */
+            deducted: components["schemas"]["Money"];
+            to_card: components["schemas"]["Money"];
+            to_gift_vouchers: components["schemas"]["Money"];
+            to_pay_out: components["schemas"]["Money"];
+        };
+        /** @description When buyers can exchange their tickets without asking staff. */
+        ExchangeRule: {
+            /** @description Whether the new tickets may be for another of the organization's events. */
+            any_event?: boolean;
+            /**
+             * Format: int64
+             * @description For each exchange, in minor units, with tax.
+             */
+            fee?: number;
+            /** @description The first so many have no fee. */
+            free?: number;
+            lower_price?: components["schemas"]["LowerPrice"];
+            /** @description The most exchanges of one order. */
+            max?: number;
+            /** Format: int32 */
+            until_minutes_before_start: number;
         };
         /** @description Another showtime of the event that people on the waitlist can be, or have been, invited to. */
         ExtraDate: {
@@ -7638,6 +7897,18 @@ export interface components {
         Figures: {
             /** Format: int64 */
             discounts: number;
+            /**
+             * Format: int64
+             * @description The new tickets and the fees of exchanges, minus their old tickets.
+             */
+            exchanged: number;
+            /**
+             * Format: int64
+             * @description The new tickets of exchanges. They are not in `tickets`, and the old ones are not in `returned`.
+             */
+            exchanged_in: number;
+            /** Format: int64 */
+            exchanged_out: number;
             /** Format: int64 */
             fees: number;
             /**
@@ -7660,7 +7931,7 @@ export interface components {
             sold: number;
             /**
              * Format: int64
-             * @description `sold` minus `refunded`. Refunds are also deducted from `online`, `fees`, `discounts`, `tax` and `net`.
+             * @description `sold` + `exchanged` − `refunded`. All three count in `online`, `fees`, `discounts`, `tax` and `net` too.
              */
             takings: number;
             /** Format: int64 */
@@ -8435,7 +8706,7 @@ export interface components {
             /** @description `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `transfer_paid`, `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`. */
             kind: string;
             name: string;
-            /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled` or `places_taken`. */
+            /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken` or `exchange` (make it again). */
             obstacle?: string | null;
             /** @description False for an order that awaited a transfer. */
             paid: boolean;
@@ -8478,6 +8749,11 @@ export interface components {
             title: string;
             zone: string;
         };
+        /**
+         * @description What becomes of the difference if the new tickets cost less. `credit` puts it on a gift voucher.
+         * @enum {string}
+         */
+        LowerPrice: "refund" | "credit" | "keep";
         /** @description An e-mail, text message or notification. */
         Mail: components["schemas"]["Delivery"] & {
             at: components["schemas"]["Time"];
@@ -8598,7 +8874,7 @@ export interface components {
             till_open: boolean;
         };
         /** @enum {string} */
-        ManualPostingKind: "sale" | "invoice_payment" | "payout" | "gift_voucher_sale" | "cash_movement" | "float";
+        ManualPostingKind: "sale" | "invoice_payment" | "payout" | "gift_voucher_sale" | "cash_movement" | "float" | "exchange";
         ManualPostings: {
             /** @description Oldest first. */
             items: components["schemas"]["ManualPosting"][];
@@ -9160,6 +9436,8 @@ export interface components {
             customer?: string | null;
             /** @description Staff only. */
             disputes?: components["schemas"]["Dispute"][];
+            exchange_payment?: components["schemas"]["ExchangePayment"] | null;
+            exchanges?: components["schemas"]["Exchange"][];
             gift?: components["schemas"]["OrderedGift"] | null;
             history: components["schemas"]["OrderStep"][];
             id: string;
@@ -9174,7 +9452,7 @@ export interface components {
             /** @description A single payment, or one for each tender. */
             payments: components["schemas"]["OrderPayment"][];
             placed_at: components["schemas"]["Time"];
-            /** @description The cost breakdown of the whole order. */
+            /** @description The cost breakdown of the whole order, after its exchanges. */
             receipt: components["schemas"]["Receipt"];
             refunds: components["schemas"]["Refund"][];
             rounding?: components["schemas"]["Money"] | null;
@@ -9190,6 +9468,7 @@ export interface components {
             text_messages_to?: string | null;
             tickets: components["schemas"]["Ticket"][];
             to_return?: components["schemas"]["Money"] | null;
+            /** @description Everything that was charged, including the differences of exchanges. */
             total: components["schemas"]["Money"];
             transfer?: components["schemas"]["Transfer"] | null;
             unpaid?: components["schemas"]["Money"] | null;
@@ -9251,11 +9530,17 @@ export interface components {
             to: string;
             way: components["schemas"]["MailWay"];
         };
+        OrderOptions: {
+            /** @description The valid ones. */
+            tickets: components["schemas"]["TicketOptions"][];
+        };
         OrderPayment: {
             amount: components["schemas"]["Money"];
             captured: components["schemas"]["Money"];
             /** @description Why the last attempt was declined. */
             declined?: string | null;
+            /** @description The exchange whose difference this paid. */
+            exchange?: string | null;
             /** @description For payments by the provider. */
             id?: string | null;
             kind?: components["schemas"]["PaymentKind"] | null;
@@ -9275,10 +9560,11 @@ export interface components {
             by: string;
             /** @description Current name of the key, user or client; staff only. */
             by_name?: string | null;
+            exchange?: string | null;
             /** @description For `reseated`: the ticket's previous place. */
             from?: string | null;
             refund?: string | null;
-            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`. */
+            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`, `exchanged`, `exchange_failed`, `returned`, `taken_back`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`. */
             step: string;
             ticket?: string | null;
             to?: string | null;
@@ -9361,6 +9647,10 @@ export interface components {
         };
         Page_Event: {
             items: components["schemas"]["Event"][];
+            next_cursor?: string | null;
+        };
+        Page_ExchangeProposal: {
+            items: components["schemas"]["ExchangeProposal"][];
             next_cursor?: string | null;
         };
         Page_GiftVoucher: {
@@ -9641,6 +9931,7 @@ export interface components {
         };
         PendingChange: {
             by_name?: string | null;
+            choice?: components["schemas"]["BuyerChoice"] | null;
             /** @description When it takes effect. */
             due_at: components["schemas"]["Time"];
             id: string;
@@ -9908,6 +10199,21 @@ export interface components {
          * @enum {string}
          */
         ProofOfWork: "off" | "normal" | "hard";
+        ProposedArea: {
+            area: string;
+            /** Format: int32 */
+            quantity: number;
+            ticket_type?: string | null;
+        };
+        /** @description The body with which to hold the places. */
+        ProposedHold: {
+            areas: components["schemas"]["ProposedArea"][];
+            places: components["schemas"]["ProposedSeat"][];
+        };
+        ProposedSeat: {
+            id: string;
+            ticket_type?: string | null;
+        };
         /** @description A browser's `PushSubscription` as `toJSON()` returns it. */
         PushSubscription: {
             endpoint: string;
@@ -10163,15 +10469,21 @@ export interface components {
             /** @description The amounts that were credited to gift vouchers immediately. `state` only describes the rest of the refund. */
             credited?: components["schemas"]["GiftCredit"][];
             deducted?: components["schemas"]["Money"] | null;
+            /** @description The exchange whose lower price this is. */
+            exchange?: string | null;
             id: string;
             /** @description Whether the organization keeps the fees. */
             keeps_fees: boolean;
             /** @description How staff paid the refund out. */
             paid_out?: components["schemas"]["Tender"][];
+            /** @description This is the part of that refund which goes to another payment. */
+            part_of?: string | null;
             reason: string;
+            /** @description True if the tickets were returned and have been sold again. */
+            resale?: boolean | null;
             /** @description `pending`, `sent` (to the provider), `done`, or `failed` (staff must resolve it). */
             state: string;
-            /** @description The refunded tickets; empty if money arrived for which no tickets were issued. */
+            /** @description The refunded tickets; empty with `exchange` or `part_of`, or if money arrived for which none were issued. */
             tickets: string[];
             /** @description True if the refund stays `pending` until staff pay it out. */
             to_pay_out?: boolean | null;
@@ -10194,6 +10506,10 @@ export interface components {
              * @default false
              */
             to_gift_voucher: boolean;
+        };
+        RefundOption: {
+            keep_fees: boolean;
+            until?: components["schemas"]["Time"] | null;
         };
         RefundPreview: {
             amount: components["schemas"]["Money"];
@@ -10290,6 +10606,10 @@ export interface components {
         };
         RequestedSnapshot: {
             requested_at: components["schemas"]["Time"];
+        };
+        ResaleOption: {
+            /** @description What is repaid if the place is sold again. */
+            amount: components["schemas"]["Money"];
         };
         /** @description The tickets to move. Either all of them are moved, or none. */
         ReseatBody: {
@@ -10602,6 +10922,7 @@ export interface components {
             change_ms: number;
         };
         Showtime: {
+            choice?: components["schemas"]["BuyerChoice"] | null;
             created_at: components["schemas"]["Time"];
             doors_at?: components["schemas"]["Time"] | null;
             ends_at?: components["schemas"]["Time"] | null;
@@ -10688,6 +11009,7 @@ export interface components {
             zone?: string | null;
         };
         ShowtimeChange: {
+            choice?: components["schemas"]["BuyerChoice"] | null;
             /** @description From the preview. Applying needs it. */
             fingerprint?: string | null;
             /** @description The showtime whose prices were edited. Others with different prices get a warning. By default, the prices that most of them share are the usual ones. */
@@ -11096,6 +11418,7 @@ export interface components {
             /** @description The entrance to use, if the seating plan names one. */
             entrance?: string | null;
             event: string;
+            exchanged?: boolean | null;
             /**
              * Format: int32
              * @description How many times the ticket was transferred or reissued. Only the latest code is valid.
@@ -11117,10 +11440,14 @@ export interface components {
             place?: string | null;
             /** @description The current seat's price tier, if staff moved the ticket to a seat in another tier. The ticket's price did not change. */
             place_tier?: string | null;
+            /** @description The ticket that this one was exchanged for. */
+            replaced_by?: string | null;
+            /** @description For a returned ticket: `offered`, `wanted_back` or `sold`. */
+            resale?: string | null;
             seat?: components["schemas"]["TicketSeat"] | null;
             showtime: string;
             starts_at: components["schemas"]["Time"];
-            /** @description `valid`, or `void` if it was refunded. */
+            /** @description `valid`, or `void` if it was refunded, exchanged or returned for resale. */
             state: string;
             /** @description ID of the ticket type; absent if the tier has only one. */
             ticket_type?: string | null;
@@ -11142,6 +11469,16 @@ export interface components {
         TicketKeys: {
             /** @description Newest first. New codes are signed with the first. */
             keys: components["schemas"]["TicketKey"][];
+        };
+        /** @description What is not possible is absent. */
+        TicketOptions: {
+            choice?: components["schemas"]["BuyerChoice"] | null;
+            exchange?: components["schemas"]["ExchangeOption"] | null;
+            /** @description The `reason` with which an exchange would be refused. */
+            exchange_refused?: string | null;
+            id: string;
+            refund?: components["schemas"]["RefundOption"] | null;
+            resale?: components["schemas"]["ResaleOption"] | null;
         };
         /** @description The current price of a ticket type. */
         TicketPrice: {
@@ -11188,6 +11525,10 @@ export interface components {
              * @description The most tickets with this `id` at the showtime, in all tiers together. Give it the same in each tier.
              */
             quota?: number | null;
+        };
+        TicketTypeChange: {
+            ticket: string;
+            ticket_type: string;
         };
         TicketTypeChoice: {
             description?: string;
@@ -16819,6 +17160,117 @@ export interface operations {
             };
         };
     };
+    post_orders_order_exchanges: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExchangeBody"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-9"];
+        };
+    };
+    post_orders_order_exchanges_preview: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExchangeBody"];
+            };
+        };
+        responses: {
+            /** @description The difference */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExchangePreview"];
+                };
+            };
+        };
+    };
+    get_orders_order_exchanges_proposals: {
+        parameters: {
+            query?: {
+                /** @description Ticket IDs with commas; by default all valid ones */
+                tickets?: string;
+                /** @description By default that of the first ticket */
+                event?: string;
+                /** @description Starting at this time or later */
+                from?: components["schemas"]["Time"];
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of dates */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_ExchangeProposal"];
+                };
+            };
+        };
+    };
+    delete_orders_order_exchanges_exchange: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+                /** @description ID of the exchange */
+                exchange: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-9"];
+        };
+    };
     get_orders_order_invoices: {
         parameters: {
             query?: {
@@ -16959,6 +17411,35 @@ export interface operations {
         requestBody?: never;
         responses: {
             202: components["responses"]["202"];
+        };
+    };
+    get_orders_order_options: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What the caller may do now */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderOptions"];
+                };
+            };
         };
     };
     get_orders_order_payments: {
@@ -19519,6 +20000,28 @@ export interface operations {
             200: components["responses"]["200-30"];
         };
     };
+    put_showtimes_showtime_choice: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BuyerChoice"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-6"];
+        };
+    };
     "get_showtimes_showtime_door-list": {
         parameters: {
             query?: {
@@ -20654,6 +21157,42 @@ export interface operations {
                     "application/json": components["schemas"]["PassLink"];
                 };
             };
+        };
+    };
+    post_tickets_ticket_return: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the ticket */
+                ticket: components["parameters"]["ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-9"];
+        };
+    };
+    delete_tickets_ticket_return: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the ticket */
+                ticket: components["parameters"]["ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-9"];
         };
     };
     get_tickets_ticket_scans: {

@@ -3,6 +3,7 @@
 //!
 //! - `frame`: the banner and the footer
 //! - `tickets`: the codes, the PDF and the receipt
+//! - `exchanges`: exchanges, resale, and the choice after a cancellation
 //! - `holders`: transferred tickets
 //! - `money`: bank transfers, gift vouchers and invoices
 //! - `withdrawal`: withdrawing from the purchase of a gift voucher
@@ -18,6 +19,7 @@
 mod accounts;
 mod consent;
 pub(crate) mod examples;
+mod exchanges;
 mod frame;
 mod holders;
 pub(crate) mod mailings;
@@ -184,7 +186,7 @@ impl EmailContent {
                 let amounts = RefundAmounts::for_message(state, message, *id, *refund)?;
                 // A payment may have been reversed or charged back since this e-mail was queued.
                 let is_plain = matches!(message.kind, MessageKind::Refund(..)) && amounts.in_money == amounts.total;
-                if is_plain { o.refund(*refund) } else { o.repaid(*refund, amounts) }
+                if is_plain { o.refund(*refund) } else { o.repaid(message, *refund, amounts) }
             }),
             MessageKind::PaymentFailed(_) => order(&|o| Some(o.payment_failed())),
             MessageKind::TicketTransferred(_, ticket, generation) => order(&|o| {
@@ -192,6 +194,9 @@ impl EmailContent {
             }),
             MessageKind::Showtime(change) => order(&|o| o.showtime_changed(change, to)),
             MessageKind::BankTransfer(_, event) => order(&|o| o.transfer(*event)),
+            MessageKind::Exchanged(_, nth) => order(&|o| o.exchanged(message, *nth)),
+            MessageKind::ExchangeFailed(_) => order(&|o| o.exchange_failed()),
+            MessageKind::Resale(_) => order(&|o| o.returned_for_resale()),
             MessageKind::Gift(_) => order(&|o| o.gift()),
             MessageKind::Withdrawal(_, kind) => order(&|o| o.withdrawal(*kind, to)),
             MessageKind::Invoice(_, sequence) => order(&|o| o.invoice(*sequence, false)),
@@ -448,7 +453,7 @@ impl<'a> OrderContext<'a> {
             let is_for_showtime =
                 self.order.parts.get(usize::from(t.part)).is_some_and(|part| part.showtime == change.showtime);
             is_for_showtime
-                && (t.is_valid() || change.kind == ScheduleChange::Cancelled)
+                && (t.is_paid_for() || (change.kind == ScheduleChange::Cancelled && !self.order.was_exchanged(t)))
                 && (is_for_buyer || is_held_by(t, to))
         };
         let first = self.order.tickets.iter().find(|ticket| concerns(ticket)).filter(|_| is_current)?;
@@ -461,6 +466,9 @@ impl<'a> OrderContext<'a> {
             let link = Some((self.texts.buttons.show_ticket, self.ticket_link(first)));
             EmailContent { link, ..self.ticket_content(name, concerns) }
         };
+        if let Some(choice) = view.showtime.choice.as_ref().filter(|_| is_for_buyer) {
+            return Some(self.with_choice(content, view, choice));
+        }
         if change.kind == ScheduleChange::Moved(details.starts_at_ms) {
             // The template speaks of a new date.
             let (email, planned) = (self.texts.going_ahead, self.format_time(view, details.starts_at_ms));

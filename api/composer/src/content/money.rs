@@ -5,8 +5,10 @@ use booking::bank::transfers::TransferMessage;
 use booking::books::invoices::InvoiceId;
 use booking::catalogue::ShowtimeState;
 use booking::ids::RefundId;
+use booking::messages::Message;
 use booking::messages::showtime::ScheduleChange;
 use booking::orders::OrderState;
+use booking::refunds::RefundCause;
 use documents::showtime_view::ShowtimeView;
 use translations::{EmailText, fill};
 
@@ -152,11 +154,13 @@ impl OrderContext<'_> {
         Some(EmailContent { cards: vec![card, self.withdrawal_card()], ..content })
     }
 
-    pub(super) fn repaid(&self, id: RefundId, amounts: RefundAmounts) -> Option<EmailContent> {
+    pub(super) fn repaid(&self, message: &Message, id: RefundId, amounts: RefundAmounts) -> Option<EmailContent> {
         let refund = self.order.refunds.iter().find(|refund| refund.id == id)?;
         let texts = &self.texts.refund;
         let text = if self.order.gift_purchase().is_some() {
             texts.gift_voucher_cancelled
+        } else if *refund.cause == Some(RefundCause::Resale) {
+            self.texts.exchange.resold
         } else if refund.tickets.len() == 1 {
             texts.one_ticket_cancelled
         } else if refund.tickets.len() < self.order.tickets.len() {
@@ -166,33 +170,46 @@ impl OrderContext<'_> {
         };
         let subject = if amounts.returns_nothing() { texts.cancellation_subject } else { texts.subject };
         let mut content = self.base_content(EmailText { subject, text }, &[]);
-        for tender in self.state.refund_gift_credits(self.order.id, id) {
-            let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&tender.reference))];
-            content.before.push(fill(texts.to_gift_voucher, &values));
-        }
-        let way_back = if self.order.online().is_some() {
-            texts.to_original_method
-        } else if amounts.paid_out >= amounts.in_money {
-            texts.paid_back
-        } else if self.order.payment.is_at_desk() {
-            texts.at_box_office
-        } else {
-            texts.to_bank_account
-        };
-        let sentences = [
-            (texts.charged_back, amounts.charged_back),
-            (texts.off_invoice, amounts.set_off),
-            (way_back, amounts.in_money),
-            (texts.still_to_pay, amounts.unpaid),
-        ];
-        for (text, amount) in sentences.into_iter().filter(|(_, amount)| *amount > 0) {
-            content.before.push(fill(text, &[("amount", &self.format_money(amount))]));
-        }
-        if amounts.set_off > 0 && amounts.unpaid == 0 {
-            content.before.push(texts.nothing_to_pay.to_owned());
-        }
+        content.before.extend(self.money_back(message, id));
         let cards = self.cards(|ticket| refund.tickets.contains(&ticket.id));
         Some(EmailContent { cards, skips_template: true, ..content })
+    }
+
+    /// Says where the money of a refund and of its parts goes.
+    pub(super) fn money_back(&self, message: &Message, id: RefundId) -> Vec<String> {
+        let (texts, mut lines) = (&self.texts.refund, Vec::new());
+        for tender in self.state.refund_gift_credits(self.order.id, id) {
+            let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&tender.reference))];
+            lines.push(fill(texts.to_gift_voucher, &values));
+        }
+        let (mut sentences, mut set_off, mut unpaid) = (Vec::new(), 0, 0);
+        for part in self.order.refund_parts(id) {
+            let Some(amounts) = RefundAmounts::for_message(self.state, message, self.order.id, part.id) else {
+                continue;
+            };
+            let way_back = if self.order.refunded_payment(part).is_some_and(|paid| paid != self.order.id) {
+                self.texts.exchange.to_later_payment
+            } else if self.order.refunded_payment(part).is_some() {
+                texts.to_original_method
+            } else if amounts.paid_out >= amounts.in_money {
+                texts.paid_back
+            } else if self.order.payment.is_at_desk() || part.route.is_some() {
+                texts.at_box_office
+            } else {
+                texts.to_bank_account
+            };
+            sentences.extend([
+                (texts.charged_back, amounts.charged_back),
+                (texts.off_invoice, amounts.set_off),
+                (way_back, amounts.in_money),
+            ]);
+            (set_off, unpaid) = (set_off + amounts.set_off, amounts.unpaid);
+        }
+        for (text, amount) in sentences.into_iter().chain([(texts.still_to_pay, unpaid)]).filter(|(_, sum)| *sum > 0) {
+            lines.push(fill(text, &[("amount", &self.format_money(amount))]));
+        }
+        lines.extend((set_off > 0 && unpaid == 0).then(|| texts.nothing_to_pay.to_owned()));
+        lines
     }
 
     pub(super) fn invoice(&self, sequence: u32, is_reminder: bool) -> Option<EmailContent> {

@@ -71,6 +71,9 @@ pub(super) fn content(composer: &Composer, state: &State, report: &ScheduledRepo
 }
 
 fn line(locale: Locale, name: &str, figures: &Figures, currency: Currency) -> String {
-    let (takings, tickets) = (locale.amount(figures.takings(), currency), figures.tickets - figures.returned);
+    let (takings, tickets) = (
+        locale.amount(figures.takings(), currency),
+        figures.tickets - figures.returned + figures.exchanged_in - figures.exchanged_out,
+    );
     format!("{name}: {currency} {takings} ({}: {tickets})", locale.labels().tickets)
 }

@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use booking::ids::TicketId;
-use booking::inventory::PlaceState;
 use booking::orders::{Order, Ticket};
-use documents::receipt::{Receipt, TIER_FEES};
+use documents::receipt::{EXCHANGE_FEE, PRICE_DIFFERENCE, Receipt, TIER_FEES};
 use translations::fill;
 
 use super::{EmailContent, OrderContext};
@@ -43,7 +42,7 @@ pub(super) fn is_buyers(ticket: &Ticket) -> bool {
 
 impl OrderContext<'_> {
     pub(super) fn tickets(&self) -> Option<EmailContent> {
-        if self.order.place_state() != Some(PlaceState::Sold) {
+        if !self.order.tickets.iter().any(Ticket::is_valid) {
             return None;
         }
         let mut content = self.buyers_tickets();
@@ -123,7 +122,12 @@ impl OrderContext<'_> {
             totals.push((texts.discount.to_owned(), format!("−{}", self.format_money(receipt.discount))));
         }
         for fee in &receipt.fees {
-            let name = if &*fee.name == TIER_FEES { texts.fees } else { &*fee.name };
+            let name = match &*fee.name {
+                TIER_FEES => texts.fees,
+                EXCHANGE_FEE => self.texts.exchange.fee,
+                PRICE_DIFFERENCE => self.texts.exchange.price_difference,
+                name => name,
+            };
             totals.push((name.to_owned(), self.format_money(fee.amount)));
         }
         let added_taxes = receipt.taxes.iter().filter(|tax| !tax.included);
@@ -135,7 +139,7 @@ impl OrderContext<'_> {
     /// One row for each ticket type and price, such as "2 × Adult", with the sum before discounts and fees.
     fn ticket_rows(&self) -> Vec<(String, i64)> {
         let mut rows: Vec<(String, i64, i64)> = Vec::new();
-        for ticket in &self.order.tickets {
+        for ticket in self.order.tickets.iter().filter(|ticket| !self.order.was_exchanged(ticket)) {
             let Some((view, line)) = self.showtimes.get(usize::from(ticket.part)).zip(ticket.line(&self.order)) else {
                 continue;
             };

@@ -1,10 +1,8 @@
 //! What visitors need to know: times, the way to the venue, and what they can do if they cannot come.
 
-use booking::Added;
 use booking::catalogue::VenueDetails;
 use booking::catalogue::notes::VenueNotes;
-use booking::command::RefundOrder;
-use booking::ids::{RefundId, VenueId};
+use booking::ids::VenueId;
 use booking::orders::Ticket;
 use documents::format::Formatter;
 use documents::showtime_view::ShowtimeView;
@@ -121,31 +119,23 @@ impl OrderContext<'_> {
         let rules =
             rules.filter_map(|(view, ticket)| self.line_about(view, showtimes.len(), self.refund_rule(view, ticket)));
         let can_transfer = self.order.tickets.iter().any(|t| is_buyers(t) && t.admission.is_none() && is_selected(t));
-        let lines: Vec<String> = rules.chain(can_transfer.then(|| self.texts.visit.transfer.to_owned())).collect();
+        let exchanges = showtimes
+            .iter()
+            .filter_map(|(view, ticket)| self.line_about(view, showtimes.len(), self.exchange_rule(view, ticket)?));
+        let lines: Vec<String> =
+            exchanges.chain(rules).chain(can_transfer.then(|| self.texts.visit.transfer.to_owned())).collect();
         (!lines.is_empty()).then_some(Section { heading: self.texts.visit.cannot_come, lines, link: None })
     }
 
     fn refund_rule(&self, view: &ShowtimeView, ticket: &Ticket) -> String {
         let texts = &self.texts.visit;
-        let request = RefundOrder {
-            id: RefundId::default(),
-            order: self.order.id,
-            organization: None,
-            tickets: vec![ticket.id],
-            keeps_fees: false,
-            reason: Box::default(),
-            gift: Added(None),
-        };
-        let is_refundable = self.state.preview_refund(&request).is_ok();
-        if is_refundable && view.showtime.date_changed_since(self.order.placed_at_ms, self.state.now_ms()) {
-            return texts.refund_after_change.to_owned();
-        }
-        let Some(rule) = self.state.event(view.showtime.event).and_then(|event| event.details.refunds) else {
+        let now_ms = self.state.now_ms();
+        let Some(terms) = self.state.refund_terms(&self.order, ticket, now_ms) else {
             return texts.no_refund.to_owned();
         };
-        let until =
-            self.format_time(view, view.showtime.details.starts_at_ms.saturating_sub(rule.until_before_start_ms));
-        let text = match (is_refundable, rule.keeps_fees) {
+        let Some(until_ms) = terms.until_ms else { return texts.refund_after_change.to_owned() };
+        let until = self.format_time(view, until_ms);
+        let text = match (terms.is_open(now_ms), terms.keeps_fees) {
             (true, false) => texts.refund_until,
             (true, true) => texts.refund_without_fees_until,
             (false, _) => texts.refunds_closed,

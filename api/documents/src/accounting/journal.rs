@@ -90,7 +90,7 @@ impl<'a> Journal<'a> {
         let order = posting.kind.order()?;
         let documents = || self.state.invoices_of(order).filter(move |document| document.issued_at_ms < end_ms);
         let note = if let PostingKind::Refund(_, refund) = posting.kind {
-            let amount = self.state.order(order)?.refunds.iter().find(|other| other.id == refund)?.amount;
+            let amount = self.state.order(order)?.refund_total(refund);
             documents().find(|note| note.corrects.is_some() && (note.issued_at_ms, note.total()) == (id.at_ms, -amount))
         } else {
             None
@@ -104,7 +104,10 @@ impl<'a> Journal<'a> {
         if !tender.reference.is_empty() {
             return Some(tender.reference.to_string());
         }
-        self.state.order(posting.kind.order()?)?.online()?.intent().map(str::to_owned)
+        let order = self.state.order(posting.kind.order()?)?;
+        let refunded = posting.kind.refund().and_then(|id| order.refunded_payment(order.refund(id)?));
+        let paid = refunded.or_else(|| order.exchange_behind(posting.kind)?.top_up);
+        self.state.order(paid.unwrap_or(order.id))?.online()?.intent().map(str::to_owned)
     }
 
     fn account_label(&self, account: Account, kind: PostingKind) -> &'static str {

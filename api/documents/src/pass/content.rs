@@ -45,7 +45,7 @@ impl PassContent {
         code_of: impl FnOnce(&Order, &Ticket) -> Option<String>,
     ) -> Option<Self> {
         let order = state.order_of_ticket(serial.ticket)?;
-        let ticket = order.ticket(serial.ticket)?;
+        let ticket = order.current_ticket(serial.ticket)?;
         let showtime_view = order_showtimes(state, order)?.into_iter().nth(usize::from(ticket.part))?;
         let formatter = Formatter::for_language(order.buyer.language.as_deref());
         let (organization, venue) =

@@ -76,11 +76,8 @@ impl PrintedTicket {
             (texts.ticket_number, order.ticket_number(ticket.id).to_string()),
         ];
         let mut terms = vec![texts.admission_terms.to_owned(), texts.transfer_terms.to_owned()];
-        terms.push(match event.refunds {
-            Some(rule) => {
-                let until = details.starts_at_ms.saturating_sub(rule.until_before_start_ms);
-                texts.refund_until.replace("{}", &format_time(until))
-            }
+        terms.push(match state.usual_refund_terms(order, ticket).and_then(|terms| terms.until_ms) {
+            Some(until_ms) => texts.refund_until.replace("{}", &format_time(until_ms)),
             None => texts.no_refund.to_owned(),
         });
         terms.extend(event.age_limit.map(|years| texts.minimum_age.replace("{}", &years.to_string())));

@@ -25,6 +25,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::{LargeWriteRequest, WriteRequest};
 use crate::http::{conditional, patch};
 use crate::json::time::Time;
+use crate::selling::exchanges::rule::ExchangeRuleJson;
 
 pub(crate) mod check;
 pub(crate) mod normalize;
@@ -112,6 +113,11 @@ pub(crate) struct EventBody {
     /// Whether buyers can get refunds without asking staff, and until when; by default they cannot.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     refunds: Option<RefundRuleJson>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    exchanges: Option<ExchangeRuleJson>,
+    /// Whether buyers can return a ticket for resale once its price tier is sold out.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    resale: bool,
     /// Questions for buyers, in this order. Orders keep the questions they were placed with.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 20)]
@@ -170,6 +176,8 @@ impl EventBody {
                 until_minutes_before_start: (rule.until_before_start_ms / 60_000) as u32,
                 keep_fees: rule.keeps_fees,
             }),
+            exchanges: d.exchanges.map(Into::into),
+            resale: d.resale.is_some(),
             questions: d.questions.iter().map(|question| QuestionJson::new(question)).collect(),
             state: EventStateJson::from_state(d.state),
         }
@@ -197,6 +205,8 @@ impl EventBody {
                 until_before_start_ms: u64::from(rule.until_minutes_before_start) * 60_000,
                 keeps_fees: rule.keep_fees,
             }),
+            exchanges: Added(self.exchanges.map(Into::into)),
+            resale: Added(self.resale.then_some(())),
             questions: self.questions.into_iter().map(QuestionJson::into_question).collect::<Result<_, _>>()?,
             state: match self.state {
                 EventStateJson::Draft => EventState::Draft,

@@ -146,6 +146,8 @@ impl ExampleBuilder<'_> {
             state: EventState::Published,
             descriptions: Added(None),
             timed_entry: Added(None),
+            exchanges: Added(None),
+            resale: Added(None),
         };
         let dates = self.times(spec);
         for (date, percent) in &dates {

@@ -32,6 +32,7 @@ use crate::selling::waitlist::WaitlistSummaryJson;
 pub(crate) mod briefing;
 pub(crate) mod by_start;
 pub(crate) mod changes;
+pub(crate) mod choice;
 pub(crate) mod plan_migration;
 pub(crate) mod series;
 pub(crate) mod voucher;
@@ -189,6 +190,8 @@ pub(crate) struct ShowtimeJson {
     /// before the change can get a full refund until it starts.
     #[serde(skip_serializing_if = "Option::is_none")]
     moved_at: Option<Time>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    choice: Option<choice::ChoiceJson>,
     tickets: TicketsLeft,
     waitlist: WaitlistSummaryJson,
     /// `true` if buyers have to queue.
@@ -340,6 +343,7 @@ pub(crate) fn view(state: &booking::State, s: &Showtime, is_staff: bool, now_ms:
         doors_at: (doors_ms > 0).then(|| Time(s.details.starts_at_ms.saturating_sub(doors_ms))),
         moved_from: s.moved.map(|moved| Time(moved.from_ms)),
         moved_at: s.moved.map(|moved| Time(moved.at_ms)),
+        choice: s.open_choice(now_ms).map(choice::ChoiceJson::new),
         tickets: TicketsLeft::of_showtime(state, s, now_ms),
         waitlist: WaitlistSummaryJson::new(state, s, now_ms),
         queue: state.has_queue(s.id).then_some(true),

@@ -54,6 +54,7 @@ enum KindJson {
     CashMovement,
     /// The cash that came from the safe when a till was opened.
     Float,
+    Exchange,
 }
 
 impl From<PostingKind> for KindJson {
@@ -66,6 +67,8 @@ impl From<PostingKind> for KindJson {
             Self::Payout
         } else if matches!(kind, PostingKind::GiftSold(_)) {
             Self::GiftVoucherSale
+        } else if matches!(kind, PostingKind::Exchange(..)) {
+            Self::Exchange
         } else if kind == PostingKind::Float {
             Self::Float
         } else {

@@ -32,6 +32,7 @@ enum KindJson {
     Refund,
     GiftVoucherSale,
     GiftVoucherRefund,
+    Exchange,
 }
 
 /// From the invoice settings; without them, only the organization's name.
@@ -148,6 +149,7 @@ fn receipt_json<'a>(state: &'a State, receipt: &'a Receipt) -> ReceiptJson<'a> {
             ReceiptKind::InvoicePayment => KindJson::InvoicePayment,
             ReceiptKind::Refund => KindJson::Refund,
             ReceiptKind::GiftSale => KindJson::GiftVoucherSale,
+            ReceiptKind::Exchange => KindJson::Exchange,
             ReceiptKind::GiftRefund => KindJson::GiftVoucherRefund,
         },
         at: Time(id.at_ms),

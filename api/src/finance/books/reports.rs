@@ -102,7 +102,12 @@ pub(super) struct FiguresJson {
     pub(super) returned: i64,
     pub(super) sold: i64,
     pub(super) refunded: i64,
-    /// `sold` minus `refunded`. Refunds are also deducted from `online`, `fees`, `discounts`, `tax` and `net`.
+    /// The new tickets of exchanges. They are not in `tickets`, and the old ones are not in `returned`.
+    pub(super) exchanged_in: i64,
+    pub(super) exchanged_out: i64,
+    /// The new tickets and the fees of exchanges, minus their old tickets.
+    pub(super) exchanged: i64,
+    /// `sold` + `exchanged` − `refunded`. All three count in `online`, `fees`, `discounts`, `tax` and `net` too.
     pub(super) takings: i64,
     pub(super) online: i64,
     pub(super) fees: i64,
@@ -122,6 +127,9 @@ impl From<Figures> for FiguresJson {
             returned,
             sold,
             refunded,
+            exchanged_in,
+            exchanged_out,
+            exchanged,
             online,
             fees,
             discounts,
@@ -136,6 +144,9 @@ impl From<Figures> for FiguresJson {
             returned,
             sold,
             refunded,
+            exchanged_in,
+            exchanged_out,
+            exchanged,
             takings,
             online,
             fees,

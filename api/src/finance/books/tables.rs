@@ -66,12 +66,15 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
     ];
     let month = &locale.texts.month;
     let has_gifts = report.sections.iter().flat_map(|s| &s.rows).any(|row| row.figures.taxed_gift_vouchers != 0);
+    let has_exchanges = report.sections.iter().any(|s| s.total.exchanged_in + s.total.exchanged_out > 0);
+    let exchange_columns = if has_exchanges { 3 } else { 0 };
     let mut columns: Vec<&str> = [labels::grouping_label(by, locale)]
         .into_iter()
         .chain([texts.date, texts.capacity, texts.valid_tickets, texts.admitted].into_iter().take(occupancy_columns))
         .chain(sums)
         .chain([month.from, month.until, month.time_zone])
         .chain(has_gifts.then_some(month.taxed_gifts))
+        .chain([texts.exchanged_in, texts.exchanged_out, texts.exchanges].into_iter().take(exchange_columns))
         .collect();
     let context = || {
         let days = days.map(|day| day.map_or(Cell::Empty, |day| Cell::DateTime(day.to_string())));
@@ -85,7 +88,9 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
             let name = row.map_or_else(|| Cell::Text(texts.total.to_owned()), |row| name_cell(row, by));
             let cells = [name].into_iter().chain(occupancy_cells(row).into_iter().take(occupancy_columns));
             let gifts = has_gifts.then(|| money(sums.taxed_gift_vouchers));
-            rows.push(cells.chain(figure_cells(sums, section.currency)).chain(context()).chain(gifts).collect());
+            let exchanges = [Cell::Count(sums.exchanged_in), Cell::Count(sums.exchanged_out), money(sums.exchanged)];
+            let optional = gifts.into_iter().chain(exchanges.into_iter().take(exchange_columns));
+            rows.push(cells.chain(figure_cells(sums, section.currency)).chain(context()).chain(optional).collect());
         }
     }
     if report.sections.iter().any(|section| section.payments.is_some()) {
@@ -101,7 +106,8 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
         for (name, amount) in section.payments.iter().flat_map(|payments| money_rows(payments, locale)) {
             let cells = [Cell::Text(name)].into_iter().chain(empty(occupancy_columns));
             let cells = cells.chain([Cell::Text(currency.to_string())]).chain(empty(sums.len() - 2)).chain(context());
-            rows.push(cells.chain(empty(has_gifts.into())).chain([Cell::Money(Money { amount, currency })]).collect());
+            let cells = cells.chain(empty(usize::from(has_gifts) + exchange_columns));
+            rows.push(cells.chain([Cell::Money(Money { amount, currency })]).collect());
         }
     }
     Table { locale, columns, rows }

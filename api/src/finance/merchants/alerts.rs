@@ -71,10 +71,10 @@ fn waiting_refunds(state: &State, organization: OrganizationId) -> Option<Waitin
     let (mut sums, mut orders) = (BTreeMap::<_, i64>::new(), Vec::new());
     for task in state.tasks(TaskId(0)).filter(|task| task.organization == organization) {
         let Some(task_since_ms) = task.lacks_balance_since_ms() else { continue };
-        let Some(order) = state.order(task.order) else { continue };
+        let Some(order) = state.paid_order(task.order) else { continue };
         let Some(refund) = order.refunds.iter().find(|refund| refund.task == Some(task.id)) else { continue };
         (count, since_ms) = (count + 1, since_ms.min(task_since_ms));
-        at_cluster_account |= order.payee.is_none();
+        at_cluster_account |= state.payee(task.order).is_none();
         *sums.entry(order.total.currency).or_default() += state.refund_money_amount(order.id, refund);
         if orders.len() < ORDERS_MAX && !orders.contains(&order.id) {
             orders.push(order.id);

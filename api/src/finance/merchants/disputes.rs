@@ -59,7 +59,7 @@ struct DisputedJson {
 
 /// Whether tickets whose payment was taken back can still be used.
 fn has_charged_back_tickets(state: &State, id: OrderId) -> bool {
-    let Some(order) = state.order(id).filter(|_| state.open_chargeback(id) > 0) else { return false };
+    let Some(order) = state.paid_order(id).filter(|order| state.open_chargeback(order.id) > 0) else { return false };
     let valid = order.tickets.iter().filter(|ticket| ticket.is_valid());
     let mut showtimes = valid.filter_map(|ticket| state.showtime(order.parts.get(usize::from(ticket.part))?.showtime));
     showtimes.any(|showtime| showtime.details.starts_at_ms > state.now_ms())
@@ -91,7 +91,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
             || (with_lost && has_charged_back_tickets(&state, *order))
     });
     let view = |(order, all): (_, &[Dispute])| DisputedJson {
-        order,
+        order: state.paid_order(order).map_or(order, |paid| paid.id),
         disputes: all.iter().map(DisputeJson::from_dispute).collect(),
     };
     Ok(ApiResponse::ok(&page(orders, limit, |(order, _)| *order, view))?.at_index(state.index()).with_body_etag())

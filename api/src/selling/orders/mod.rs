@@ -10,7 +10,7 @@
 //! - `payment_status`: whether an order was paid, for browsers without its token
 //! - `remote`: the gift vouchers and bank transfers in an order's JSON
 //! - `search`: filters for staff
-//! - `view`: an order's JSON
+//! - `view`, `history`, `exchanges`: an order's JSON, and those parts of it
 //! - `waiver`: free places and waived fees
 //!
 //! Refunds are in `finance::refunds`, the provider's webhooks in `finance::payments`, and payment tasks that need staff
@@ -20,6 +20,8 @@ pub(crate) mod answers;
 pub(crate) mod costs;
 pub(crate) mod csv;
 pub(crate) mod editing;
+mod exchanges;
+mod history;
 pub(crate) mod options;
 pub(crate) mod paying;
 pub(crate) mod payment_status;
@@ -62,7 +64,7 @@ use crate::json::time::Time;
 use crate::messages::contacts;
 use crate::selling::holds::voucher_code;
 use answers::AnswerBody;
-use paying::{PaymentBody, parse_payment};
+use paying::{PaymentBody, Seller, parse_payment};
 use search::{OrderFilter, OrderPage};
 use view::{OrderJson, OrderViewer, view};
 
@@ -121,7 +123,7 @@ pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest)
     let is_free = *body.payment.method == *paying::FREE;
     let first = body.holds.first().copied();
     let id = app.mint(OrderId::mint);
-    let (pay, organization) = parse_payment(&app, &request, body.payment, first, id).await?;
+    let (pay, organization) = parse_payment(&app, &request, body.payment, Seller::OfHold(first), id).await?;
     if organization.is_none() && !body.holds.iter().all(|hold| request.caller.has_hold_token(&app, *hold)) {
         return Err(Kind::NotFound.detail("there is no such hold, or its token is missing"));
     }
@@ -187,7 +189,7 @@ pub(crate) async fn authorize_change(
     id: OrderId,
 ) -> Result<(Option<OrganizationId>, OrganizationId), Problem> {
     let caller = &request.caller;
-    let order = app.must_find(|s| s.order(id).cloned()).await?;
+    let order = app.must_find(|s| s.order(id).filter(|order| order.top_up.is_none()).cloned()).await?;
     let staff = caller.can_sell(order.organization).then_some(order.organization);
     if staff.is_some() || is_buyer(app, caller, &order) {
         return Ok((staff, order.organization));
@@ -255,7 +257,8 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     request.ensure_consistency(&app, Consistency::Linearizable).await?;
-    let (order, showtimes, index) = find(&app, &request.caller, |s| s.order(id).cloned())
+    // Payment tasks and the provider's dashboard name the top-up of an exchange, which leads to its order.
+    let (order, showtimes, index) = find(&app, &request.caller, |s| s.paid_order(id).cloned())
         .map_err(|problem| lost_sales::explain_missing(&app.cluster.state(), id).unwrap_or(problem))?;
     let viewer = viewer_role(&request.caller, &order);
     Ok(ApiResponse::ok(&view(&app, &order, &showtimes, viewer))?.at_index(index).version_and_body(order.version))

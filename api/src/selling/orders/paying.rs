@@ -62,12 +62,19 @@ impl App {
     }
 }
 
+/// Where the selling organization and its currency are found.
+#[derive(Clone, Copy)]
+pub(crate) enum Seller {
+    OfHold(Option<HoldId>),
+    OfOrder(OrderId),
+}
+
 /// Converts the request's payment to the domain type. Also returns the organization if the seller is staff.
-pub(super) async fn parse_payment(
+pub(crate) async fn parse_payment(
     app: &App,
     request: &WriteRequest,
     body: PaymentBody,
-    hold: Option<HoldId>,
+    seller: Seller,
     order: OrderId,
 ) -> Result<(Pay, Option<OrganizationId>), Problem> {
     if &*body.method == "box_office" {
@@ -84,7 +91,12 @@ pub(super) async fn parse_payment(
             (None, Some(tenders)) => {
                 // If the hold is gone, the currency does not matter: the rules reject the order or, for a retry, return
                 // the recorded reply.
-                let currency = app.find(|state| Some(state.hold(hold?)?.places.currency)).await?;
+                let currency = app
+                    .find(|state| match seller {
+                        Seller::OfHold(hold) => Some(state.hold(hold?)?.places.currency),
+                        Seller::OfOrder(id) => Some(state.order(id)?.total.currency),
+                    })
+                    .await?;
                 let tendering = tendering(tenders, currency);
                 // During an upgrade the box office must still be able to take cash, so fall back to the older payment
                 // type.
@@ -98,7 +110,11 @@ pub(super) async fn parse_payment(
         };
         return Ok((pay, Some(organization)));
     }
-    let (gifts, rest) = parse_remote_payment(app, body, method::seller(app, hold).await?, order)?;
+    let organization = match seller {
+        Seller::OfHold(hold) => method::seller(app, hold).await?,
+        Seller::OfOrder(id) => app.cluster.state().order(id).map(|order| order.organization),
+    };
+    let (gifts, rest) = parse_remote_payment(app, body, organization, order)?;
     let pay = match rest {
         PayRest::Online { id, return_url, token } if gifts.is_empty() => Pay::Online { id, return_url, token },
         PayRest::Nothing

@@ -162,7 +162,8 @@ impl OrderFilter {
     fn matches(&self, app: &App, order: &Order) -> bool {
         let buyer = &order.buyer;
         let has_email = |email: &str| buyer.email.trim().to_lowercase() == email.to_lowercase();
-        (self.placed_ms.0..self.placed_ms.1).contains(&order.placed_at_ms)
+        order.top_up.is_none()
+            && (self.placed_ms.0..self.placed_ms.1).contains(&order.placed_at_ms)
             && self.state.is_none_or(|state| state == order.state)
             && self.showtime.is_none_or(|id| order.parts.iter().any(|part| part.showtime == id))
             && self.owner.is_none_or(|serial| order.parts.iter().any(|part| part.serial == serial))

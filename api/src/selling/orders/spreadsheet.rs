@@ -195,6 +195,10 @@ impl OrderSpreadsheet {
         line.raw(&local_time(order.placed_at_ms, view));
         line.text(if ticket.is_valid() {
             state_label(state, order, self.locale)
+        } else if order.was_exchanged(ticket) {
+            self.locale.texts.orders.ticket_exchanged
+        } else if ticket.resale.is_some() {
+            self.locale.texts.orders.ticket_returned
         } else if has_set_off(state, order) {
             self.locale.texts.orders.states.cancelled
         } else {

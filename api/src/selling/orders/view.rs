@@ -4,20 +4,23 @@ use std::borrow::Cow;
 
 use booking::State;
 use booking::books::ledger::{Posting, PostingId, PostingKind};
-use booking::books::tenders::Method;
-use booking::command::Actor;
+use booking::books::tenders::{Method, Tender};
 use booking::contacts::ContactId;
-use booking::ids::{CustomerId, HoldId, OrderId, OrganizationId, PaymentId, RefundId, ShowtimeId, TicketId};
+use booking::ids::{
+    CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, PaymentId, RefundId, ShowtimeId, TicketId,
+};
 use booking::merchants::Mode;
-use booking::orders::{BookingReference, Order, OrderPart, OrderState, OrderStep, Payment};
+use booking::orders::{BookingReference, Buyer, Order, OrderPart, OrderState, Payment};
 use booking::payments::{OnlinePayment, OnlineState};
-use booking::refunds::{Refund, RefundState};
+use booking::refunds::{Refund, RefundCause, RefundState};
 use documents::receipt::Receipt;
 use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::answers::{self, AnsweredQuestionJson};
+use super::exchanges::{self, ExchangeJson, ExchangePaymentJson};
+use super::history::{StepJson, is_for_buyers, step};
 use super::paying::{FREE, TRANSFER};
 use super::remote::{self, CreditedJson, GiftJson};
 use super::waiver::WaiverJson;
@@ -26,7 +29,6 @@ use crate::finance::bank_transfers::TransferInstructions;
 use crate::finance::books::tenders::TenderJson;
 use crate::finance::merchants::disputes::DisputeJson;
 use crate::finance::merchants::method::{STRIPE, account_of};
-use crate::http::reasons::readable;
 use crate::identity::audit::actor_name;
 use crate::json::money::MoneyJson;
 use crate::json::people::BuyerJson;
@@ -88,7 +90,7 @@ impl KindJson {
 /// The part of an order that comes from one hold.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = OrderItem)]
-struct ItemJson<'a> {
+pub(super) struct ItemJson<'a> {
     #[schema(value_type = String)]
     hold: HoldId,
     #[schema(value_type = String)]
@@ -107,39 +109,8 @@ struct ItemJson<'a> {
 }
 
 #[derive(Debug, Serialize, ToSchema)]
-#[schema(as = OrderStep)]
-struct StepJson<'a> {
-    at: Time,
-    /// `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`,
-    /// `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`,
-    /// `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`,
-    /// `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and
-    /// `note_changed`.
-    step: &'static str,
-    /// ID of an API key, user or client; or `buyer` or `node`.
-    by: String,
-    /// Current name of the key, user or client; staff only.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    by_name: Option<Box<str>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    why: Option<Cow<'a, str>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    refund: Option<RefundId>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    ticket: Option<TicketId>,
-    /// For `reseated`: the ticket's previous place.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    from: Option<&'a str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    to: Option<&'a str>,
-}
-
-#[derive(Debug, Serialize, ToSchema)]
 #[schema(as = OrderPayment)]
-struct PaymentJson<'a> {
+pub(super) struct PaymentJson<'a> {
     /// For payments by the provider.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
@@ -168,6 +139,10 @@ struct PaymentJson<'a> {
     /// The provider's ID of the payment, or the reference of a tender.
     #[serde(skip_serializing_if = "Option::is_none")]
     reference: Option<Cow<'a, str>>,
+    /// The exchange whose difference this paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    exchange: Option<ExchangeId>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -178,7 +153,7 @@ pub(crate) struct RefundJson<'a> {
     /// `pending`, `sent` (to the provider), `done`, or `failed` (staff must resolve it).
     state: &'static str,
     amount: MoneyJson,
-    /// The refunded tickets; empty if money arrived for which no tickets were issued.
+    /// The refunded tickets; empty with `exchange` or `part_of`, or if money arrived for which none were issued.
     #[schema(value_type = Vec<String>)]
     tickets: &'a [TicketId],
     /// Whether the organization keeps the fees.
@@ -200,6 +175,17 @@ pub(crate) struct RefundJson<'a> {
     /// The amount that reduced the order's unpaid invoice. It was never paid, so it is not paid out.
     #[serde(skip_serializing_if = "Option::is_none")]
     deducted: Option<MoneyJson>,
+    /// The exchange whose lower price this is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    exchange: Option<ExchangeId>,
+    /// This is the part of that refund which goes to another payment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    part_of: Option<RefundId>,
+    /// True if the tickets were returned and have been sold again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    resale: Option<bool>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -223,8 +209,9 @@ pub(crate) struct OrderJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     text_messages_stopped: Option<bool>,
     items: Vec<ItemJson<'a>>,
-    /// The cost breakdown of the whole order.
+    /// The cost breakdown of the whole order, after its exchanges.
     receipt: ReceiptJson,
+    /// Everything that was charged, including the differences of exchanges.
     total: MoneyJson,
     /// A single payment, or one for each tender.
     payments: Vec<PaymentJson<'a>>,
@@ -259,6 +246,11 @@ pub(crate) struct OrderJson<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     disputes: Vec<DisputeJson>,
     refunds: Vec<RefundJson<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    exchanges: Vec<ExchangeJson<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<ExchangePaymentJson>)]
+    exchange_payment: Option<serde_json::Value>,
     tickets: Vec<TicketJson<'a>>,
     /// The questions and the buyer's answers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -279,52 +271,6 @@ pub(crate) struct OrderJson<'a> {
     customer: Option<CustomerId>,
 }
 
-fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: Option<Box<str>>) -> StepJson<'_> {
-    let (step, why, refund) = match order_step {
-        OrderStep::Placed => ("placed", None, None),
-        OrderStep::Paid => ("paid", None, None),
-        OrderStep::Declined(why) => ("declined", Some(&**why), None),
-        OrderStep::Authorised => ("authorised", None, None),
-        OrderStep::Lapsed => ("lapsed", None, None),
-        OrderStep::PlacesRetaken => ("places_taken_again", None, None),
-        OrderStep::PlacesGone => ("places_gone", None, None),
-        OrderStep::Failed(why) => ("failed", Some(&**why), None),
-        OrderStep::Cancelled => ("cancelled", None, None),
-        OrderStep::Refunding(refund) => ("refunding", None, Some(*refund)),
-        OrderStep::Refunded(refund) => ("refunded", None, Some(*refund)),
-        OrderStep::RefundFailed(refund, why) => ("refund_failed", Some(&**why), Some(*refund)),
-        OrderStep::Transferred(_) => ("transferred", None, None),
-        OrderStep::RefundedTwice(refund, _) => ("refunded_twice", None, Some(*refund)),
-        OrderStep::Resolved(_, note) => ("resolved", Some(&**note), None),
-        OrderStep::BuyerChanged => ("buyer_changed", None, None),
-        OrderStep::BuyerErased => ("buyer_erased", None, None),
-        OrderStep::NoteChanged => ("note_changed", None, None),
-        OrderStep::AnswersChanged => ("answers_changed", None, None),
-        OrderStep::Reseated(..) => ("reseated", None, None),
-        OrderStep::Reissued(_) => ("reissued", None, None),
-        OrderStep::InvoicePaid => ("invoice_paid", None, None),
-        OrderStep::PaymentReversed => ("payment_reversed", None, None),
-        OrderStep::PayoutReversed(refund) => ("payout_reversed", None, Some(*refund)),
-        OrderStep::MethodChanged => ("method_changed", None, None),
-        OrderStep::Withdrawn => ("withdrawn", None, None),
-        OrderStep::Restored => ("restored", None, None),
-    };
-    let ticket = if let OrderStep::Transferred(id) | OrderStep::Reseated(id, ..) | OrderStep::Reissued(id) = order_step
-    {
-        Some(*id)
-    } else {
-        None
-    };
-    let (from, to) =
-        if let OrderStep::Reseated(_, from, to) = order_step { (Some(&**from), Some(&**to)) } else { (None, None) };
-    StepJson { at: Time(*at_ms), step, by: by.to_string(), by_name, why: why.map(readable), refund, ticket, from, to }
-}
-
-/// Whether buyers may see a step of the history.
-fn is_for_buyers(step: &OrderStep) -> bool {
-    !matches!(step, OrderStep::Resolved(..) | OrderStep::NoteChanged)
-}
-
 pub(crate) fn state_name(state: OrderState) -> &'static str {
     match state {
         OrderState::Pending => "pending",
@@ -336,21 +282,54 @@ pub(crate) fn state_name(state: OrderState) -> &'static str {
     }
 }
 
+impl<'a> PaymentJson<'a> {
+    fn captured(method: &'a str, kind: Option<KindJson>, amount: MoneyJson) -> Self {
+        Self {
+            id: None,
+            method,
+            kind,
+            state: "captured",
+            amount,
+            captured: amount,
+            page: None,
+            pays_until: None,
+            declined: None,
+            reference: None,
+            exchange: None,
+        }
+    }
+
+    fn at_desk(order: &Order, tender: &'a Tender, viewer: OrderViewer) -> Self {
+        let amount = MoneyJson::new(tender.amount, order.total.currency);
+        let reference =
+            Some(Cow::Borrowed(&*tender.reference)).filter(|text| !text.is_empty() && viewer == OrderViewer::Staff);
+        Self { reference, ..Self::captured("box_office", KindJson::from_method(tender.method), amount) }
+    }
+}
+
+pub(super) fn provider_name<'a>(app: &'a App, order: &Order) -> &'a str {
+    if order.payee.is_some() { STRIPE } else { app.payment_method() }
+}
+
+fn exchange_payments<'a>(app: &'a App, state: &State, order: &'a Order, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
+    let tenders = order.exchanges().iter().flat_map(|one| one.paid.tenders.iter().map(move |tender| (one, tender)));
+    let payments = tenders.map(|(exchange, tender)| {
+        let mut json = PaymentJson { exchange: Some(exchange.id), ..PaymentJson::at_desk(order, tender, viewer) };
+        let top_up = exchange.top_up.and_then(|id| state.order(id)).filter(|_| tender.method == Method::Online);
+        if let Some((top_up, online)) = top_up.and_then(|top_up| Some((top_up, top_up.online()?))) {
+            (json.id, json.method) = (Some(online.id), provider_name(app, top_up));
+            json.reference = online.intent().map(|intent| intent.to_owned().into());
+        } else if !exchange.is_at_desk {
+            json.method = "gift";
+        }
+        json
+    });
+    payments.collect()
+}
+
 fn payments<'a>(order: &'a Order, method: &'a str, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
-    let amount: MoneyJson = order.total.into();
-    let captured = booking::money::Money { amount: order.received(), ..order.total }.into();
-    let immediate = |method, kind| PaymentJson {
-        id: None,
-        method,
-        kind,
-        state: "captured",
-        amount,
-        captured,
-        page: None,
-        pays_until: None,
-        declined: None,
-        reference: None,
-    };
+    let amount = MoneyJson::new(order.first_total(), order.total.currency);
+    let immediate = |method, kind| PaymentJson::captured(method, kind, amount);
     match &order.payment {
         Payment::Cash => return vec![immediate("box_office", Some(KindJson::Cash))],
         Payment::Comp => return vec![immediate("box_office", Some(KindJson::Comp))],
@@ -360,14 +339,7 @@ fn payments<'a>(order: &'a Order, method: &'a str, viewer: OrderViewer) -> Vec<P
         }
         Payment::Desk(paid) if paid.tenders.is_empty() => return vec![immediate("box_office", None)],
         Payment::Desk(paid) => {
-            let tenders = paid.tenders.iter().map(|tender| {
-                let amount = MoneyJson::new(tender.amount, order.total.currency);
-                let reference = Some(Cow::Borrowed(&*tender.reference))
-                    .filter(|text| !text.is_empty() && viewer == OrderViewer::Staff);
-                let kind = KindJson::from_method(tender.method);
-                PaymentJson { amount, captured: amount, reference, ..immediate("box_office", kind) }
-            });
-            return tenders.collect();
+            return paid.tenders.iter().map(|one| PaymentJson::at_desk(order, one, viewer)).collect();
         }
         Payment::Online(_) | Payment::Remote(_) => {}
     }
@@ -398,7 +370,7 @@ fn payments<'a>(order: &'a Order, method: &'a str, viewer: OrderViewer) -> Vec<P
         .collect()
 }
 
-fn online_payment<'a>(order: &Order, online: &'a OnlinePayment, method: &'a str) -> PaymentJson<'a> {
+pub(super) fn online_payment<'a>(order: &Order, online: &'a OnlinePayment, method: &'a str) -> PaymentJson<'a> {
     let is_payable = online.state().may_lapse();
     PaymentJson {
         id: Some(online.id),
@@ -419,6 +391,7 @@ fn online_payment<'a>(order: &Order, online: &'a OnlinePayment, method: &'a str)
         pays_until: Some(Time(online.pays_until_ms)),
         declined: online.declined(),
         reference: online.intent().map(Cow::Borrowed),
+        exchange: order.top_up.as_ref().map(|top_up| top_up.exchange.id),
     }
 }
 
@@ -442,7 +415,8 @@ fn invoice_payments(state: &State, order: &Order, viewer: OrderViewer) -> Vec<Te
 
 fn paid_out(state: &State, order: &Order, refund: RefundId, viewer: OrderViewer) -> Vec<TenderJson> {
     let is_payout = |posting: &Posting| posting.kind == PostingKind::Payout(order.id, refund) && posting.owed < 0;
-    let payouts = state.postings_of(order.id).filter(|(_, posting)| order.online().is_none() && is_payout(posting));
+    let by_staff = order.refund(refund).is_some_and(|refund| order.refunded_payment(refund).is_none());
+    let payouts = state.postings_of(order.id).filter(|(_, posting)| by_staff && is_payout(posting));
     let as_posted = |posting: &Posting| posting.tenders.iter().map(|tender| TenderJson::new(tender, viewer)).collect();
     payouts
         .flat_map(|(id, posting)| corrected_tenders(state, id, viewer).unwrap_or_else(|| as_posted(posting)))
@@ -467,6 +441,9 @@ pub(crate) fn refund<'a>(
         },
         amount: booking::money::Money { amount: refund.amount, ..order.total }.into(),
         tickets: &refund.tickets,
+        exchange: matches!(*refund.cause, Some(RefundCause::Exchange(_))).then_some(ExchangeId(refund.id.0)),
+        part_of: refund.part_of(),
+        resale: (*refund.cause == Some(RefundCause::Resale)).then_some(true),
         keeps_fees: refund.keeps_fees,
         reason: &refund.reason,
         asked_at: Time(refund.requested_at_ms),
@@ -481,7 +458,7 @@ pub(crate) fn refund<'a>(
     }
 }
 
-fn item<'a>(part: &OrderPart, showtime_view: &'a ShowtimeView) -> ItemJson<'a> {
+pub(super) fn item<'a>(part: &OrderPart, showtime_view: &'a ShowtimeView) -> ItemJson<'a> {
     ItemJson {
         hold: part.hold,
         showtime: part.showtime,
@@ -496,6 +473,16 @@ fn item<'a>(part: &OrderPart, showtime_view: &'a ShowtimeView) -> ItemJson<'a> {
     }
 }
 
+fn buyer_json(order: &Order) -> BuyerJson {
+    let Buyer { name, email, phone, language } = order.buyer.clone();
+    BuyerJson { name, email, phone, language }
+}
+
+fn disputes(state: &State, order: &Order) -> Vec<DisputeJson> {
+    let payments = [order.id].into_iter().chain(order.exchanges().iter().filter_map(|exchange| exchange.top_up));
+    payments.flat_map(|id| state.disputes_of(order.organization, id)).map(DisputeJson::from_dispute).collect()
+}
+
 /// Builds an order's JSON. The caller must not hold the cluster's state, because this function locks it.
 pub(crate) fn view<'a>(
     app: &'a App,
@@ -504,37 +491,40 @@ pub(crate) fn view<'a>(
     viewer: OrderViewer,
 ) -> OrderJson<'a> {
     let staff = viewer == OrderViewer::Staff;
-    let (account, updated_at, text_messages_to, is_stopped) = {
+    let (account, updated_at, text_messages_to, is_stopped, exchange_payment) = {
         let state = app.cluster.state();
         let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
         let phone = state.sms_phone(ContactId::Order(order.id));
         let is_stopped = phone.is_some_and(|number| state.has_stopped_texts(order.organization, number));
-        (account, Time(state.updated_at_ms(order)), phone.map(str::to_owned), is_stopped)
+        (
+            account,
+            Time(state.updated_at_ms(order)),
+            phone.map(str::to_owned),
+            is_stopped,
+            exchanges::payment(app, &state, order),
+        )
     };
     // A buyer's view of an online payment without refunds needs neither names nor the ledger, so skip the lock.
-    let is_plain = matches!(order.payment, Payment::Online(_)) && order.refunds.is_empty();
+    let is_plain =
+        matches!(order.payment, Payment::Online(_)) && order.refunds.is_empty() && order.exchanges().is_empty();
     let state = (staff || !is_plain).then(|| app.cluster.state());
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
-    let buyer = &order.buyer;
+    let mut payments = payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer);
+    payments.extend(state.iter().flat_map(|state| exchange_payments(app, state, order, viewer)));
     let receipt = Receipt::for_order(order, showtimes).into();
     let json = OrderJson {
         id: order.id,
         booking_reference: order.booking_reference(),
         organization: order.organization,
         state: state_name(order.state),
-        buyer: BuyerJson {
-            name: buyer.name.clone(),
-            email: buyer.email.clone(),
-            phone: buyer.phone.clone(),
-            language: buyer.language.clone(),
-        },
+        buyer: buyer_json(order),
         text_messages_to,
         text_messages_stopped: is_stopped.then_some(true),
         items: order.parts.iter().zip(showtimes).map(|(part, view)| item(part, view)).collect(),
         receipt,
         total: order.total.into(),
-        payments: payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer),
+        payments,
         rounding: if let Payment::Desk(paid) = &order.payment { unless_zero(paid.rounding) } else { None },
         unpaid: state.as_ref().and_then(|state| unless_zero(state.unpaid(order.organization, order.id))),
         invoice_payments: state.as_ref().map(|state| invoice_payments(state, order, viewer)).unwrap_or_default(),
@@ -547,15 +537,10 @@ pub(crate) fn view<'a>(
         gift: state.as_ref().and_then(|state| remote::gift(state, order)),
         test: matches!(account, Some((Mode::Test, _))).then_some(true),
         stripe_account: account.filter(|_| staff).map(|(_, reference)| reference.into()),
-        disputes: (state.iter().filter(|_| staff))
-            .flat_map(|state| state.disputes_of(order.organization, order.id))
-            .map(DisputeJson::from_dispute)
-            .collect(),
-        refunds: order
-            .refunds
-            .iter()
-            .map(|r| refund(state.as_ref().map(|state| -> &State { state }), order, r, viewer))
-            .collect(),
+        disputes: state.as_ref().filter(|_| staff).map(|state| disputes(state, order)).unwrap_or_default(),
+        refunds: order.refunds.iter().map(|one| refund(state.as_deref(), order, one, viewer)).collect(),
+        exchanges: order.exchanges().iter().map(|exchange| ExchangeJson::new(order, exchange)).collect(),
+        exchange_payment,
         tickets: order.tickets.iter().filter_map(|t| tickets::view(order, showtimes, t)).collect(),
         asked: order.questions.iter().map(answers::view).collect(),
         placed_at: Time(order.placed_at_ms),

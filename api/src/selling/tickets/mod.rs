@@ -11,6 +11,8 @@ pub(crate) mod calendar;
 pub(crate) mod code;
 pub(crate) mod csv;
 pub(crate) mod keys;
+pub(crate) mod options;
+pub(crate) mod resale;
 
 use std::sync::Arc;
 
@@ -78,8 +80,17 @@ pub(crate) struct TicketJson<'a> {
     /// change.
     #[serde(skip_serializing_if = "Option::is_none")]
     place_tier: Option<&'a str>,
-    /// `valid`, or `void` if it was refunded.
+    /// `valid`, or `void` if it was refunded, exchanged or returned for resale.
     state: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    exchanged: Option<bool>,
+    /// The ticket that this one was exchanged for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    replaced_by: Option<TicketId>,
+    /// For a returned ticket: `offered`, `wanted_back` or `sold`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    resale: Option<&'static str>,
     /// When the ticket was scanned in; absent if its holder is not inside.
     #[serde(skip_serializing_if = "Option::is_none")]
     inside_since: Option<Time>,
@@ -125,6 +136,7 @@ pub(crate) fn view<'a>(
     };
     let tier = showtime_view.tier(line.tier);
     let last_scan = |way| ticket.admission.as_ref().filter(|last| last.direction == way).map(|last| Time(last.at_ms));
+    let is_exchanged = order.was_exchanged(ticket);
     Some(TicketJson {
         id: ticket.id,
         number: order.ticket_number(ticket.id),
@@ -148,6 +160,9 @@ pub(crate) fn view<'a>(
             TicketState::Valid => "valid",
             TicketState::Void => "void",
         },
+        exchanged: is_exchanged.then_some(true),
+        replaced_by: is_exchanged.then(|| Some(order.replacement(ticket.id)?.id)).flatten(),
+        resale: resale::state_name(order, ticket),
         inside_since: last_scan(Direction::In),
         left_at: last_scan(Direction::Out),
         generation: ticket.generation,
@@ -192,7 +207,9 @@ fn find(app: &App, caller: &Caller, id: TicketId) -> Result<TicketLookup, Proble
 
 /// Checks that the caller may see a ticket's code. Only its current holder and staff with the `sell` scope may.
 fn check_code_access(app: &App, caller: &Caller, order: &Order, ticket: &Ticket) -> Result<(), Problem> {
-    if !ticket.is_valid() {
+    if let Some(reason) = order.void_reason(ticket) {
+        return Err(Problem::rejected(&reason.into(), None));
+    } else if !ticket.is_valid() {
         return Err(Kind::Conflict.detail("the ticket has been refunded and no longer has a code"));
     }
     if caller.can_sell(order.organization) || caller.has_ticket(app, ticket) {

@@ -34,6 +34,8 @@ pub enum Obstacle {
     /// It was paid to a Stripe account that was connected after the backup.
     AccountMissing,
     ContentsUnknown,
+    /// It is an exchange, which staff have to make again.
+    Exchange,
     /// A showtime is missing, or has another plan or other fees.
     ShowtimeChanged,
     /// A gift voucher that paid is missing or has too little left, or the code of one that was sold is taken.
@@ -137,7 +139,7 @@ fn refund(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSale
 fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order, sale: &mut LostSale) {
     let Some(online) = order.online().cloned() else { return };
     order.history = order.history.iter().take(1).cloned().collect();
-    (order.parts, order.tickets, order.questions) = Default::default();
+    (order.parts, order.tickets, order.questions, order.top_up) = Default::default();
     let (total, payment) = (Money { amount: 0, ..order.total }, Payment::Online(Box::new(online)));
     let order = insert(state, cx, actor, Order { state: OrderState::Failed, total, payment, ..order });
     let mut left = order.received();
@@ -283,6 +285,8 @@ impl State {
         let mut showtimes = order.parts.iter().filter_map(|part| self.showtime(part.showtime));
         if order.payee.is_some_and(|number| self.merchant_account(AccountId { organization, number }).is_none()) {
             Some(Obstacle::AccountMissing)
+        } else if order.top_up.is_some() {
+            Some(Obstacle::Exchange)
         } else if order.parts.is_empty() && lost.gift_sold().is_none() {
             Some(Obstacle::ContentsUnknown)
         } else if order.parts.iter().enumerate().any(|(nth, part)| prices_for(self, lost, nth, part).is_none()) {

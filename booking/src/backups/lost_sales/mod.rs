@@ -197,7 +197,8 @@ impl State {
             (is_fuller && self.lacks(lost)) || self.capture_report(&lost.order).is_some()
         });
         let is_known = |refund: &LostRefund| {
-            known.is_some_and(|order| order.refunds.iter().any(|booked| refunds::stands_for(booked, refund)))
+            self.paid_order(sale.id)
+                .is_some_and(|order| order.refunds.iter().any(|booked| refunds::stands_for(booked, refund)))
                 || listed.is_some_and(|listed| listed.refunds.iter().any(|other| other.id == refund.id))
         };
         sale.refunds.retain(|refund| !is_known(refund));

@@ -81,13 +81,14 @@ fn can_credit(state: &State, order: &Order, gift: &NewGift) -> bool {
 /// Records the payment of a refund that has just been booked. Returns false if staff have to do that.
 pub(super) fn mark_as_paid(state: &mut State, cx: &mut Context, order: &Order, lost: &LostRefund) -> bool {
     order_postings::post_order(state, cx, order.id, None);
-    let Some(refund) = state.order(order.id).and_then(|order| order.refunds.last().cloned()) else { return false };
+    let Some(refund) = state.order(order.id).and_then(|order| order.newest_refund().cloned()) else { return false };
     let due = state.refund_money_amount(order.id, &refund);
     match (&lost.paid, refund.state) {
         (RefundPaid::Provider { reference, is_done }, RefundState::Pending) => {
             let (organization, reference) = (order.organization, reference.clone());
             let event = if *is_done { RefundEvent::Done } else { RefundEvent::Sent };
-            let report = ReportRefund { organization, order: order.id, refund: lost.id, attempt: 0, reference, event };
+            let paid = order.refunded_payment(&refund).unwrap_or(order.id);
+            let report = ReportRefund { organization, order: paid, refund: lost.id, attempt: 0, reference, event };
             refunds::reports::report(state, cx, Actor::Node, &report).is_ok() && due == lost.amount
         }
         (RefundPaid::Desk(_), RefundState::Due) => record_payout(state, cx, order, &refund, lost),

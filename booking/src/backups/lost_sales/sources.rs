@@ -10,8 +10,8 @@ use crate::books::gifts::Gift;
 use crate::books::ledger::PostingKind;
 use crate::books::tenders::{DeskPayment, Method, Tender};
 use crate::command::{Actor, AddLostSale, NewGift};
+use crate::exchanges::{Exchange, TopUp};
 use crate::ids::{GiftId, OrderId, OrganizationId, PaymentId};
-use crate::limits;
 use crate::money::Money;
 use crate::orders::draft::OrderDraft;
 use crate::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment, TicketState, placing};
@@ -21,6 +21,7 @@ use crate::prices::places::PricedPlaces;
 use crate::refunds::{Refund, RefundState};
 use crate::state::State;
 use crate::store::table::Stored;
+use crate::{Added, limits};
 
 /// Everything besides its payment that is needed to book an order again. The provider stores these bytes, so they
 /// contain no code that could be spent.
@@ -128,10 +129,10 @@ impl LostOrder {
 
     fn from_log(later: &State, order: &Order) -> Self {
         let prices = order.parts.iter().filter_map(|part| later.prices_of(part.showtime, part.places.prices)).collect();
-        let mut order = Order { refunds: Vec::new(), ..order.clone() };
+        let mut order = Order { refunds: Vec::new(), ..order.before_exchanges() };
         let kept = order.history.iter().filter(|(.., step)| matches!(step, OrderStep::Placed | OrderStep::Paid));
         order.history = kept.cloned().collect();
-        order.tickets.iter_mut().for_each(|ticket| ticket.state = TicketState::Valid);
+        order.tickets.iter_mut().for_each(|ticket| (ticket.state, *ticket.resale) = (TicketState::Valid, None));
         if order.was_paid() {
             order.state = OrderState::Paid;
         }
@@ -154,7 +155,7 @@ fn paid_refund(later: &State, order: &Order, refund: &Refund) -> Option<LostRefu
         RefundPaid::WithoutMoney(
             credit.and_then(|tender| Some(NewGift { id: tender.gift?, code: tender.reference.clone() })),
         )
-    } else if order.online().is_some() {
+    } else if order.refunded_payment(refund).is_some() {
         RefundPaid::Provider { reference: refund.reference.clone(), is_done: refund.state == RefundState::Done }
     } else {
         let postings = later.postings_of(order.id).map(|(_, posting)| posting);
@@ -162,6 +163,23 @@ fn paid_refund(later: &State, order: &Order, refund: &Refund) -> Option<LostRefu
         RefundPaid::Desk(DeskPayment { tenders: payout.tenders.clone(), rounding: payout.rounding })
     };
     Some(LostRefund { id: refund.id, amount, tickets: order.positions_of(refund), keeps_fees: refund.keeps_fees, paid })
+}
+
+/// An exchange is listed as a top-up with its new tickets, which keeps their places off sale.
+fn lost_exchange(later: &State, order: &Order, exchange: &Exchange) -> LostSale {
+    let (id, organization, first) = (OrderId(exchange.id.0), order.organization, exchange.parts.start);
+    let paid = exchange.top_up.and_then(|id| later.order(id));
+    let payment = paid.map_or_else(|| Payment::Desk(exchange.paid.clone().into()), |paid| paid.payment.clone());
+    let parts: Box<[_]> = order.parts.iter().skip(first.into()).take(exchange.parts.len()).cloned().collect();
+    let (places, total) =
+        (later.describe_places(&parts).into(), Money { amount: exchange.paid.amount(), ..order.total });
+    let mut lost =
+        paid_order(OrderDraft { id, organization, buyer: &order.buyer, total, parts }, exchange.at_ms, payment);
+    let (reference, exchange) = (order.booking_reference(), exchange.clone());
+    *lost.top_up = Some(TopUp { order: order.id, reference, exchange, retyped: Box::default(), fingerprint: 0 }.into());
+    *lost.payee = paid.and_then(|paid| *paid.payee);
+    let lost = LostOrder { order: lost, is_from_log: true, prices: Vec::new(), places, desk_gift: None };
+    LostSale { order: Some(lost.into()), ..LostSale::empty(organization, id) }
 }
 
 fn desk_gift(later: &State, gift: &Gift) -> Option<Box<LostOrder>> {
@@ -192,6 +210,15 @@ fn lost_gift(state: &State, later: &State, gift: &Gift) -> LostSale {
 }
 
 impl Order {
+    fn before_exchanges(&self) -> Self {
+        let Some(first) = self.exchanges().first() else { return self.clone() };
+        let mut order = Self { parts: self.first_parts().into(), exchanges: Added(None), ..self.clone() };
+        order.total.amount = self.first_total();
+        order.tickets = self.tickets.iter().take(first.first_ticket.into()).cloned().collect();
+        order.questions.iter_mut().for_each(|asked| asked.answers.retain(|nth, _| *nth < first.first_ticket));
+        order
+    }
+
     /// The positions of a refund's tickets. Unlike their ids, these stay the same if the order is booked again.
     pub fn positions_of(&self, refund: &Refund) -> BTreeSet<u16> {
         (0..).zip(&self.tickets).filter(|(_, ticket)| refund.tickets.contains(&ticket.id)).map(|(nth, _)| nth).collect()
@@ -217,6 +244,13 @@ impl State {
                 is_dismissed: false,
             }
         });
-        self.lost_sales_to_add(orders.chain(Gift::scan(later).map(|(_, gift)| lost_gift(self, later, gift))))
+        let exchanges = Order::scan(later).flat_map(|(id, order)| {
+            let known = self.order(id).map_or(&[][..], |known| known.exchanges());
+            let lost = order.exchanges().iter().filter(move |one| known.iter().all(|other| other.id != one.id));
+            lost.map(|exchange| lost_exchange(later, order, exchange))
+        });
+        self.lost_sales_to_add(
+            orders.chain(exchanges).chain(Gift::scan(later).map(|(_, gift)| lost_gift(self, later, gift))),
+        )
     }
 }

@@ -40,9 +40,9 @@ pub struct RefundSums {
     pub unpaid: i64,
 }
 
-fn valid_tickets(order: &Order, is_wanted: impl Fn(ShowtimeId) -> bool) -> Vec<Ticket> {
+fn paid_tickets(order: &Order, is_wanted: impl Fn(ShowtimeId) -> bool) -> Vec<Ticket> {
     let showtime = |ticket: &Ticket| order.parts.get(usize::from(ticket.part)).map(|part| part.showtime);
-    order.tickets.iter().filter(|t| t.is_valid() && showtime(t).is_some_and(&is_wanted)).cloned().collect()
+    order.tickets.iter().filter(|t| t.is_paid_for() && showtime(t).is_some_and(&is_wanted)).cloned().collect()
 }
 
 impl Customers {
@@ -52,15 +52,15 @@ impl Customers {
         let mut buyers: Vec<&Buyer> =
             notices.keys().flat_map(|id| state.reservations_at(*id, HoldId(0))).map(|found| &found.buyer).collect();
         let (mut found, mut addresses) = (Self { reservations: buyers.len(), ..Self::default() }, BTreeSet::new());
-        for order in orders.collect::<BTreeMap<_, _>>().into_values() {
+        for order in orders.collect::<BTreeMap<_, _>>().into_values().filter(|order| order.top_up.is_none()) {
             let (tickets, is_pending) =
-                (valid_tickets(order, |id| notices.contains_key(&id)), order.state == OrderState::Pending);
+                (paid_tickets(order, |id| notices.contains_key(&id)), order.state == OrderState::Pending);
             if is_pending || !tickets.is_empty() {
                 buyers.push(&order.buyer);
             }
             found.pending_orders += usize::from(is_pending);
             addresses.extend(tickets.iter().filter_map(|ticket| text::address_key(&ticket.holder.as_ref()?.email)));
-            let cancelled = valid_tickets(order, |id| notices.get(&id) == Some(&ScheduleChange::Cancelled));
+            let cancelled = paid_tickets(order, |id| notices.get(&id) == Some(&ScheduleChange::Cancelled));
             if !cancelled.is_empty() && refunds != CancellationRefunds::Later {
                 let amount =
                     refunds::refund_amount(state, order, &cancelled, refunds == CancellationRefunds::WithoutFees);
@@ -84,7 +84,9 @@ impl Preview {
     /// first e-mail that the rules queue, preferably one to a ticket holder.
     pub fn first_email(&self, state: &State, index: u64, now_ms: u64) -> Option<(State, Arc<Message>)> {
         let row = self.included().find(|row| Customers::of(state, [*row], self.refunds).by_email > 0)?;
-        let (id, organization, refunds) = (row.before.id, self.organization, CancellationRefunds::Later);
+        let (id, organization) = (row.before.id, self.organization);
+        let refunds =
+            if let CancellationRefunds::Choice(_) = self.refunds { self.refunds } else { CancellationRefunds::Later };
         let edits = vec![ShowtimeEdit { id, details: row.after.clone(), include: Some(true) }];
         let alone = Self::new(state, PreviewRequest { organization, edits, refunds, prices_of: None }, now_ms).ok()?;
         let complete = DecideShowtimeChange { organization, change: index + 1, is_undone: false };

@@ -108,6 +108,15 @@ impl Preview {
         let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
         warnings::mark_own_prices(&mut rows, model.map(|showtime| &showtime.details));
         clashes::mark(state, organization, &mut rows);
+        if let CancellationRefunds::Choice(choice) = refunds {
+            rows.iter().filter(|row| row.is_included).try_for_each(|row| {
+                if row.is_delayed {
+                    choice.check(row.after.state, now_ms)
+                } else {
+                    Err(Conflict::ChoiceNotPossible.into())
+                }
+            })?;
+        }
         Ok(Self { organization, rows, refunds })
     }
 
@@ -123,7 +132,13 @@ impl Preview {
             let warnings: Vec<_> = row.warnings.iter().filter(|warning| **warning != Warning::OwnPrices).collect();
             digest::hash((row.before.id, row.before.version, &row.after, row.is_delayed, warnings))
         });
-        rows.fold(digest::hash(self.refunds), u128::wrapping_add)
+        // Every request brings another secret.
+        let refunds = if let CancellationRefunds::Choice(choice) = self.refunds {
+            digest::hash((choice.until_ms, choice.default))
+        } else {
+            digest::hash(self.refunds)
+        };
+        rows.fold(refunds, u128::wrapping_add)
     }
 
     pub fn command(&self) -> ChangeShowtimes {

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Row;
-use crate::catalogue::showtimes::{apply_update, check_update};
+use crate::catalogue::showtimes::{apply_update, check_update, set_choice};
 use crate::catalogue::{Showtime, ShowtimeDetails, ShowtimeState};
 use crate::command::{Actor, CancellationRefunds, DecideShowtimeChange, RefundShowtime};
 use crate::ids::ShowtimeId;
@@ -168,7 +168,9 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
     let due = state.pending_changes().next().filter(|(_, pending)| !state.can_undo(pending, cx.now_ms));
     let Some((showtime, pending)) = due.map(|(showtime, pending)| (showtime.clone(), pending.clone())) else { return };
     update(state, cx, &showtime, &pending.applied_to(&showtime.details), None);
-    if pending.state == ShowtimeState::Cancelled && pending.refunds != CancellationRefunds::Later {
+    if let CancellationRefunds::Choice(choice) = pending.refunds {
+        set_choice(state, cx, showtime.id, Some(choice));
+    } else if pending.state == ShowtimeState::Cancelled && pending.refunds != CancellationRefunds::Later {
         let (organization, keeps_fees) = (showtime.organization, pending.refunds == CancellationRefunds::WithoutFees);
         let refund = RefundShowtime { organization, showtime: showtime.id, keeps_fees, reason: pending.reason };
         let begun = refunds::showtime::begin(state, cx, pending.by, &refund);

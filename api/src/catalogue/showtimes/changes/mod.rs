@@ -15,6 +15,7 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use super::ShowtimeBody;
+use super::choice::ChoiceJson;
 use super::plan_migration::details_for_plan;
 use crate::app::App;
 use crate::http::outcome::CommandResultExt as _;
@@ -56,6 +57,8 @@ pub(crate) struct ChangeBody {
     showtimes: Vec<EditBody>,
     #[serde(default)]
     refunds: RefundsJson,
+    /// Instead of `refunds`, if all the showtimes are being cancelled or postponed. It needs the scope `sell`.
+    choice: Option<ChoiceJson>,
     /// The showtime whose prices were edited. Others with different prices get a warning. By default, the prices that
     /// most of them share are the usual ones.
     #[schema(value_type = Option<String>)]
@@ -98,12 +101,17 @@ async fn read_change(
     body: ChangeBody,
 ) -> Result<(PreviewRequest, State, u64), Problem> {
     let organization = request.caller.authorized()?.organization;
-    let (ChangeBody { showtimes, refunds, prices_of, .. }, max) = (body, limits::CHANGED_SHOWTIMES_MAX);
+    let (ChangeBody { showtimes, refunds, choice, prices_of, .. }, max) = (body, limits::CHANGED_SHOWTIMES_MAX);
     if !(1..=max).contains(&showtimes.len()) {
         return Err(Problem::malformed("body", "/showtimes", &format!("expected 1 to {max} showtimes")));
     }
     let refunds = match refunds {
-        RefundsJson::Later => CancellationRefunds::Later,
+        RefundsJson::Later => {
+            choice.map(ChoiceJson::into_choice).map_or(CancellationRefunds::Later, CancellationRefunds::Choice)
+        }
+        _ if choice.is_some() => {
+            return Err(Problem::malformed("body", "/choice", "expected this or refunds, not both"));
+        }
         RefundsJson::Full => CancellationRefunds::Full,
         RefundsJson::WithoutFees => CancellationRefunds::WithoutFees,
     };

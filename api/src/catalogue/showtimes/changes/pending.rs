@@ -12,6 +12,7 @@ use utoipa::ToSchema;
 use super::RefundsJson;
 use crate::app::App;
 use crate::catalogue::showtimes::ShowtimeStateJson;
+use crate::catalogue::showtimes::choice::ChoiceJson;
 use crate::http::outcome::CommandResultExt as _;
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest};
@@ -29,6 +30,8 @@ pub(super) struct PendingJson {
     undoable: bool,
     by_name: Option<String>,
     refunds: RefundsJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    choice: Option<ChoiceJson>,
     showtimes: Vec<PendingShowtimeJson>,
 }
 
@@ -63,9 +66,14 @@ pub(super) fn of_organization(app: &App, organization: OrganizationId) -> BTreeM
             undoable: state.can_undo(pending, now_ms),
             by_name: state.actor_name(pending.by).map(str::to_owned),
             refunds: match pending.refunds {
-                CancellationRefunds::Later => RefundsJson::Later,
+                CancellationRefunds::Later | CancellationRefunds::Choice(_) => RefundsJson::Later,
                 CancellationRefunds::Full => RefundsJson::Full,
                 CancellationRefunds::WithoutFees => RefundsJson::WithoutFees,
+            },
+            choice: if let CancellationRefunds::Choice(choice) = &pending.refunds {
+                Some(ChoiceJson::new(choice))
+            } else {
+                None
             },
             showtimes: Vec::new(),
         });

@@ -1,0 +1,70 @@
+//! E-mails about exchanges, returns for resale, and the choice after a showtime was called off.
+
+use booking::catalogue::ShowtimeState;
+use booking::ids::RefundId;
+use booking::messages::Message;
+use booking::orders::Ticket;
+use booking::refunds::choice::{BuyerChoice, ChoiceDefault};
+use documents::showtime_view::ShowtimeView;
+use translations::{EmailText, fill};
+
+use super::{EmailContent, OrderContext};
+
+impl OrderContext<'_> {
+    /// Gives content its subject and its opening, about the events in its banner.
+    fn worded(&self, content: EmailContent, email: EmailText, values: &[(&str, &str)]) -> EmailContent {
+        let values = [values, &[("event", &content.banner.title)]].concat();
+        let [subject, text] = [email.subject, email.text].map(|text| fill(text, &values));
+        EmailContent { subject, before: [self.greeting(), vec![text]].concat(), skips_template: true, ..content }
+    }
+
+    pub(super) fn exchanged(&self, message: &Message, nth: u16) -> Option<EmailContent> {
+        let (exchange, texts) = (self.order.exchanges().get(usize::from(nth))?, &self.texts.exchange);
+        let mut content = self.worded(self.tickets()?, texts.done, &[]);
+        let difference = exchange.amounts.difference();
+        if difference > 0 {
+            let text = if exchange.paid.is_on_invoice() { texts.added_to_invoice } else { texts.paid };
+            content.before.push(fill(text, &[("amount", &self.format_money(difference))]));
+        }
+        content.before.extend(self.money_back(message, RefundId(exchange.id.0)));
+        Some(content)
+    }
+
+    pub(super) fn exchange_failed(&self) -> Option<EmailContent> {
+        // The buyer may have tried again since.
+        let latest = self.state.top_ups_of(self.order.id).next().filter(|paid| paid.place_state().is_none())?;
+        let old = &latest.top_up.as_ref()?.exchange.tickets;
+        let content = self.buyer_content(self.texts.buttons.view_order, |ticket| old.contains(&ticket.id));
+        let cards = self.cards(|ticket| ticket.is_valid() && old.contains(&ticket.id));
+        Some(self.worded(EmailContent { cards, ..content }, self.texts.exchange.failed, &[]))
+    }
+
+    pub(super) fn returned_for_resale(&self) -> Option<EmailContent> {
+        let is_returned = |ticket: &Ticket| ticket.resale.is_some();
+        self.order.tickets.iter().find(|ticket| is_returned(ticket))?;
+        let content = self.buyer_content(self.texts.buttons.view_order, is_returned);
+        Some(self.worded(content, self.texts.exchange.returned, &[]))
+    }
+
+    /// The templates for these occasions promise a refund or a new date, so they are not used.
+    pub(super) fn with_choice(&self, content: EmailContent, view: &ShowtimeView, choice: &BuyerChoice) -> EmailContent {
+        let (texts, details) = (&self.texts.choice, &view.showtime.details);
+        let email = if details.state == ShowtimeState::Cancelled { texts.cancelled } else { texts.postponed };
+        let mut content = self.worded(content, email, &[("planned", &self.format_time(view, details.starts_at_ms))]);
+        let reason =
+            (!details.reason.is_empty()).then(|| fill(self.texts.unpaid.reason, &[("reason", &details.reason)]));
+        let default = match choice.default {
+            ChoiceDefault::Credit if self.state.unpaid(self.order.organization, self.order.id) == 0 => texts.or_credit,
+            ChoiceDefault::Credit | ChoiceDefault::Refund => texts.or_refund,
+            ChoiceDefault::Keep => texts.or_keep,
+        };
+        let offer = fill(texts.offer, &[("until", &self.format_time(view, choice.until_ms))]);
+        content.before.extend(reason.into_iter().chain([format!("{offer} {default}")]));
+        EmailContent { link: Some((texts.button, self.order_link(&self.order))), refunds: None, ..content }
+    }
+
+    pub(super) fn exchange_rule(&self, view: &ShowtimeView, ticket: &Ticket) -> Option<String> {
+        let until_ms = self.state.exchange_terms(&self.order, ticket, false, self.state.now_ms()).ok()?.until_ms?;
+        Some(fill(self.texts.exchange.until, &[("until", &self.format_time(view, until_ms))]))
+    }
+}

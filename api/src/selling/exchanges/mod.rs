@@ -1,0 +1,243 @@
+//! `/api/v1/orders/{order}/exchanges`: exchanges tickets for others, or previews the difference.
+//!
+//! - `proposals`: other dates, each with places and its difference
+//! - `rule`: an event's exchange rule as JSON
+
+pub(crate) mod proposals;
+pub(crate) mod rule;
+
+use axum::extract::State as AxumState;
+use booking::command::{Actor, CancelOrder, ExchangeTickets, Pay, PayRest, StaffTerms};
+use booking::exchanges::{ExchangeAmounts, ExchangeQuote};
+use booking::ids::{ExchangeId, HoldId, OrderId, OrganizationId, RefundId, TicketId};
+use booking::money::{Currency, Money};
+use booking::orders::OrderState;
+use booking::rejection::{Conflict, Violation};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::orders::paying::{PaymentBody, Seller, parse_payment};
+use super::orders::view::{OrderJson, OrderViewer, view};
+use super::orders::{self, authorize_change, costs, wait_until_payable};
+use crate::app::App;
+use crate::finance::books::{gifts, shop};
+use crate::http::outcome::CommandResultExt;
+use crate::http::problem::{Kind, Problem};
+use crate::http::read_request::Id;
+use crate::http::response::ApiResponse;
+use crate::http::write_request::WriteRequest;
+use crate::json::money::MoneyJson;
+use rule::LowerPriceJson;
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = TicketTypeChange)]
+struct TypeChangeBody {
+    #[schema(value_type = String)]
+    ticket: TicketId,
+    #[schema(value_type = String)]
+    ticket_type: Box<str>,
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ExchangeBody {
+    /// The old tickets.
+    #[schema(value_type = Vec<String>, max_items = 500)]
+    #[serde(default)]
+    tickets: Vec<TicketId>,
+    /// The new places. Buyers need as many as they give back.
+    #[schema(value_type = Vec<String>, max_items = 20)]
+    #[serde(default)]
+    holds: Vec<HoldId>,
+    /// Tickets that keep their place and only change their type. They need no hold.
+    #[serde(default)]
+    ticket_types: Vec<TypeChangeBody>,
+    /// Needed if there is something to pay. At the box office, it also pays out a lower price.
+    payment: Option<PaymentBody>,
+    /// In minor units. The exchange is refused if the difference is another.
+    expected_difference: Option<i64>,
+    /// Staff only: in minor units, with tax. By default there is none.
+    fee: Option<i64>,
+    /// Staff only.
+    lower_price: Option<LowerPriceJson>,
+    /// Staff only: the new tickets cost no more than the old ones.
+    #[serde(default)]
+    waive_difference: bool,
+    /// Staff only: ignore the limits for each buyer and each order.
+    #[serde(default)]
+    beyond_limit: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = ExchangeAmounts)]
+pub(crate) struct AmountsJson {
+    old_value: MoneyJson,
+    new_value: MoneyJson,
+    fee: MoneyJson,
+    /// The part of a lower price that the organization keeps.
+    kept: MoneyJson,
+    /// `new_value` + `fee` + `kept` − `old_value`. Negative if money goes back.
+    difference: MoneyJson,
+}
+
+impl AmountsJson {
+    pub(crate) fn new(amounts: ExchangeAmounts, currency: Currency) -> Self {
+        let all = [amounts.old_value, amounts.new_value, amounts.fee, amounts.kept, amounts.difference()];
+        let [old_value, new_value, fee, kept, difference] = all.map(|amount| MoneyJson::new(amount, currency));
+        Self { old_value, new_value, fee, kept, difference }
+    }
+}
+
+/// Where a negative difference goes.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = ExchangeReturn)]
+struct ReturnedJson {
+    to_card: MoneyJson,
+    to_gift_vouchers: MoneyJson,
+    /// Set off against an unpaid invoice or a chargeback.
+    deducted: MoneyJson,
+    to_pay_out: MoneyJson,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = ExchangePreview)]
+struct PreviewJson {
+    #[serde(flatten)]
+    amounts: AmountsJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    returned: Option<ReturnedJson>,
+}
+
+/// Reads and authorizes the request. Also returns the order's organization.
+async fn command(
+    app: &App,
+    request: &WriteRequest,
+    order: OrderId,
+) -> Result<(ExchangeTickets, OrganizationId), Problem> {
+    let (staff, tenant) = authorize_change(app, request, order).await?;
+    let body: ExchangeBody = request.json()?;
+    let terms = StaffTerms {
+        organization: OrganizationId::default(),
+        fee: body.fee.unwrap_or(0),
+        lower_price: body.lower_price.unwrap_or_default().into(),
+        waives_difference: body.waive_difference,
+        beyond_limit: body.beyond_limit,
+    };
+    if staff.is_none() {
+        if terms != StaffTerms::default() || body.fee.is_some() || body.lower_price.is_some() {
+            return Err(Problem::rejected(&Violation::ExchangeNeedsStaff.into(), None));
+        } else if !body.holds.iter().all(|hold| request.caller.has_hold_token(app, *hold)) {
+            return Err(Kind::NotFound.detail("there is no such hold, or its token is missing"));
+        }
+    }
+    let id = app.mint(ExchangeId::mint);
+    let pay = match body.payment {
+        Some(payment) => parse_payment(app, request, payment, Seller::OfOrder(order), OrderId(id.0)).await?.0,
+        None => Pay::Free,
+    };
+    let command = ExchangeTickets {
+        id,
+        order,
+        staff: staff.map(|organization| StaffTerms { organization, ..terms }),
+        tickets: body.tickets,
+        holds: body.holds,
+        ticket_types: body.ticket_types.into_iter().map(|change| (change.ticket, change.ticket_type)).collect(),
+        pay,
+        expected_difference: body.expected_difference,
+        gift: gifts::new_gift(app, None),
+    };
+    // The holds may just have been created or changed through another node.
+    app.cluster.linearizable().await?;
+    Ok((command, tenant))
+}
+
+fn quote(app: &App, command: &ExchangeTickets) -> Result<ExchangeQuote, Problem> {
+    let now_ms = app.now_ms();
+    let quote = app.cluster.state().quote_exchange(command, Actor::Buyer, now_ms);
+    quote.map_err(|rejection| Problem::rejected(&rejection, None))
+}
+
+/// What the provider would be asked for. `None` leaves it to the rules, which may have a reply for a retry.
+fn due_online(app: &App, command: &ExchangeTickets) -> Option<Money> {
+    let codes = match &command.pay {
+        Pay::Online { .. } => &[][..],
+        Pay::Remote { gifts, rest: PayRest::Online { .. } } => gifts,
+        Pay::Remote { .. } | Pay::Cash | Pay::Comp | Pay::Free | Pay::Desk(_) => return None,
+    };
+    let ExchangeQuote { order, exchange, .. } = quote(app, command).ok()?;
+    let mut due = Money { amount: exchange.amounts.difference().max(0), ..order.total };
+    let tenders = app.cluster.state().gift_tenders(order.organization, codes, due, &[]).ok()?;
+    due.amount -= tenders.iter().map(|tender| tender.amount).sum::<i64>();
+    (due.amount > 0).then_some(due)
+}
+
+#[utoipa::path(post, path = "/api/v1/orders/{order}/exchanges", tag = "Holds and orders", summary = "Exchange tickets",
+    description = "Voids the tickets and adds new ones to the same order, in one step. For staff with the scope `sell`, \
+        and for buyers if the event allows it; they need the tokens of the order and of the holds. If the difference is \
+        paid through the provider, the old tickets stay valid until then: see `exchange_payment`.",
+    request_body = ExchangeBody, responses((status = 201, description = "The order", body = OrderJson)))]
+pub(crate) async fn create(
+    AxumState(app): AxumState<App>,
+    Id(id): Id<OrderId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let (command, tenant) = command(&app, &request, id).await?;
+    if let Pay::Remote { gifts, .. } = &command.pay {
+        shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
+    }
+    due_online(&app, &command).map_or(Ok(()), |due| costs::check_minimum(&app, tenant, due))?;
+    let viewer = OrderViewer::from_organization(command.staff.map(|staff| staff.organization));
+    let result = app.propose(&request, tenant, command).await?;
+    result.reply()?;
+    app.catch_up(result.index).await?;
+    let pending = app.cluster.state().pending_top_up(id).cloned();
+    if let Some(top_up) = pending {
+        wait_until_payable(&app, result.index, top_up).await?;
+    }
+    let (order, showtimes, _) = orders::find(&app, &request.caller, |state| state.order(id).cloned())?;
+    Ok(ApiResponse::created(&view(&app, &order, &showtimes, viewer))?.with_result(&result))
+}
+
+#[utoipa::path(post, path = "/api/v1/orders/{order}/exchanges/preview", tag = "Holds and orders",
+    summary = "Calculate an exchange",
+    description = "Changes nothing. Refused if the exchange would be, except for its payment.",
+    request_body = ExchangeBody, responses((status = 200, description = "The difference", body = PreviewJson)))]
+pub(crate) async fn preview(
+    AxumState(app): AxumState<App>,
+    Id(id): Id<OrderId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let ExchangeQuote { order, exchange, returned, .. } = quote(&app, &command(&app, &request, id).await?.0)?;
+    let money = |amount| MoneyJson::new(amount, order.total.currency);
+    let returned = (exchange.amounts.difference() < 0).then(|| ReturnedJson {
+        to_card: money(returned.by_provider.iter().map(|(_, amount)| amount).sum()),
+        to_gift_vouchers: money(returned.to_gifts),
+        deducted: money(returned.set_off + returned.charged_back),
+        to_pay_out: money(returned.to_pay_out),
+    });
+    ApiResponse::ok(&PreviewJson { amounts: AmountsJson::new(exchange.amounts, order.total.currency), returned })
+}
+
+#[utoipa::path(delete, path = "/api/v1/orders/{order}/exchanges/{exchange}", tag = "Holds and orders",
+    summary = "Give up an exchange that has not been paid",
+    description = "Releases the new places. Refused once the payment is being captured.",
+    responses((status = 200, description = "The order", body = OrderJson)))]
+pub(crate) async fn cancel(
+    AxumState(app): AxumState<App>,
+    Id((id, exchange)): Id<(OrderId, ExchangeId)>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let (organization, tenant) = authorize_change(&app, &request, id).await?;
+    let top_up = app.must_find(|state| state.top_ups_of(id).find(|one| one.id.0 == exchange.0).cloned()).await?;
+    if top_up.state == OrderState::Paid {
+        return Err(Problem::rejected(&Conflict::TicketExchanged.into(), None));
+    }
+    let cancel = CancelOrder { order: top_up.id, organization, refund: RefundId::default(), reason: "".into() };
+    let result = app.propose(&request, tenant, cancel).await?;
+    result.reply()?;
+    app.catch_up(result.index).await?;
+    let (order, showtimes, _) = orders::find(&app, &request.caller, |state| state.order(id).cloned())?;
+    let json = view(&app, &order, &showtimes, OrderViewer::from_organization(organization));
+    Ok(ApiResponse::ok(&json)?.with_result(&result))
+}
