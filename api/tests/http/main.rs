@@ -27,6 +27,7 @@ mod desk_money;
 mod door;
 mod emails;
 mod example;
+mod exchanges;
 mod export_layouts;
 mod extra_dates;
 mod hold_changes;

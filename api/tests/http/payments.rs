@@ -58,7 +58,7 @@ impl Shop {
     }
 
     /// Places an order and reports its payment intent as created. Returns the hold's token and the order.
-    async fn order(&self, places: &Value) -> (String, Value) {
+    pub(crate) async fn order(&self, places: &Value) -> (String, Value) {
         let hold = self.node.buyer("POST", &self.fixture.holds_path(), &json!({"places": places})).await.expect(201);
         let token = hold["token"].as_str().unwrap().to_owned();
         let order =
@@ -68,7 +68,7 @@ impl Shop {
         (token.clone(), self.node.with_token(&token, "GET", &path, &Value::Null).await.expect(200))
     }
 
-    async fn send_webhook(&self, order: &Value, fact: &str) -> crate::support::TestResponse {
+    pub(crate) async fn send_webhook(&self, order: &Value, fact: &str) -> crate::support::TestResponse {
         let body = json!({"organization": order["organization"], "order": id(order), "fact": fact,
             "amount": order["total"]["amount"]});
         self.node.request("POST", WEBHOOK, &[("x-signed", "by the provider")], &body).await

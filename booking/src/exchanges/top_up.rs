@@ -1,5 +1,5 @@
-//! A *top-up* is an order that only pays the difference of an exchange, so that deadlines, webhooks and disputes work as
-//! for any payment through the provider. It has no buyer and is in no list.
+//! A *top-up* is an order that only pays the difference of an exchange, so that deadlines, webhooks and disputes work
+//! as for any payment through the provider. It has no buyer and is in no list.
 //!
 //! It owns the new places while the buyer pays. The command that learns of the capture hands them to the exchanged
 //! order, which also gets all postings and refunds. The top-up then remains as the record of the payment.

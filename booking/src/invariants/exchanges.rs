@@ -1,5 +1,5 @@
-//! Invariants of exchanges and resale: a buyer has the old tickets or the new ones, the amounts add up, no payment gives
-//! back more than it took, and no seller waits for a seat that has been sold.
+//! Invariants of exchanges and resale: a buyer has the old tickets or the new ones, the amounts add up, no payment
+//! gives back more than it took, and no seller waits for a seat that has been sold.
 
 use crate::exchanges::{Exchange, TopUp};
 use crate::ids::RefundId;

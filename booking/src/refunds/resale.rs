@@ -1,5 +1,5 @@
-//! Return for resale: the ticket becomes void and its place is freed, but the refund waits until the place is sold again.
-//! In an area, the earliest return is repaid first.
+//! Return for resale: the ticket becomes void and its place is freed, but the refund waits until the place is sold
+//! again. In an area, the earliest return is repaid first.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

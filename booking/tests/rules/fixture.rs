@@ -7,9 +7,13 @@ use booking::catalogue::{
     EventDetails, EventState, OrphanRule, ShowtimeDetails, ShowtimeState, VenueDetails, Visibility,
 };
 use booking::command::{
-    CreateApiKey, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue, Pay, PlaceHold, PlaceOrder,
+    CreateApiKey, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue, ExchangeTickets, NewGift, Pay,
+    PlaceHold, PlaceOrder, StaffTerms,
 };
-use booking::ids::{EventId, HoldId, KeyId, OrderId, OrganizationId, PlanId, ShowtimeId, VenueId};
+use booking::exchanges::{ExchangeRule, LowerPrice};
+use booking::ids::{
+    EventId, ExchangeId, GiftId, HoldId, KeyId, OrderId, OrganizationId, PlanId, ShowtimeId, TicketId, VenueId,
+};
 use booking::keys::Scope;
 use booking::orders::Buyer;
 use booking::plan::{Area, Category, Plan, Point, Row, Run, Seat, Section};
@@ -171,6 +175,8 @@ pub(crate) fn event_details() -> EventDetails {
         state: EventState::Published,
         descriptions: Added(None),
         timed_entry: Added(None),
+        exchanges: Added(None),
+        resale: Added(None),
     }
 }
 
@@ -230,6 +236,35 @@ pub(crate) fn sell(id: u128, hold: u128) -> Command {
         consent: Added(None),
     }))
 }
+
+/// A buyer's exchange with nothing to pay, as a base for struct update syntax.
+pub(crate) fn exchange(id: u128, order: OrderId, tickets: Vec<TicketId>, holds: Vec<HoldId>) -> ExchangeTickets {
+    ExchangeTickets {
+        id: ExchangeId(id),
+        order,
+        staff: None,
+        tickets,
+        holds,
+        ticket_types: Vec::new(),
+        pay: Pay::Free,
+        expected_difference: None,
+        gift: NewGift { id: GiftId(id), code: format!("CREDIT{id}").into() },
+    }
+}
+
+pub(crate) fn staff_terms() -> StaffTerms {
+    StaffTerms { organization: SHOP, ..StaffTerms::default() }
+}
+
+/// Until an hour before the start, twice, and the second time for 2.00.
+pub(crate) const EXCHANGE_RULE: ExchangeRule = ExchangeRule {
+    until_before_start_ms: 3_600_000,
+    allows_any_event: false,
+    max: 2,
+    free: 1,
+    fee: 200,
+    lower_price: LowerPrice::Refund,
+};
 
 /// A state with a log index and a clock, which stand in for Raft.
 #[derive(Clone)]

@@ -45,7 +45,7 @@ fn hold_standing(id: u128, showtime: ShowtimeId, quantity: u32) -> Command {
 }
 
 /// The details of a voucher with a discount per order.
-fn voucher(discount: Discount) -> Box<VoucherDetails> {
+pub(crate) fn voucher(discount: Discount) -> Box<VoucherDetails> {
     Box::new(VoucherDetails {
         note: "".into(),
         discount: Some((discount, Per::Order)),

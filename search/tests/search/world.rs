@@ -250,6 +250,8 @@ pub(crate) fn event(title: &str) -> EventDetails {
         state: EventState::Published,
         descriptions: Added(None),
         timed_entry: Added(None),
+        exchanges: Added(None),
+        resale: Added(None),
     }
 }
 

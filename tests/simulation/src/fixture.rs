@@ -152,6 +152,8 @@ pub(crate) fn setup_commands() -> Vec<Command> {
         state: EventState::Published,
         descriptions: Added(None),
         timed_entry: Added(None),
+        exchanges: Added(None),
+        resale: Added(None),
     };
     let mut commands = vec![
         Command::CreateOrganization(CreateOrganization { id: SHOP, name: "Shop".into() }),

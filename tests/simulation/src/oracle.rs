@@ -158,6 +158,12 @@ impl Oracle {
             Command::CancelOrder(CancelOrder { order, .. }) => {
                 observed.disturbed_orders.insert(*order);
             }
+            Command::ExchangeTickets(exchange) => {
+                observed.disturbed_orders.insert(exchange.order);
+                for id in &exchange.holds {
+                    observed.holds.entry(*id).and_modify(|known_hold| known_hold.end_requested = true);
+                }
+            }
             Command::RefundOrder(refund) => {
                 observed.disturbed_orders.insert(refund.order);
             }
@@ -168,8 +174,8 @@ impl Oracle {
         }
     }
 
-    /// Records that a ticket of an order is about to be reseated.
-    pub(crate) fn reseat_requested(&self, order: OrderId) {
+    /// Records that a ticket of an order is about to be reseated or returned.
+    pub(crate) fn seat_change_requested(&self, order: OrderId) {
         self.lock().disturbed_orders.insert(order);
     }
 
@@ -342,8 +348,8 @@ impl Oracle {
                 // without raising its version.
                 current.version >= order.version
                     && current.history.starts_with(&order.history)
-                    && (&current.buyer, current.total, current.placed_at_ms)
-                        == (&order.buyer, order.total, order.placed_at_ms)
+                    && (&current.buyer, current.first_total(), current.placed_at_ms)
+                        == (&order.buyer, order.first_total(), order.placed_at_ms)
             });
             if !same {
                 self.trace.violation(format!("n{machine}: order {id} is not what was answered: {current:?}"));

@@ -12,7 +12,7 @@ use std::time::Duration;
 use booking::command::{RefundEvent, ReportPayment, ReportRefund, RetryTask};
 use booking::ids::{OrderId, OrganizationId, PaymentId, RefundId, TaskId};
 use booking::inventory::PlaceState;
-use booking::orders::OrderState;
+use booking::orders::{Order, OrderState};
 use booking::payments::OnlinePayment;
 use booking::refunds::RefundState;
 use booking::tasks::Operation;
@@ -140,7 +140,7 @@ impl SimProvider {
     pub(crate) fn is_settled(machines: &Machines) -> bool {
         let idle = machines.provider.pending_tasks.load(Ordering::Relaxed) == 0;
         idle && Self::with_newest_state(machines, |state| {
-            let pending = state.orders_of(SHOP, OrderId::ALL).any(|order| order.state == OrderState::Pending);
+            let pending = orders_and_top_ups(state).any(|order| order.state == OrderState::Pending);
             // Permanently failed tasks wait for staff, so they do not count as pending.
             let open = state.tasks(TaskId(0)).any(|task| task.error.as_ref().is_none_or(|t| !t.is_permanent));
             // The next tick may start further refunds of a cancelled showtime, and can be 10 s away.
@@ -153,7 +153,7 @@ impl SimProvider {
     /// Describes the pending orders and tasks, for the trace.
     pub(crate) fn describe_pending(machines: &Machines) -> String {
         let describe = |state: &State| {
-            let orders = state.orders_of(SHOP, OrderId::ALL).filter(|order| order.state == OrderState::Pending);
+            let orders = orders_and_top_ups(state).filter(|order| order.state == OrderState::Pending);
             let orders: Vec<_> = orders.map(|order| (order.id, order.online().map(OnlinePayment::state))).collect();
             format!("{orders:?} {:?}", state.tasks(TaskId(0)).collect::<Vec<_>>())
         };
@@ -172,26 +172,28 @@ impl SimProvider {
         let violation = |what: String| self.trace.violation(format!("n{machine}: {what}"));
         let ledger = self.ledger();
         let mut known = BTreeMap::new();
-        for order in state.orders_of(SHOP, OrderId::ALL) {
+        for order in orders_and_top_ups(state) {
             let Some(online) = order.online() else { continue };
             let at_provider = ledger.intents.get(&online.id);
             known.insert(online.id, order.id);
             let status = at_provider.map(|stored| stored.intent.status);
-            let captured = if status == Some(IntentStatus::Captured) { order.total.amount } else { 0 };
+            let captured = if status == Some(IntentStatus::Captured) { order.first_total() } else { 0 };
             if captured != online.captured() {
                 violation(format!("{} has {} captured, the bank {captured}", order.id, online.captured()));
             }
             if matches!(status, Some(IntentStatus::Awaiting | IntentStatus::Authorised)) {
                 violation(format!("the bank is left waiting for {}: {order:?}", order.id));
             }
-            let done = order.refunds.iter().filter(|refund| refund.state == RefundState::Done);
+            let owner = state.paid_order(order.id).unwrap_or(order);
+            let own = owner.refunds.iter().filter(|refund| owner.refunded_payment(refund) == Some(order.id));
+            let done = own.filter(|refund| refund.state == RefundState::Done);
             let (ours, theirs) =
                 (done.map(|refund| refund.amount).sum::<i64>(), at_provider.map_or(0, |stored| stored.refunded));
             if ours != theirs {
                 violation(format!("{} has {ours} refunded, the bank {theirs}", order.id));
             }
             // Money that was captured and is not being refunded must correspond to tickets or to retained fees.
-            let left = captured - order.refunded_amount();
+            let left = captured + order.total.amount - order.first_total() - order.refunded_amount();
             if (left > 0)
                 != (order.place_state() == Some(PlaceState::Sold) || order.refunds.iter().any(|r| r.keeps_fees))
             {
@@ -566,4 +568,8 @@ impl Provider for ProviderClient {
         })
         .await
     }
+}
+
+fn orders_and_top_ups(state: &State) -> impl Iterator<Item = &Arc<Order>> {
+    state.orders_of(SHOP, OrderId::ALL).flat_map(|order| state.top_ups_of(order.id).chain([order]))
 }

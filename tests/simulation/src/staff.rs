@@ -9,10 +9,10 @@ use std::time::Duration;
 use booking::admission::{Direction, Holder, Verdict};
 use booking::catalogue::ShowtimeState;
 use booking::command::{
-    BlockPlaces, ChangeCustomer, CustomerChange, RefundShowtime, Reseat, ScanTicket, TransferTicket, UnblockPlaces,
-    UpdateShowtime,
+    BlockPlaces, ChangeCustomer, CustomerChange, ExchangeTickets, NewGift, Pay, PlaceHold, RefundShowtime, Reseat,
+    ScanTicket, SetResale, StaffTerms, TransferTicket, UnblockPlaces, UpdateShowtime,
 };
-use booking::ids::{BlockId, OrderId, ShowtimeId};
+use booking::ids::{BlockId, ExchangeId, GiftId, HoldId, OrderId, PaymentId, ShowtimeId};
 use booking::orders::{Ticket, TicketPlace};
 use booking::{Actor, Command, Reply};
 use raft::CommandResult;
@@ -121,11 +121,48 @@ impl StaffClient {
 
     async fn reseat(&mut self, showtime: ShowtimeId) -> Option<()> {
         let (order, ticket) = self.random_ticket(showtime)?;
-        self.workload.machines.oracle.reseat_requested(order);
+        self.workload.machines.oracle.seat_change_requested(order);
         let moves = vec![(ticket.id, TicketPlace::Seat(self.rng.below(u64::from(SEATS)) as u32))];
         let reseat = Reseat { organization: SHOP, showtime, plan: PLAN, moves, allow_blocked: false };
         self.submit(Command::Reseat(Box::new(reseat))).await?.outcome.ok()?;
         self.workload.machines.trace.count("tickets moved");
+        Some(())
+    }
+
+    /// Exchanges a ticket for a seat at any showtime. Two times in three, the buyer pays the difference online.
+    async fn exchange(&mut self, from: ShowtimeId) -> Option<()> {
+        let (order, ticket) = self.random_ticket(from)?;
+        let (id, showtime) = (KEY_PREFIX | self.serial, self.workload.random_showtime(&mut self.rng));
+        let free = self.workload.machines.find_in_state(|state| {
+            (0..SEATS).rfind(|seat| state.inventory(showtime).is_some_and(|inventory| inventory.is_free(*seat)))
+        })?;
+        let (best, areas, types, voucher, access) = Default::default();
+        let hold =
+            PlaceHold { id: HoldId(id), showtime, plan: PLAN, seats: vec![free], best, areas, types, voucher, access };
+        self.submit(Command::PlaceHold(hold)).await?.outcome.ok()?;
+        let online = Pay::Online { id: PaymentId(id), return_url: None, token: None };
+        let exchange = ExchangeTickets {
+            id: ExchangeId(id),
+            order,
+            staff: Some(StaffTerms { organization: SHOP, fee: 200, ..StaffTerms::default() }),
+            tickets: vec![ticket.id],
+            holds: vec![HoldId(id)],
+            ticket_types: Vec::new(),
+            pay: if self.rng.one_in(3) { Pay::Cash } else { online },
+            expected_difference: None,
+            gift: NewGift { id: GiftId(id), code: format!("CREDIT{}", self.serial).into() },
+        };
+        self.submit(Command::ExchangeTickets(exchange.into())).await?.outcome.ok()?;
+        self.workload.machines.trace.count("exchanges");
+        Some(())
+    }
+
+    async fn return_for_resale(&mut self, showtime: ShowtimeId) -> Option<()> {
+        let (order, ticket) = self.random_ticket(showtime)?;
+        self.workload.machines.oracle.seat_change_requested(order);
+        let resale = SetResale { organization: Some(SHOP), ticket: ticket.id, is_returned: true };
+        self.submit(Command::SetResale(resale)).await?.outcome.ok()?;
+        self.workload.machines.trace.count("tickets returned");
         Some(())
     }
 
@@ -169,7 +206,7 @@ impl StaffClient {
     /// Performs one random action, if it is possible.
     async fn step(&mut self) -> Option<()> {
         let showtime = self.workload.random_showtime(&mut self.rng);
-        match self.rng.below(10) {
+        match self.rng.below(13) {
             0 => self.block(showtime).await,
             1 => {
                 let (showtime, id) = self.blocks.pop()?;
@@ -180,6 +217,8 @@ impl StaffClient {
             3 => self.reseat(showtime).await,
             4 => self.cancel_showtime(showtime).await,
             5 => self.merge().await,
+            6 | 7 => self.exchange(showtime).await,
+            8 => self.return_for_resale(showtime).await,
             _ => self.scan(showtime).await,
         }
     }

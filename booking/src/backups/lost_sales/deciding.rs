@@ -149,6 +149,9 @@ fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: 
             let new = NewRefund { id: lost.id, keeps_fees: false, reason: "" };
             refunds::request_without_tickets(state, cx, Actor::Node, &order, new, lost.amount);
             lost_refunds::mark_as_paid(state, cx, &order, &lost);
+        } else {
+            // It went to a gift voucher or to another payment, which staff have to look into.
+            sale.refunds.push(lost);
         }
     }
     refunds::refund_unfulfilled(state, cx, actor, order.id, "");

@@ -1,10 +1,12 @@
 //! Tests of box office sales and accounting, and the `BoxOffice` fixture that they share.
 
 mod balance;
+mod choice;
 mod corrections;
 mod credits;
 mod delays;
 mod evening;
+mod exchanges;
 mod gift_changes;
 mod invoice_details;
 mod invoices;
@@ -14,6 +16,7 @@ mod random;
 mod receipts;
 mod reconciliation;
 mod register;
+mod resale;
 mod reservations;
 mod restores;
 mod shop;

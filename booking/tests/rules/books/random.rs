@@ -1,5 +1,5 @@
-//! Randomized accounting test: after any mix of sales, refunds, reseating, payments, corrections and till closings, the
-//! ledger agrees with the orders, and no past report or closing changes.
+//! Randomized accounting test: after any mix of sales, exchanges, refunds, reseating, payments, corrections and till
+//! closings, the ledger agrees with the orders, and no past report or closing changes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,8 +12,9 @@ use booking::books::tenders::Method::{Card, Cash, Gift, Invoice, Transfer};
 use booking::books::tills::Till;
 use booking::command::{
     Answer, CancelOrder, CreditCorrection, Decision, DeskPaymentInput, GiftChange, LostSaleDecision, MoveCash, NewGift,
-    Pay, PayInvoice, PayRest, RefundEvent, ReportDispute, ReportRefund, Reseat,
+    Pay, PayInvoice, PayRest, RefundEvent, ReportDispute, ReportRefund, Reseat, SetResale, StaffTerms,
 };
+use booking::exchanges::LowerPrice;
 use booking::ids::{CreditId, GiftId, KeyId, OrderId, PaymentId, RefundId, ShowtimeId};
 use booking::limits::DAY_MS;
 use booking::merchants::disputes::{Dispute, DisputeState};
@@ -21,11 +22,12 @@ use booking::orders::{Order, OrderState, TicketPlace};
 use booking::prices::{Fee, FeeAmount, Per, Tax};
 use booking::refunds::RefundState;
 use booking::reservations::ReservationEnd;
-use booking::{Actor, Command, Loader, Rejection, invariants};
+use booking::{Actor, Command, Loader, Payload, Rejection, invariants};
 
+use super::exchanges::valid;
 use super::transfers::bank_credit;
 use super::{ALL_TIME, BoxOffice, PLAN, all_by, euros, paying};
-use crate::fixture::SHOP;
+use crate::fixture::{SHOP, staff_terms};
 use crate::random::{Rng, env_number};
 
 const STEPS: u32 = 520;
@@ -106,6 +108,26 @@ impl Evening {
         };
         let order = self.office.place_order(holds, pay)?;
         self.pay(&order)
+    }
+
+    fn exchange(&mut self) -> Option<(&'static str, Result<(), Rejection>)> {
+        let again = self.rng.one_in(3);
+        let order = self.random_order(|order| (1..=6).contains(&valid(order).len()) && order.exchanges().is_empty() != again)?;
+        let showtime = self.showtime();
+        let mut request = self.office.request(order.id, showtime);
+        request.tickets.truncate(1 + self.rng.below(6) as usize);
+        let lower_price =
+            self.rng.choose(&[LowerPrice::Refund, LowerPrice::Refund, LowerPrice::Credit, LowerPrice::Keep]);
+        let (fee, waives_difference) = (self.rng.choose(&[0, 199]), self.rng.one_in(6));
+        request.staff = Some(StaffTerms { fee, lower_price, waives_difference, ..staff_terms() });
+        match self.rng.below(6) {
+            0..=2 => request.pay = Pay::Desk(self.tendering().into()),
+            3 => request.pay = Pay::Remote { gifts: vec!["GIFT0".into()], rest: self.office.by_card() },
+            _ => {}
+        }
+        let result = self.office.exchange(request).map(drop);
+        let top_up = self.office.fixture.state.pending_top_up(order.id).cloned();
+        Some(top_up.map_or(("exchange", result), |top_up| ("exchange paid online", self.pay(&top_up))))
     }
 
     fn remainder_payment(&mut self) -> PayRest {
@@ -189,10 +211,10 @@ impl Evening {
             order.refunds.iter().any(|refund| refund.state != RefundState::Done || order.online().is_some())
         })?;
         let refund = &order.refunds[self.rng.below(order.refunds.len() as u64) as usize];
-        if order.online().is_none() {
+        let Some(paid) = order.refunded_payment(refund) else {
             let tendering = self.tendering();
             return Some(self.office.pay_out(order.id, refund.id, tendering).map(drop));
-        }
+        };
         // Refunds that went entirely to a gift voucher never reach the provider.
         (self.office.fixture.state.refund_money_amount(order.id, refund) > 0).then_some(())?;
         let fact = if refund.state == RefundState::Done {
@@ -203,7 +225,7 @@ impl Evening {
         let reference = refund.reference.clone().or_else(|| Some(format!("re{}", self.office.next_id()).into()));
         let report = ReportRefund {
             organization: SHOP,
-            order: order.id,
+            order: paid,
             refund: refund.id,
             attempt: refund.attempt,
             reference,
@@ -278,6 +300,8 @@ impl Evening {
     /// Loses a dispute about all or half of a random online payment.
     fn lose_dispute(&mut self) -> Option<Result<(), Rejection>> {
         let order = self.random_order(|order| order.online().is_some() && order.was_paid())?;
+        let top_up = order.exchanges().iter().find_map(|exchange| exchange.top_up);
+        let order = top_up.map_or(order, |id| self.office.latest(id));
         let dispute = Dispute {
             reference: "dp_1".into(),
             state: DisputeState::Lost,
@@ -295,7 +319,13 @@ impl Evening {
     /// the step only changed prices and advanced the time.
     fn step(&mut self) -> Option<(&'static str, Result<(), Rejection>)> {
         self.office.clerk = Actor::Key(KeyId(self.rng.choose(&[1, 2])));
-        Some(match self.rng.below(47) {
+        Some(match self.rng.below(54) {
+            47..=52 => self.exchange()?,
+            53 => {
+                let ticket = self.random_order(|order| !order.tickets.is_empty())?.tickets.last()?.clone();
+                let set = SetResale { organization: Some(SHOP), ticket: ticket.id, is_returned: ticket.is_valid() };
+                ("resale", self.office.apply(set.into_command()).map(drop))
+            }
             43..=46 => self.change_gift()?,
             37..=42 => self.correct_credit()?,
             36 => ("chargeback", self.lose_dispute()?),
@@ -369,17 +399,17 @@ impl Evening {
     /// ledger.
     fn assert_balanced(&self) {
         let state = &self.office.fixture.state;
-        let orders = || state.orders_of(SHOP, OrderId::ALL);
+        let orders = || state.orders_of(SHOP, OrderId::ALL).flat_map(|order| state.top_ups_of(order.id).chain([order]));
         let valid = || {
             orders().flat_map(|order| {
                 order
                     .tickets
                     .iter()
-                    .filter(|ticket| ticket.is_valid())
+                    .filter(|ticket| ticket.is_paid_for())
                     .map(|ticket| ticket.line(order).unwrap().unit_total())
             })
         };
-        let for_tickets = orders().filter(|order| order.gift_purchase().is_none());
+        let for_tickets = orders().filter(|order| order.gift_purchase().is_none() && order.top_up.is_none());
         let kept: i64 = for_tickets.map(|order| order.received() - order.refunded_amount()).sum();
         let all = orders().flat_map(|order| order.refunds.iter().map(|refund| (order.id, refund)));
         let open = all.filter(|(_, refund)| refund.state != RefundState::Done);
@@ -402,7 +432,11 @@ impl Evening {
         for by in GROUPINGS {
             let Section { rows, total, .. } = self.office.report(by);
             let sums = rows.values().fold((0, 0, 0), |sum, row| {
-                (sum.0 + row.takings(), sum.1 + row.tickets - row.returned, sum.2 + row.tax)
+                (
+                    sum.0 + row.takings(),
+                    sum.1 + row.tickets - row.returned + row.exchanged_in - row.exchanged_out,
+                    sum.2 + row.tax,
+                )
             });
             assert_eq!(sums, (kept, i64::try_from(valid().count()).unwrap(), total.tax), "{by:?}");
         }
@@ -466,7 +500,7 @@ fn the_books_balance_and_no_report_ever_changes() {
             evening.assert_takings_are_taxed(till);
         }
     }
-    assert!(done.len() == 26 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");
+    assert!(done.len() == 29 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");
 }
 
 /// In odd seeds the restored office sells too, before it learns what the old one has sold.

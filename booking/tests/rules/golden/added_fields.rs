@@ -44,7 +44,7 @@ pub(super) fn records() -> Vec<Record> {
         Record::Event(Arc::new(Event { promoter_link: Added(Some(1)), ..event() })),
         super::audit::entry_with_changes(),
     ];
-    records.into_iter().chain(super::runs::records()).collect()
+    records.into_iter().chain(super::runs::records()).chain(super::exchanges::records()).collect()
 }
 
 /// Commands with a filled `Added` field. Those that have a legacy form are listed with the other samples of their

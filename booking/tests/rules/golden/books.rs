@@ -274,6 +274,8 @@ fn desk_order() -> Order {
         reason: "".into(),
         reference: None,
         superseded_references: Vec::new(),
+        cause: Added(None),
+        route: Added(None),
         attempt: 0,
         task: None,
         requested_at_ms: 2,

@@ -46,6 +46,7 @@ mod credits;
 mod customers;
 mod desk;
 mod example;
+mod exchanges;
 mod extra_dates;
 mod frozen;
 mod hold_changes;
@@ -142,6 +143,7 @@ fn hold() -> Hold {
                 voucher: Some(VOUCHER),
                 by_order: false,
                 without_fees: Added(None),
+                of_exchange: Added(None),
             })),
             plan: PLAN,
         }
@@ -277,6 +279,7 @@ fn showtime() -> Showtime {
         changed_at_ms: 2,
         briefing: Added(None),
         pending: Added(None),
+        choice: Added(None),
     }
 }
 
@@ -492,7 +495,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(wallet_commands()).chain(added_fields::commands());
     let more = more.chain(ledger::commands()).chain(withdrawal::commands());
     let more = more.chain(desk::commands()).chain(pauses::commands()).chain(roles::commands());
-    let more = more.chain(showtime_changes::commands()).chain(runs::commands());
+    let more = more.chain(showtime_changes::commands()).chain(runs::commands()).chain(exchanges::commands());
     let more = more.chain(corrections::commands()).chain(credits::commands()).chain(time::commands());
     let more = more.chain(backups::commands()).chain(certificates::commands()).chain(mail_server::commands());
     let more = more.chain(hold_changes::commands()).chain(reconciliation::commands()).chain(lost_sales::commands());

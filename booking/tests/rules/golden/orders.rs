@@ -37,6 +37,7 @@ pub(super) fn order() -> Order {
         line: 2,
         place,
         state,
+        resale: Added(None),
         generation: 1,
         holder: Some(Box::new(holder())),
         admission: Some(Box::new(admission.clone())),
@@ -74,6 +75,8 @@ pub(super) fn order() -> Order {
         reason: "r".into(),
         reference: Some("re_1".into()),
         superseded_references: vec!["re_0".into()],
+        cause: Added(None),
+        route: Added(None),
         attempt: 2,
         task: Some(TASK),
         requested_at_ms: 9,
@@ -97,6 +100,8 @@ pub(super) fn order() -> Order {
         payee: Added(None),
         updated_at_ms: Added(None),
         reference_attempt: Added(None),
+        exchanges: Added(None),
+        top_up: Added(None),
         waiver: Added(None),
         customer: Added(None),
     }
@@ -172,6 +177,7 @@ pub(super) fn refunding() -> RefundProgress {
         tickets: 4,
         since_ms: 5,
         done_at_ms: Some(6),
+        credit_secret: Added(None),
     }
 }
 

@@ -7,7 +7,8 @@
 //! - the buyer pays, fails to pay or cancels the order;
 //! - the payment deadline passes;
 //! - a rival takes the places if they are free;
-//! - the provider cancels an authorisation.
+//! - the provider cancels an authorisation;
+//! - if the payment is the difference of an exchange: staff refund its old or new tickets.
 //!
 //! A message that is never delivered is lost, and a call whose response is never delivered was cut off by a crash. So
 //! the search covers crashes of the leader and the provider between any two steps.
@@ -15,20 +16,21 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use booking::command::{
-    CancelOrder, Pay, PaymentEvent, PlaceOrder, RefundEvent, ReportPayment, ReportRefund, RetryTask,
+    CancelOrder, ExchangeTickets, Pay, PaymentEvent, PlaceOrder, RefundEvent, ReportPayment, ReportRefund, RetryTask,
 };
 use booking::ids::{HoldId, OrderId, PaymentId, PlanId, RefundId, ShowtimeId, TaskId, VenueId};
 use booking::inventory::PlaceState;
 use booking::money::Money;
-use booking::orders::{Buyer, Order, OrderState};
+use booking::orders::{Buyer, Order, OrderState, TicketPlace};
 use booking::payments::OnlineState;
 use booking::refunds::RefundState;
 use booking::tasks::Operation;
-use booking::{Command, invariants};
+use booking::{Command, Payload, invariants};
 
-use super::super::fixture::{Fixture, RowSpec, SHOP, place_hold, plan};
+use super::super::fixture::{Fixture, RowSpec, SHOP, exchange, place_hold, plan, staff_terms};
 
 const ORDER: OrderId = OrderId(77);
+const EXCHANGED: OrderId = OrderId(70);
 const SEATS: [u32; 2] = [3, 4];
 
 /// The status of the payment intent at the provider.
@@ -98,6 +100,7 @@ enum Move {
     DeadlinePasses,
     RivalTakes,
     BuyerCancels,
+    StaffRefund,
 }
 
 #[derive(Clone)]
@@ -112,14 +115,14 @@ struct SearchState {
 type StateKey = (Environment, OrderState, OnlineState, Vec<(RefundId, RefundState, i64, u16)>, Vec<PlaceState>, usize);
 
 impl SearchState {
-    fn start() -> Self {
+    fn start(is_exchange: bool) -> Self {
         let rows = [RowSpec { section: "s", label: "A", seats: 8, category: "c", gap: None, special: &[] }];
         let plan = plan(PlanId(1), SHOP, VenueId(1), &rows, &[]);
         let mut fixture = Fixture::new();
         let showtime = fixture.open(1, &plan);
         fixture.must(place_hold(5, showtime, plan.id, &SEATS));
         let buyer = Buyer { name: "Ada".into(), email: "ada@example.org".into(), ..Buyer::default() };
-        fixture.must(Command::PlaceOrder(Box::new(PlaceOrder {
+        let order = PlaceOrder {
             id: ORDER,
             organization: None,
             holds: vec![HoldId(5)],
@@ -131,14 +134,30 @@ impl SearchState {
             waiver: booking::Added(None),
             customer: booking::Added(None),
             consent: booking::Added(None),
-        })));
+        };
+        if is_exchange {
+            // The old tickets were given away, so the difference is the whole price.
+            fixture.must(place_hold(4, showtime, plan.id, &[0, 1]));
+            fixture.must(
+                PlaceOrder { id: EXCHANGED, holds: vec![HoldId(4)], pay: Pay::Comp, ..order.clone() }.into_command(),
+            );
+            let tickets = fixture.state.order(EXCHANGED).unwrap().tickets.iter().map(|ticket| ticket.id).collect();
+            let request = exchange(ORDER.0, EXCHANGED, tickets, order.holds);
+            fixture.must(ExchangeTickets { staff: Some(staff_terms()), pay: order.pay, ..request }.into_command());
+        } else {
+            fixture.must(order.into_command());
+        }
         let mut current = Self { fixture, environment: Environment::default(), path: Vec::new() };
         current.record_tasks();
         current
     }
 
     fn order(&self) -> &Order {
-        self.fixture.state.order(ORDER).unwrap()
+        self.fixture.state.paid_order(ORDER).unwrap()
+    }
+
+    fn payment_state(&self) -> OnlineState {
+        self.fixture.state.order(ORDER).unwrap().online().unwrap().state()
     }
 
     fn seats(&self) -> Vec<PlaceState> {
@@ -171,7 +190,7 @@ impl SearchState {
     fn key(&self) -> StateKey {
         let order = self.order();
         let refunds = order.refunds.iter().map(|r| (r.id, r.state, r.amount, r.attempt)).collect();
-        let online = order.online().unwrap().state();
+        let online = self.payment_state();
         (self.environment.clone(), order.state, online, refunds, self.seats(), self.open_tasks().len())
     }
 
@@ -204,6 +223,10 @@ impl SearchState {
         }
         if !environment.rival && self.seats().contains(&PlaceState::Free) {
             moves.push(Move::RivalTakes);
+        }
+        let is_open = self.order().place_state().is_some();
+        if is_open && self.fixture.state.order(EXCHANGED).is_some() {
+            moves.push(Move::StaffRefund);
         }
         if !environment.buyer_cancelled {
             moves.push(Move::BuyerCancels);
@@ -252,6 +275,11 @@ impl SearchState {
                     .into_iter()
                     .find(|seat| current.fixture.state.inventory(ShowtimeId(1)).unwrap().is_free(*seat));
                 current.fixture.must(place_hold(6, ShowtimeId(1), PlanId(1), &[free.unwrap()]));
+            }
+            Move::StaffRefund => {
+                let cancel =
+                    CancelOrder { order: EXCHANGED, organization: Some(SHOP), refund: RefundId(89), reason: "".into() };
+                current.fixture.must(Command::CancelOrder(cancel));
             }
             Move::BuyerCancels => {
                 current.environment.buyer_cancelled = true;
@@ -331,6 +359,12 @@ impl SearchState {
         if order.place_state() == Some(PlaceState::Sold) {
             assert_eq!(self.environment.intent, Some(Intent::Captured), "sold without money {}", context());
         }
+        if let Some(exchanged) = self.fixture.state.order(EXCHANGED).filter(|_| !self.path.contains(&Move::StaffRefund))
+        {
+            let valid: Vec<_> = exchanged.tickets.iter().filter(|t| t.is_valid()).map(|ticket| ticket.place).collect();
+            let expected = if order.id == EXCHANGED { SEATS } else { [0, 1] };
+            assert_eq!(valid, expected.map(TicketPlace::Seat), "both or neither {}", context());
+        }
         let refund_total: i64 = order.refunds.iter().map(|r| r.amount).sum();
         assert!(refund_total <= order.received(), "more goes back than came {}", context());
     }
@@ -354,13 +388,12 @@ impl SearchState {
         self.check();
         let context = || format!("after {:?}: {:?} {:?}", self.path, self.environment, self.order());
         let order = self.order();
-        let online = order.online().unwrap();
         let failed = order.refunds.iter().filter(|r| r.state == RefundState::Failed).count();
         assert_ne!(order.state, OrderState::Pending, "it never ends {}", context());
         assert_eq!(self.open_tasks().len(), failed, "something stays to be done {}", context());
         match self.environment.intent {
-            Some(Intent::Captured) => assert_eq!(online.state(), OnlineState::Captured, "{}", context()),
-            Some(Intent::Cancelled) | None => assert_eq!(online.state(), OnlineState::Voided, "{}", context()),
+            Some(Intent::Captured) => assert_eq!(self.payment_state(), OnlineState::Captured, "{}", context()),
+            Some(Intent::Cancelled) | None => assert_eq!(self.payment_state(), OnlineState::Voided, "{}", context()),
             Some(Intent::Awaiting | Intent::Authorised) => panic!("the provider was left waiting {}", context()),
         }
         // The accounts balance: the captured amount less paid and owed refunds equals the price of the sold places.
@@ -415,9 +448,18 @@ fn report_refund((refund, attempt): Attempt, has_reference: bool, fact: RefundEv
 
 #[test]
 fn money_and_seats_agree_in_every_interleaving() {
+    explore(SearchState::start(false));
+}
+
+#[test]
+fn an_exchange_leaves_the_old_or_the_new_tickets_in_every_interleaving() {
+    explore(SearchState::start(true));
+}
+
+fn explore(start: SearchState) {
     let mut seen = BTreeSet::new();
     let mut ends: BTreeMap<(OrderState, OnlineState), usize> = BTreeMap::new();
-    let mut todo = VecDeque::from([SearchState::start()]);
+    let mut todo = VecDeque::from([start]);
     let mut moves = 0_usize;
     let mut stale_count = 0;
     while let Some(current) = todo.pop_front() {
@@ -436,7 +478,7 @@ fn money_and_seats_agree_in_every_interleaving() {
             if seen.insert(after.key()) {
                 after.check();
                 let order = after.order();
-                *ends.entry((order.state, order.online().unwrap().state())).or_default() += 1;
+                *ends.entry((order.state, after.payment_state())).or_default() += 1;
                 after.clone().complete();
                 todo.push_back(after);
             }

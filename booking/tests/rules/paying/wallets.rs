@@ -1,12 +1,13 @@
 //! Wallet passes: when they are outdated, and the limits on their number and retention.
 
 use booking::command::{ChangePass, ChangeWallet, PassChange, WalletChange};
+use booking::ids::{HoldId, PlanId, ShowtimeId};
 use booking::limits::{DEVICES_PER_PASS_MAX, PASS_KEPT_MS};
 use booking::merchants::Sealed;
 use booking::wallets::{PassId, Platform, Serial, WalletId};
-use booking::{Command, Rejection, invariants};
+use booking::{Command, Payload, Rejection, invariants};
 
-use super::super::fixture::{SHOP, SHOW_START_MS};
+use super::super::fixture::{SHOP, SHOW_START_MS, exchange, place_hold, staff_terms};
 use super::refunds::Shop;
 
 const WALLET: WalletId = WalletId { organization: SHOP, platform: Platform::Apple };
@@ -73,4 +74,18 @@ fn pass_has_a_device_limit_and_expires_a_week_after_its_show() {
         shop.fixture.must(Command::Tick);
         assert_eq!(shop.fixture.state.passes_of(SHOP, None).count(), kept);
     }
+}
+
+#[test]
+fn pass_follows_an_exchange() {
+    let (mut shop, id) = shop_with_pass();
+    let before = outdated_stamp(&shop, id).unwrap();
+    change(&mut shop, id, PassChange::Notified(before)).unwrap();
+    let order = shop.fixture.state.order_of_ticket(id.serial.ticket).unwrap().id;
+    shop.fixture.must(place_hold(900, ShowtimeId(2), PlanId(1), &[0]));
+    let mut request = exchange(901, order, vec![id.serial.ticket], vec![HoldId(900)]);
+    request.staff = Some(staff_terms());
+    shop.fixture.must(request.into_command());
+    assert!(outdated_stamp(&shop, id).is_some_and(|stamp| stamp != 0), "it is updated, and not void");
+    assert_eq!(shop.fixture.state.passes_of(SHOP, Some(ShowtimeId(2))).collect::<Vec<_>>(), [id]);
 }

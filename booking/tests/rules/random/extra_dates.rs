@@ -16,7 +16,8 @@ impl Generator {
     /// The start of the public sale for showtime 4 in a crowded run, where it is the extra date and opens in three to
     /// five hours. `None` otherwise.
     pub(super) fn sale_start_ms(&mut self, state: &State, showtime: ShowtimeId) -> Option<u64> {
-        (self.crowded && showtime == ShowtimeId(4)).then(|| state.now_ms() + 3 * HOUR_MS + self.rng.below(2 * HOUR_MS))
+        (self.focus.is_some() && showtime == ShowtimeId(4))
+            .then(|| state.now_ms() + 3 * HOUR_MS + self.rng.below(2 * HOUR_MS))
     }
 
     /// Invites a waitlist to another showtime, usually one whose public sale has not yet started.
@@ -52,7 +53,7 @@ fn nobody_on_a_crowded_waitlist_is_skipped_for_an_extra_date() {
     let (mut invited, mut waited) = (0, 0);
     for seed in 1..=12 {
         let _seed = SeedGuard(seed);
-        let tally = run(seed, true);
+        let tally = run(seed, Some(Generator::crowded_command));
         (invited, waited) = (invited + tally.invited, waited + tally.waited);
     }
     assert!(invited > 20, "{invited} of {waited} were invited");

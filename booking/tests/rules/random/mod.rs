@@ -22,6 +22,7 @@ use booking::{
 
 mod accounts;
 mod catalogue;
+mod exchanges;
 mod extra_dates;
 mod hold_changes;
 mod imports;
@@ -76,11 +77,13 @@ fn recent_id(rng: &mut Rng, last_id: u128) -> u128 {
 /// Generates random requests. It remembers earlier ones, to refer to their ids and to repeat them.
 struct Generator {
     rng: Rng,
-    /// Whether to fill the waitlists and invite the people on them to an extra date.
-    crowded: bool,
+    /// Makes a third of the commands, for a test of one feature.
+    focus: Option<Focus>,
     last_id: u128,
     sent: Vec<Request>,
 }
+
+type Focus = fn(&mut Generator, &State) -> Command;
 
 impl Generator {
     /// The id of one of the last six hold requests, whether or not it succeeded, or sometimes any recent id.
@@ -205,8 +208,8 @@ impl Generator {
             return repeated;
         }
         self.last_id += 1;
-        let command = match self.rng.below(if self.crowded { 31 } else { 33 }) {
-            _ if self.crowded && self.rng.one_in(3) => self.crowded_command(state),
+        let command = match self.rng.below(if self.focus.is_some() { 31 } else { 33 }) {
+            _ if self.focus.is_some() && self.rng.one_in(3) => self.focus.unwrap()(self, state),
             0..=7 => self.hold(state),
             8 | 9 => Command::ExtendHold(ExtendHold { id: self.some_hold(), organization: self.caller() }),
             10..=12 => Command::ReleaseHold(ReleaseHold { id: self.some_hold(), organization: self.caller() }),
@@ -337,7 +340,7 @@ impl Observer {
             self.replies_by_key.insert(idempotency.key, applied.reply.clone());
         }
         if applied.reply.is_err() {
-            Self::assert_only_time_passed(applied);
+            Self::assert_only_time_passed(applied, exchanges::is_taken_back(state, applied));
         }
         self.update_cache(state, applied);
     }
@@ -391,7 +394,7 @@ impl Observer {
 
     /// Checks that a rejected command changed nothing except through expiry, and through waitlist offers of the places
     /// that expiry freed.
-    fn assert_only_time_passed(applied: &Applied) {
+    fn assert_only_time_passed(applied: &Applied, is_taken_back: bool) {
         let is_expiry = |c: &&Change| matches!(c, Change::HoldExpired(_) | Change::OrderChanged(_));
         let expired = applied.changes.iter().filter(is_expiry).count();
         // Expired signing keys are purged before any command, so ignore that change.
@@ -402,7 +405,7 @@ impl Observer {
                 || offered
                 || matches!(change, Change::AreaChanged { .. } | Change::HoldExpired(_))
                 || matches!(change, Change::SeatsChanged { seats, .. }
-                    if seats.iter().all(|(_, now)| *now != PlaceState::Sold));
+                    if is_taken_back || seats.iter().all(|(_, now)| *now != PlaceState::Sold));
             assert!(freed && expired > 0, "a refusal changed {change:?}");
         }
     }
@@ -493,12 +496,12 @@ fn seed_catalogue(state: &mut State, observer: &mut Observer) -> u64 {
     index
 }
 
-fn run(seed: u64, crowded: bool) -> Tally {
+fn run(seed: u64, focus: Option<Focus>) -> Tally {
     let mut observer = Observer::default();
     let mut first = State::default();
     let mut index = seed_catalogue(&mut first, &mut observer);
     let mut second = first.clone();
-    let mut generator = Generator { rng: Rng(seed), crowded, last_id: 1_000, sent: Vec::new() };
+    let mut generator = Generator { rng: Rng(seed), focus, last_id: 1_000, sent: Vec::new() };
     let mut last_snapshot: Option<(State, u128)> = None;
     let mut now_ms = MIDNIGHT_MS;
     let mut tally = Tally::default();
@@ -545,6 +548,7 @@ fn run(seed: u64, crowded: bool) -> Tally {
         }
     }
     let dates = first.showtimes().flat_map(|showtime| first.extra_dates(showtime.id));
+    tally.count_exchanges(&first);
     tally.invited = dates.map(|date| date.people).sum();
     tally
 }
@@ -563,7 +567,7 @@ fn no_seat_has_two_owners_and_replicas_agree() {
     let (mut total, many) = (Tally::default(), seeds.clone().count() >= 8);
     for seed in seeds {
         let _seed = seed::SeedGuard(seed);
-        let tally = run(seed, false);
+        let tally = run(seed, None);
         total.blocks += tally.blocks;
         total.vouchers += tally.vouchers;
         total.from_blocks += tally.from_blocks;

@@ -190,7 +190,7 @@ impl Generator {
         })
     }
 
-    fn payment_report(&mut self, order: &Order) -> Command {
+    pub(super) fn payment_report(&mut self, order: &Order) -> Command {
         let amount = Money { amount: order.total.amount + i64::from(self.rng.one_in(30)), ..order.total };
         let why = "because".into();
         let fact = match self.rng.below(12) {

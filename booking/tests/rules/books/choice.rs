@@ -1,0 +1,54 @@
+//! The choice of another date, credit or a refund after a showtime is called off.
+
+use booking::catalogue::ShowtimeState::{self, Cancelled, OnSale, Postponed};
+use booking::command::OfferChoice;
+use booking::limits::DAY_MS;
+use booking::refunds::choice::{BuyerChoice, ChoiceDefault};
+use booking::rejection::Conflict;
+use booking::{Payload, Rejection, invariants};
+
+use super::exchanges::{FRIDAY, valid};
+use super::{BoxOffice, SHOW, TICKET_PRICE};
+use crate::fixture::SHOP;
+
+fn call_off(office: &mut BoxOffice, state: ShowtimeState, default: ChoiceDefault) -> Result<(), Rejection> {
+    office.update_showtime(SHOW, |details| details.state = state);
+    let choice = BuyerChoice { until_ms: office.fixture.now_ms + DAY_MS, default, secret: 7 };
+    office.apply(OfferChoice { organization: SHOP, showtime: SHOW, choice }.into_command()).map(drop)
+}
+
+#[test]
+fn buyers_choose_whatever_the_rules_say_and_the_rest_get_the_default() {
+    let defaults = [
+        (Cancelled, ChoiceDefault::Refund, (0, TICKET_PRICE, 0)),
+        (Cancelled, ChoiceDefault::Credit, (0, 0, 1)),
+        (Postponed, ChoiceDefault::Refund, (0, TICKET_PRICE, 0)),
+        (Postponed, ChoiceDefault::Keep, (1, 0, 0)),
+    ];
+    for (called_off, default, expected) in defaults {
+        let mut office = BoxOffice::with_friday_at(5_300);
+        office.change_event(|event| event.refunds = None);
+        let [moving, refunding, silent] = [(); 3].map(|()| office.bought_online(1).id);
+        call_off(&mut office, called_off, default).unwrap();
+        assert_eq!(office.change_date(moving, FRIDAY).unwrap().exchanges()[0].amounts.difference(), 0);
+        assert_eq!(office.refund_by_buyer(refunding).unwrap().refunded_amount(), TICKET_PRICE);
+        office.advance(DAY_MS - 1);
+        assert!(office.latest(silent).refunds.is_empty());
+        assert_eq!(office.fixture.state.next_due_ms(), Some(office.fixture.now_ms + 1));
+        office.advance(1);
+        let (order, state) = (office.latest(silent), &office.fixture.state);
+        assert_eq!((valid(&order).len(), state.owed_to_buyer(&order), state.credit_vouchers(&order).len()), expected);
+        assert_eq!((valid(&office.latest(moving)).len(), invariants::check(state)), (1, Vec::new()));
+    }
+}
+
+#[test]
+fn a_new_date_ends_the_choice_and_cancelled_tickets_cannot_be_kept() {
+    let mut office = BoxOffice::new();
+    let order = office.bought_online(1);
+    call_off(&mut office, Postponed, ChoiceDefault::Refund).unwrap();
+    assert_eq!(call_off(&mut office, OnSale, ChoiceDefault::Refund), Err(Conflict::ChoiceNotPossible.into()));
+    office.advance(DAY_MS);
+    assert_eq!(office.latest(order.id), order);
+    assert_eq!(call_off(&mut office, Cancelled, ChoiceDefault::Keep), Err(Conflict::ChoiceNotPossible.into()));
+}
