@@ -31,6 +31,7 @@ const FILES = {
   'sales.mjs': 'sales',
   'desk.mjs': 'desk',
   'orders.mjs': 'orders',
+  'desk-exchanges.mjs': 'deskExchanges',
   'customers.mjs': 'customers',
   'today.mjs': 'today',
   'promoter.mjs': 'promoter',

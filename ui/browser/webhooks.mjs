@@ -18,7 +18,7 @@ async function manage(demo, server) {
   await page.getByLabel('URL').fill(server.url.replace('//', '//ada:secret@'));
   const { components } = await api(demo, 'GET', '/api/v1/openapi.json');
   const offered = await page.locator('label.type').allTextContents();
-  assert.deepEqual(['webhook.test', ...offered.map((type) => type.trim())], components.schemas.Change.properties.type.examples);
+  assert.deepEqual(['webhook.test', ...offered.map((type) => type.trim())].sort(), components.schemas.Change.properties.type.examples.sort());
   await page.getByLabel('Orders').uncheck();
   await page.getByRole('button', { name: 'Add webhook' }).click();
   await page.getByText('Choose at least one type of change.').waitFor();

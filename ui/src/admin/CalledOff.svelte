@@ -1,5 +1,6 @@
 <!-- A cancelled date: all its tickets are given back once somebody says so, and how far that is. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
   import { type Problem, problemOf } from '../api/problem';
   import { say } from '../i18n/words.svelte';
@@ -9,7 +10,7 @@
   import { may } from './session.svelte';
   import { tell } from './words';
 
-  let { showtime }: { showtime: string } = $props();
+  let { showtime, hasChoice, choice }: { showtime: string; hasChoice: boolean; choice: Snippet } = $props();
   const LOOK_EVERY_MS = 2_000;
 
   let refunds: Schemas['ShowtimeRefunds'] | undefined = $state.raw();
@@ -52,13 +53,15 @@
     <p class="small">{tell('calledoff.money', { done: refunds.money.done, underway: refunds.money.pending - refunds.money.to_pay_out + refunds.money.sent, failed: refunds.money.failed })}{#if refunds.money.failed}&nbsp;<a href="/admin">{tell('today')}</a>{/if}</p>
     {#if refunds.money.to_pay_out}<p><a href="/admin/orders?view=payouts">{tell('calledoff.desk', { n: refunds.money.to_pay_out })}</a></p>{/if}
   {:else if none}
-    <p>{tell('calledoff.not')}</p>
-    {#if may('manage')}<p><button class="button main" type="button" onclick={() => (asks = true)}>{tell('calledoff.do')}</button></p>{/if}
+    {#if !hasChoice}<p>{tell('calledoff.not')}</p>{/if}
+    {@render choice()}
+    {#if may('manage')}<p><button class="button" class:main={!hasChoice} type="button" onclick={() => (asks = true)}>{tell('calledoff.do')}</button></p>{/if}
   {/if}
 </div>
 {#if asks}
   <Confirm title={tell('calledoff.sure')} does={tell('calledoff.do')} {busy} onyes={begin} onno={() => (asks = false)}>
     <p>{tell('calledoff.sure.more')}</p>
+    {#if hasChoice}<p>{tell('calledoff.ends_choice')}</p>{/if}
     <label class="field"><span>{tell('refund.reason')}</span><input maxlength="500" bind:value={reason} /></label>
     <label class="check"><input type="checkbox" bind:checked={keepFees} />{tell('refund.fees')}</label>
   </Confirm>

@@ -151,7 +151,9 @@
     {#if may('door')}<a class="button" href="/admin/door/{id}">{tell('today.door')}</a>{/if}
     {#if may('sell')}<a class="button main" href="/admin/sale/{id}">{tell('today.sell')}</a>{/if}
   </Head>
-  {#if one.showtime.state === 'cancelled'}{#if may('finance')}<CalledOff showtime={id} />{:else}<p class="note bad">{tell('state.cancelled')}</p>{/if}{/if}
+  {#snippet choice()}{#await import('./changes/OfferChoice.svelte') then { default: OfferChoice }}<OfferChoice showtime={one.showtime} ondone={reload} />{/await}{/snippet}
+  {#if one.showtime.state === 'postponed' || (one.showtime.choice && one.showtime.state !== 'cancelled')}<div class="note warn"><h2>{tell('state.postponed')}</h2>{@render choice()}</div>{/if}
+  {#if one.showtime.state === 'cancelled'}{#if may('finance')}<CalledOff showtime={id} hasChoice={!!one.showtime.choice} {choice} />{:else}<div class="note bad"><p>{tell('state.cancelled')}</p>{@render choice()}</div>{/if}{/if}
   {#if one.showtime.state === 'cancelled' && may('manage')}{#await import('./changes/Reinstate.svelte') then { default: Reinstate }}<Reinstate showtime={one.showtime} ondone={reload} />{/await}{/if}
   <div class="seating">
     <div>

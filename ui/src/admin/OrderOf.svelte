@@ -15,20 +15,25 @@
   import Buyer from './Buyer.svelte';
   import Confirm from './Confirm.svelte';
   import OrderCustomer from './customers/OrderCustomer.svelte';
+  import ExchangeActions from './exchange/Actions.svelte';
+  import Resale from './exchange/Resale.svelte';
+  import type { OrderPage } from './exchange/task.svelte';
   import { nameOf } from './owners';
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
   import Admitted from './orders/Admitted.svelte';
   import Balance from './orders/Balance.svelte';
   import { dueAt } from './orders/due';
+  import ExchangeStep from './orders/ExchangeStep.svelte';
   import { failureText } from './orders/failure';
-  import { UNGROUPED_MAX } from './orders/groups';
+  import { currentPerformances, currentTickets, isOnResale, isSelectable, onlyValid, UNGROUPED_MAX } from './orders/groups';
   import InvoiceEffect from './orders/InvoiceEffect.svelte';
   import OrderedGift from './orders/OrderedGift.svelte';
   import OrderInvoices from './orders/OrderInvoices.svelte';
   import { inMoney, isOnInvoice, refundsDue, stepName, transferDue } from './orders/owed';
   import Payments from './orders/Payments.svelte';
   import PayOut from './orders/PayOut.svelte';
+  import PendingExchange from './orders/PendingExchange.svelte';
   import RecordPayment from './orders/RecordPayment.svelte';
   import RecordWithdrawal from './orders/RecordWithdrawal.svelte';
   import RecordTransfer from './orders/RecordTransfer.svelte';
@@ -66,7 +71,9 @@
 
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
   const shows = $derived([...new Map(order?.items.map((item) => [item.showtime, item])).values()]);
-  const picked = $derived(valid.filter((ticket) => chosen.includes(ticket.id)));
+  const selectable = $derived(order?.tickets.filter(isSelectable) ?? []);
+  const picked = $derived(selectable.filter((ticket) => chosen.includes(ticket.id)));
+  const toPrint = $derived(picked.length ? onlyValid(picked) : valid);
   /** A lost sale that could only be refunded. */
   const isOnlyPayment = $derived(!!order && !order.items.length && !order.gift);
   const due = $derived(order && transferDue(order));
@@ -130,6 +137,12 @@
   function settled(now: Schemas['Order'], text: string): void {
     [order, done, asks, payingOut] = [now, text, undefined, undefined];
   }
+  function ticketsChanged(now: Schemas['Order'], text: string): void {
+    settled(now, text);
+    chosen = [];
+    for (const { showtime } of shows) if (!tiers[showtime]) void loadTiers(showtime);
+  }
+  const page: OrderPage = { ondone: ticketsChanged, onproblem: (now) => (refused = now), onstale: load };
   /** The order is read again, because somebody may have been admitted since the page was opened. */
   async function askToRefund(): Promise<void> {
     await load();
@@ -141,7 +154,7 @@
     refused = undefined;
     try {
       await load();
-      whole = valid.length ? await wouldGoBack({ order: id, body: {} }) : undefined;
+      whole = selectable.length ? await wouldGoBack({ order: id, body: {} }) : undefined;
       asks = 'cancel';
     } catch (error) {
       refused = problemOf(error);
@@ -166,8 +179,8 @@
   <Refusal {problem} retry={load} />
 {:else if order}
   <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {order.booking_reference}" state={order.state} back={list}>
-    {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each shows as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
-    {#if valid.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: picked.length || valid.length })}</button>{/if}
+    {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each order ? currentPerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
+    {#if toPrint.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: toPrint.length })}</button>{/if}
   </Head>
   {#if order.test || order.disputes}{#await import('./payments/OrderNotes.svelte') then { default: OrderNotes }}<OrderNotes {order} onchange={(now) => settled(now, '')} />{/await}{/if}
   {#if order.waiver}
@@ -183,6 +196,7 @@
   {#if order.unpaid?.amount}
     <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, zone, { dateStyle: 'long' })} /></span>{/if}{#if may('sell')}<span class="row push">{#if due && may('manage')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('manage') ? 'owed.record.other' : 'owed.record')}</button></span>{/if}</div>
   {/if}
+  <PendingExchange {order} onchange={(now) => settled(now, '')} />
   <Transfer {order} onrecord={() => (asks = 'transfer')} />
   {#if moving}
     <Reseat tickets={picked} name={nameOf(order)} onno={() => (moving = false)} ondone={() => { [moving, chosen, done] = [false, [], tell('reseat.done')]; void load(); }} />
@@ -192,17 +206,25 @@
       {#if order.tickets.length}
         <section class="card">
           <header>
-            <h2 id="order-tickets">{word('order.count', { n: order.tickets.length })}</h2>
-            {#if valid.length && may('sell')}
+            <h2 id="order-tickets">{word('order.count', { n: currentTickets(order).length })}</h2>
+            {#if selectable.length && may('sell')}
               <div class="row push">
-                <button class="button" type="button" disabled={busy || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button>
+                <ExchangeActions {order} {picked} bands={tiers} {page} />
                 <button class="button" type="button" disabled={!chosen.length || busy} onclick={askToRefund}>{refundLabel}</button>
-                <button class="button stop" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button>
               </div>
             {/if}
           </header>
           <Tickets {order} bands={tiers} bind:chosen />
-          {#if valid.length && may('sell')}<footer class="small dim">{chosen.length ? word('order.selected', { n: chosen.length }) : word('order.select')}</footer>{/if}
+          {#if selectable.length && may('sell')}
+            <footer class="row">
+              <span class="small dim">{chosen.length ? word('order.selected', { n: chosen.length }) : word('order.select')}</span>
+              <div class="row push">
+                <button class="button" type="button" disabled={busy || picked.some(isOnResale) || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button>
+                <Resale {order} {picked} {page} />
+                <button class="button stop" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button>
+              </div>
+            </footer>
+          {/if}
         </section>
       {:else}
         <section class="slip">
@@ -229,7 +251,7 @@
           {#if order.history.length > STEPS_SHOWN && !showsAllSteps}<button class="button quiet" type="button" onclick={() => (showsAllSteps = true)}>{word('order.history.all', { n: order.history.length })}</button>{/if}
           <ol class="plain history">
             {#each order.history.slice(showsAllSteps ? 0 : -STEPS_SHOWN) as step, n (n)}
-              <li><span class="small dim">{at(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why}<br />{step.step === 'refund_failed' ? failureText(step.why) : step.why}{/if}</span></li>
+              <li><span class="small dim">{at(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.step === 'exchanged' && step.exchange}<ExchangeStep {order} id={step.exchange} bands={tiers} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why}<br />{step.step === 'refund_failed' ? failureText(step.why) : step.why}{/if}</span></li>
             {/each}
           </ol>
         </section>
@@ -257,7 +279,7 @@
   {:else if asks === 'transfer' && due}
     <RecordTransfer {order} {due} ondone={({ state }) => { [asks, done] = [undefined, word(state === 'uncertain' ? 'owed.transfer.record.uncertain' : 'owed.transfer.record.done')]; void load(); }} onno={() => (asks = undefined)} />
   {:else if asks === 'print'}
-    <Reprint {order} tickets={(picked.length ? picked : valid).map((ticket) => ticket.id)} onchange={(now) => ([order, done] = [now, word('reprint.done')])} onclose={() => (asks = undefined)} />
+    <Reprint {order} tickets={toPrint.map((ticket) => ticket.id)} onchange={(now) => ([order, done] = [now, word('reprint.done')])} onclose={() => (asks = undefined)} />
   {:else if asks === 'refund'}
     <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={refundLabel} {busy} ready={!!sum} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={picked} />

@@ -1,10 +1,13 @@
 <!-- The form for a change to selected performances, above its preview. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { cluster } from '../../api/clock';
   import { money } from '../../i18n/format';
   import { LIMITS } from '../dates/patches';
   import { word as datesWord } from '../dates/words';
   import Capacity from './Capacity.svelte';
+  import { choiceOf, newChoice } from './choice';
+  import ChoiceFields from './ChoiceFields.svelte';
   import { concerned, editsOf, type Form, MINUTES_MAX } from './form';
   import Preview from './Preview.svelte';
   import type { Row } from './rows';
@@ -22,12 +25,16 @@
   // The list behind the preview reloads now and then, which must not change what staff are reviewing.
   // svelte-ignore state_referenced_locally
   const showtimes = concerned(kind, selected);
-  const edits = $derived(editsOf(form, showtimes));
+  let draft = $state(newChoice(showtimes[0], kind === 'postponed', cluster.now()));
+  const mayOfferChoice = $derived(kind === 'cancelled' || (kind === 'postponed' && !form.hasNewDate));
+  const offersChoice = $derived(mayOfferChoice && form.refunds === 'choice');
+  const choice = $derived(offersChoice ? choiceOf(draft, cluster.now()) : undefined);
+  const edits = $derived(offersChoice && !choice ? undefined : editsOf(form, showtimes));
 
   function action(n: number, refunds: Schemas['ChangeRefunds'][]): string {
     const paid = refunds.map(({ total, unpaid }) => ({ ...total, amount: total.amount - unpaid.amount }));
     const price = paid.flatMap((sum) => (sum.amount ? money(sum) : [])).join(' + ');
-    if (price) return word('change.yes.refund', { n, price });
+    if (price && !offersChoice) return word('change.yes.refund', { n, price });
     if (kind === 'time' || kind === 'length' || kind === 'capacity' || kind === 'opening' || kind === 'limits')
       return word('change.yes', { n });
     if (kind === 'postponed' && form.hasNewDate) return word('change.yes.moved', { n });
@@ -56,7 +63,8 @@
   <Preview
     title={word(`change.ask.${kind}`)}
     {edits}
-    refunds={kind === 'cancelled' ? form.refunds : 'later'}
+    refunds={kind === 'cancelled' && form.refunds !== 'choice' ? form.refunds : 'later'}
+    {choice}
     {action}
     mayReinstate={kind === 'reinstate'}
     isGrave={kind === 'cancelled'}
@@ -156,13 +164,19 @@
         {/if}
         {@render reason()}
       </div>
+      {#if mayOfferChoice}<label class="check">
+          <input
+            type="checkbox"
+            bind:checked={() => offersChoice, (isOn) => (form.refunds = isOn ? 'choice' : 'later')}
+          />{word('change.refund.choice')}
+        </label>{/if}
     {:else if kind === 'cancelled'}
       <div class="fields">
         {@render reason()}
         <label class="field">
           <span>{word('change.refund')}</span>
           <select bind:value={form.refunds}>
-            {#each ['full', 'without_fees', 'later'] as const as one (one)}<option value={one}>
+            {#each ['full', 'without_fees', 'choice', 'later'] as const as one (one)}<option value={one}>
                 {word(`change.refund.${one}`)}
               </option>{/each}
           </select>
@@ -174,6 +188,7 @@
           <input type="checkbox" bind:checked={form.toDraft} />{word('change.draft')}
         </label>{/if}
     {/if}
+    {#if offersChoice}<ChoiceFields bind:draft isPostponed={kind === 'postponed'} />{/if}
   </Preview>
 {/if}
 

@@ -17,6 +17,7 @@
     /** Undefined while the form is incomplete. */
     edits: Edit[] | undefined;
     refunds?: Schemas['CancellationRefunds'];
+    choice?: Schemas['ShowtimeChange']['choice'];
     pricesOf?: string;
     /** More performances than this are reviewed and applied in several parts. */
     partSize?: number;
@@ -42,6 +43,7 @@
     title,
     edits,
     refunds,
+    choice,
     pricesOf,
     partSize = ROWS_MAX,
     action,
@@ -82,7 +84,7 @@
     const showtimes = edits?.slice((part - 1) * partSize, part * partSize);
     // Once the model has the new prices, it no longer tells which ones were usual.
     const model = changed.some((row) => row.id === pricesOf) ? undefined : pricesOf;
-    const change = showtimes && { showtimes, refunds, prices_of: model };
+    const change = showtimes && { showtimes, refunds, choice, prices_of: model };
     untrack(() => review.show(change));
   });
 
@@ -113,7 +115,7 @@
       <div class="card"><div class="in stack form">{@render children()}</div></div>
       {#if parts > 1}<p class="note warn">{word('change.part', { part, parts, n: partSize })}</p>{/if}
       {#if preview}
-        <Totals {preview} />
+        <Totals {preview} hasChoice={!!choice} />
         <Rows {review} showsTitles={titles.length > 1} {detail} />
       {/if}
     </div>

@@ -6,7 +6,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { word } from './words';
 
-  let { preview }: { preview: Schemas['ChangePreview'] } = $props();
+  let { preview, hasChoice }: { preview: Schemas['ChangePreview']; hasChoice: boolean } = $props();
   const { showtimes: rows, customers } = $derived(preview);
   const included = $derived(rows.filter((row) => row.included));
   const sold = $derived(included.reduce((n, row) => n + row.sold, 0));
@@ -35,7 +35,7 @@
       {@const paid = { ...total, amount: total.amount - unpaid.amount }}
       {@const shares = { online, desk: { ...total, amount: paid.amount - online.amount }, unpaid }}
       <div>
-        <dt>{word('change.refund')}</dt>
+        <dt>{word(hasChoice ? 'change.refund.most' : 'change.refund')}</dt>
         <dd><Exact text={money(paid)} /></dd>
         {#each ['online', 'desk', 'unpaid'] as const as way (way)}
           {#if shares[way].amount > 0}<dd>

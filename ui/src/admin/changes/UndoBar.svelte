@@ -112,6 +112,7 @@
   >
     <p><strong>{nameOf(completing)}</strong></p>
     <p>{word('undo.now.more')} {completing.refunds === 'later' ? '' : word('undo.now.refunds')}</p>
+    {#if completing.choice}<p>{word('change.choice.more')}</p>{/if}
   </Confirm>
 {/if}
 

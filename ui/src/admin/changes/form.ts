@@ -34,7 +34,7 @@ export type Form = {
   value: string;
   toDraft: boolean;
   reason: string;
-  refunds: Schemas['CancellationRefunds'];
+  refunds: Schemas['CancellationRefunds'] | 'choice';
 };
 
 export function appliesTo(kind: Kind, { state }: Pick<Showtime, 'state'>): boolean {

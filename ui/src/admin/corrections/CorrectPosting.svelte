@@ -26,8 +26,8 @@
   const [format, signed] = [amountIn(currency), signedIn(currency)];
   const mistakes = untrack(() => mistakesOf(posting));
   const ways: Method[] = ['cash', 'card', 'transfer'];
-  if (kind === 'sale') ways.push('invoice');
-  if (kind === 'sale' || kind === 'invoice_payment') ways.push('gift');
+  if (kind === 'sale' || kind === 'exchange') ways.push('invoice');
+  if (kind === 'sale' || kind === 'exchange' || kind === 'invoice_payment') ways.push('gift');
 
   let mistake = $state(mistakes[0] ?? 'never');
   let typed = $state('');

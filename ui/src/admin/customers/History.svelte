@@ -7,6 +7,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { currentPerformances } from '../orders/groups';
   import State from '../orders/State.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
@@ -35,7 +36,7 @@
       ...(orders.items ?? []).map((order) => ({
         at: order.placed_at,
         text: word('cus.history.order'),
-        more: order.gift ? say('gift') : [...new Set(order.items.map(({ title }) => title))].join(', '),
+        more: order.gift ? say('gift') : [...new Set(currentPerformances(order).map(({ title }) => title))].join(', '),
         order,
       })),
       ...customer.past_visits.map(({ starts_at: at, came, title }) => ({

@@ -16,6 +16,8 @@ export async function recallSale(): Promise<Sold | undefined> {
   const order = await given(client.GET('/api/v1/orders/{order}', { params })).catch(() => undefined);
   // Undo names the whole amount and no admissions, so an order that has moved on is left to its own page.
   const isUntouched =
-    order?.state === 'paid' && !order.tickets.some(({ inside_since, left_at }) => inside_since ?? left_at);
+    order?.state === 'paid' &&
+    !order.exchanges?.length &&
+    !order.tickets.some(({ inside_since, left_at }) => inside_since ?? left_at);
   return isUntouched ? { order, isRecalled: true } : undefined;
 }

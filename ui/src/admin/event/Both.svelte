@@ -4,7 +4,7 @@
   import type { Field, Fields } from './fields';
   import { type EventKey, word } from './words';
 
-  let { editing, field }: { editing: Editing; field: Field } = $props();
+  let { editing, field, described }: { editing: Editing; field: Field; /** The other person's value in words. */ described?: string } = $props();
   /** A field's value in words. */
   function told(of: Partial<Fields>): string {
     if (field === 'questions') return (of.questions ?? []).map((one) => one.text).join('\n');
@@ -14,7 +14,7 @@
     if (field === 'refunds') return of.refunds ? `${of.refunds.until_minutes_before_start} ${word('event.refunds.minutes')}${of.refunds.keep_fees ? `, ${word('event.refunds.fees')}` : ''}` : '';
     return String(of[field] ?? '').replaceAll(',', ', ');
   }
-  const text = $derived(typeof editing.theirs[field] === 'string' && field !== 'visibility' ? (editing.theirs[field] as string) : told(editing.theirs));
+  const text = $derived(typeof editing.theirs[field] === 'string' && field !== 'visibility' ? (editing.theirs[field] as string) : (described ?? told(editing.theirs)));
 </script>
 
 {#if editing.both.includes(field)}

@@ -12,6 +12,7 @@
   import { organization } from '../session.svelte';
   import Details from './Details.svelte';
   import { Editing } from './editing.svelte';
+  import Exchanges from './Exchanges.svelte';
   import News from './News.svelte';
   import Pictures from './Pictures.svelte';
   import PromoterLink from './PromoterLink.svelte';
@@ -105,6 +106,7 @@
       <Pictures {editing} />
       <Details {editing} />
       <Sale {editing} />
+      <Exchanges {editing} />
       <Questions {editing} />
       <Venues {dates} />
       {#if editing.id}<PromoterLink event={editing.id} />{/if}

@@ -6,7 +6,7 @@ export type Picture = Schemas['EventImage'];
 export type Fields = Required<Omit<Schemas['EventBody'], 'state' | 'questions' | 'images'>> & { questions: Question[]; images: Picture[] };
 export type Field = keyof Fields;
 
-export const EMPTY: Fields = { title: '', summary: '', description: '', descriptions: {}, timed_entry: false, category: '', tags: [], languages: [], age_limit: null, intervals: null, accessibility: '', visibility: 'public', refunds: null, questions: [], images: [] };
+export const EMPTY: Fields = { title: '', summary: '', description: '', descriptions: {}, timed_entry: false, category: '', tags: [], languages: [], age_limit: null, intervals: null, accessibility: '', visibility: 'public', refunds: null, exchanges: null, resale: false, questions: [], images: [] };
 export const FIELDS = Object.keys(EMPTY) as Field[];
 /** What pages keep in view of a picture if nobody says. */
 export const MIDDLE: Schemas['Focus'] = { x: 50, y: 50 };
@@ -31,6 +31,7 @@ const CLEAN: { [F in Field]?: (value: Fields[F]) => unknown } = {
   descriptions: (all) => Object.fromEntries(Object.entries({ de: '', en: '', tr: '', ...all }).map(([tag, text]) => [tag, text.trim() && text])),
   age_limit: (age) => age || null,
   refunds: (rule) => rule && { until_minutes_before_start: rule.until_minutes_before_start, keep_fees: !!rule.keep_fees },
+  exchanges: (rule) => rule && { until_minutes_before_start: rule.until_minutes_before_start, any_event: !!rule.any_event, max: rule.max, free: rule.free ?? 0, fee: rule.fee ?? 0, lower_price: rule.lower_price },
   // A question without a word is one that was only begun. Choices differ by their letters' case as well.
   questions: (all) => all.filter((one) => one.text.trim() || one.choices.some((choice) => choice.trim())).map(({ id, text, kind, choices, required, per }) => ({ id, text: text.trim(), kind, choices: kind === 'choice' ? [...new Set(choices.map((choice) => choice.trim()).filter(Boolean))] : [], required, per })),
   images: (all) => all.map(({ image, alt, focus }) => ({ image, alt: (alt ?? '').trim(), focus: { x: focus?.x ?? MIDDLE.x, y: focus?.y ?? MIDDLE.y } })),

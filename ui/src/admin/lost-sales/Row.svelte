@@ -73,7 +73,7 @@
           text={sayIf(`lost.obstacle.${sale.obstacle}`) ?? ''}
           places={contested.map(({ taken }) => listPlaces(taken)).join('; ')}
         />
-        {#if sale.obstacle !== 'already_booked'}
+        {#if sale.obstacle !== 'already_booked' && sale.obstacle !== 'exchange'}
           {word(sale.can_refund ? 'lost.way.refund' : sale.paid ? 'lost.way.by_hand' : 'lost.way.unpaid')}
         {/if}
       {/if}

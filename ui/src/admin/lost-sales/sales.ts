@@ -36,7 +36,7 @@ export const isWorthTrying = ({ obstacle, can_refund: canRefund }: Sale, decisio
   decision === 'refund' ? canRefund : !obstacle || obstacle === 'gift_voucher_unavailable';
 
 /** With these the tickets cannot be booked, so a refund leaves the gift vouchers alone. */
-const ONLY_CARD_REFUNDED = ['contents_unknown', 'showtime_changed', 'gift_voucher_unavailable'];
+const ONLY_CARD_REFUNDED = ['contents_unknown', 'showtime_changed', 'gift_voucher_unavailable', 'exchange'];
 
 export function refundAmount({ total, refunded, obstacle, gift_vouchers_spent: gifts }: Sale): Money {
   const untouched = ONLY_CARD_REFUNDED.includes(obstacle ?? '') ? gifts.map(({ amount }) => amount) : [];

@@ -4,19 +4,28 @@
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Receipt from '../../parts/Receipt.svelte';
-  import { type Bands, groupBy, namesOf } from './groups';
+  import { type Bands, currentTickets, groupBy, lineOf, namesOf } from './groups';
   import { balanceOf } from './owed';
   import { word } from './words';
 
   let { order, bands }: { order: Schemas['Order']; bands: Bands } = $props();
   const balance = $derived(balanceOf(order));
+  const hasExchanges = $derived(!!order.exchanges?.length);
+  const priced = $derived(
+    hasExchanges
+      ? currentTickets(order).flatMap((ticket) => {
+          const line = lineOf(order, ticket);
+          return line ? { ...line, showtime: ticket.showtime, quantity: 1 } : [];
+        })
+      : order.items.flatMap(({ showtime, places, areas = [] }) =>
+          [...places, ...areas].map((line) => ({ quantity: 1, ...line, showtime })),
+        ),
+  );
   const bought = $derived(
-    order.items.flatMap(({ showtime, places, areas = [] }) =>
-      [...places.map((place) => ({ ...place, area: '', quantity: 1 })), ...areas].map((line) => {
-        const { band, type } = namesOf(bands, { ...line, showtime });
-        return { ...line, label: [band, type].filter(Boolean).join(', ') || word('order.ticket') };
-      }),
-    ),
+    priced.map((line) => {
+      const { band, type } = namesOf(bands, line);
+      return { ...line, area: '', label: [band, type].filter(Boolean).join(', ') || word('order.ticket') };
+    }),
   );
   const lines = $derived(
     groupBy(bought, ({ label, price }) => [label, price.amount]).map((alike) => ({
@@ -34,7 +43,11 @@
     </strong>
     {word(!balance ? 'order.balance.none' : balance > 0 ? 'order.balance.due' : 'order.balance.owed')}
   </p>
-  {#if order.items.length || order.gift}<Receipt areas={lines} receipt={order.receipt} total={order.total} />{/if}
+  {#if order.items.length || order.gift}<Receipt
+      areas={lines}
+      receipt={order.receipt}
+      total={hasExchanges ? order.receipt.total : order.total}
+    />{/if}
 </section>
 
 <style>

@@ -27,6 +27,7 @@
     return () => void (isStale = true);
   });
   const isPaidFromBank = $derived(fromBank(order.invoice_payments ?? [], postings).length > 0 || order.payments.some(({ method, captured }) => method === 'transfer' && captured.amount > (order.unpaid?.amount ?? 0)));
+  const hasPosting = ({ exchange, method }: Schemas['OrderPayment']) => postings.some(({ kind }) => (exchange ? kind === 'exchange' && method === 'box_office' : kind === 'sale'));
   const WAITING = ['awaiting_transfer', 'reserved'];
   const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
   const show = (amount: number) => money({ amount, currency: order.total.currency });
@@ -44,8 +45,8 @@
 <h2 class="rule">{tell('order.payments')}</h2>
 {#if problem}<Refusal {problem} />{/if}
 <ul class="plain" data-payments>
-  {#each postings.some(({ kind }) => kind === 'sale') ? [] : order.payments as payment, n (n)}
-    <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>
+  {#each order.payments.filter((payment) => !hasPosting(payment)) as payment, n (n)}
+    <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.exchange}<br /><span class="dim small">{word('order.exchange')}</span>{/if}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>
   {/each}
   {#if reversedTransfer(order) > 0}<li data-reversed><span>{way('transfer')} <span class="tag warn">{word('owed.reversed')}</span></span><span class="num"><Exact text={show(-reversedTransfer(order))} /></span></li>{/if}
 </ul>
@@ -58,10 +59,11 @@
 </ul>
 {#if isPaidFromBank && may('manage')}<p class="small dim">{word('owed.transfer.wrong')} <a href="/admin/bank/credits">{word('owed.transfer.correct')}</a></p>{/if}
 {#if order.refunds.length}
-  <h2 class="rule">{isOnlyDeducted(order) ? word('owed.cancel.list') : tell('order.refunds')}</h2>
+  <h2 class="rule">{isOnlyDeducted(order) && !order.exchanges?.length ? word('owed.cancel.list') : tell('order.refunds')}</h2>
   <ul class="plain" data-refunds>
     {#each order.refunds as refund (refund.id)}
       <li><span>{at(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
+        {#if refund.exchange}<br />{word('order.refund.exchange')}{:else if refund.resale}<br />{word('order.resale.sold')}{:else if refund.part_of}<br />{word('order.refund.part')}{/if}
         {#if refund.reason}<br />{refund.reason}{/if}
         {#if refund.deducted}<br /><Filled text={word('owed.deducted')} amount={money(refund.deducted)} />{/if}
         {#if refund.charged_back}<br /><Filled text={word('owed.charged_back')} amount={money(refund.charged_back)} />{/if}

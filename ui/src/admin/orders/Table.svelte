@@ -7,13 +7,13 @@
   import Filled from '../../parts/Filled.svelte';
   import { placesIn } from '../desk/places';
   import { tell } from '../words';
+  import { currentPerformances, currentTickets, placesOf } from './groups';
   import { awaitsTransfer } from './owed';
   import State from './State.svelte';
   import { word } from './words';
 
   let { orders, owed }: { orders: Schemas['Order'][]; owed?: { name: string; of: (order: Schemas['Order']) => Money } | undefined } = $props();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const datesOf = (order: Schemas['Order']) => [...new Map(order.items.map((item) => [item.showtime, item])).values()];
 </script>
 
 <div class="table-scroll" tabindex="-1">
@@ -23,14 +23,14 @@
       {#each orders as order (order.id)}
         <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, zone, { dateStyle: 'short', timeStyle: 'short' })}</a><br /><span class="small dim"><Exact text={order.booking_reference} /></span></td>
           <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}</td>
-          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each datesOf(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{dayShort(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
-          <td class="whole"><Exact text={placesIn(order.items)} /></td>
+          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each currentPerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{dayShort(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
+          <td class="whole"><Exact text={placesIn(order.exchanges?.length ? [placesOf(currentTickets(order))] : order.items)} /></td>
           <td><State {order} />
             {#if awaitsTransfer(order)}
               {@const [by, until] = [order.transfer?.pay_by, order.payments[0]?.pays_until]}
               <br /><span class="small dim">{#if by}<span class:bad={Date.parse(by) < now()}><Filled text={word('orders.pay_by')} when={dayShort(by, zone)} /></span>{/if}{#if until}<br /><Filled text={word('orders.expires')} when="{dayShort(until, zone)}, {time(until, zone)}" />{/if}</span>
             {/if}</td>
-          <td class="n"><Exact text={money(order.total)} /></td>
+          <td class="n"><Exact text={money(order.exchanges?.length ? order.receipt.total : order.total)} /></td>
           {#if owed}<td class="n strong" data-name={owed.name}><Exact text={money(owed.of(order))} /></td>{/if}</tr>
       {/each}
     </tbody>

@@ -3,6 +3,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import type { Schemas } from '../../api/client';
   import { date, money, time } from '../../i18n/format';
+  import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { may } from '../session.svelte';
@@ -10,8 +11,11 @@
     type Bands,
     byBandAndType,
     byRow,
+    currentTickets,
     type Group,
     groupBy,
+    isOnResale,
+    isSelectable,
     namesOf,
     onlyValid,
     priceOf,
@@ -23,7 +27,10 @@
   type Props = { order: Schemas['Order']; bands: Bands; chosen: string[] };
   let { order, bands, chosen = $bindable() }: Props = $props();
   const unfolded = new SvelteSet<string>();
-  const performances = $derived(groupBy(order.tickets, ({ showtime }) => showtime));
+  let showsExchanged = $state(false);
+  const exchanged = $derived(order.tickets.filter((ticket) => ticket.exchanged));
+  const shown = $derived([...currentTickets(order), ...(showsExchanged ? exchanged : [])]);
+  const performances = $derived(groupBy(shown, ({ showtime }) => showtime));
 
   const itemOf = (ticket: Ticket) => order.items.find(({ showtime }) => showtime === ticket.showtime);
   function performanceOf(ticket: Ticket): string {
@@ -49,7 +56,7 @@
 </script>
 
 {#snippet tick(tickets: Ticket[], label: string)}
-  {@const ids = onlyValid(tickets).map(({ id }) => id)}
+  {@const ids = tickets.filter(isSelectable).map(({ id }) => id)}
   {@const count = ids.filter((id) => chosen.includes(id)).length}
   {#if may('sell')}
     <td class="tick">
@@ -78,7 +85,11 @@
   </td>
   <td>{group.length > 1 ? `${group.length} × ` : ''}{type || (band && word('order.type.only'))}</td>
   <td data-admission>
-    {#if !valid.length}<span class="tag">{word('order.void')}</span>
+    {#if first.exchanged}<span class="tag">{word('order.exchanged')}</span>
+    {:else if first.resale}<span class="tag" class:warn={isOnResale(first)}>
+        {sayIf(`order.resale.${first.resale}`)}
+      </span>
+    {:else if !valid.length}<span class="tag">{word('order.void')}</span>
     {:else if group.length > 1}
       {word('order.admitted.of', {
         admitted: valid.filter(({ inside_since, left_at }) => inside_since ?? left_at).length,
@@ -156,7 +167,7 @@
             </th>
           </tr>
         {/if}
-        {#if order.tickets.length > UNGROUPED_MAX}{@render folded(byBandAndType(tickets), 0)}{:else}{@render singles(
+        {#if shown.length > UNGROUPED_MAX}{@render folded(byBandAndType(tickets), 0)}{:else}{@render singles(
             tickets,
             0,
           )}{/if}
@@ -164,8 +175,16 @@
     {/each}
   </table>
 </div>
+{#if exchanged.length}<label class="check exchanged">
+    <input type="checkbox" bind:checked={showsExchanged} />{word('order.exchanged.show', { n: exchanged.length })}
+  </label>{/if}
 
 <style>
+  .exchanged {
+    display: flex;
+    padding: var(--s1) var(--s4);
+    border-block-start: 1px solid var(--hair);
+  }
   .tick {
     inline-size: 2rem;
     padding-block: 0;

@@ -23,11 +23,34 @@ export function groupBy<T>(items: T[], keyOf: (item: T) => unknown): [T, ...T[]]
 export const byBandAndType = (tickets: Ticket[]): Group[] =>
   groupBy(
     tickets.toSorted((a, b) => byNumber(a.label, b.label)),
-    ({ tier, ticket_type }) => [tier, ticket_type],
+    ({ tier, ticket_type, exchanged, resale }) => [tier, ticket_type, exchanged, resale],
   );
 export const byRow = (tickets: Ticket[]): Group[] =>
   groupBy(tickets, ({ seat, label }) => (seat ? [seat.section, seat.row] : label));
 export const onlyValid = (tickets: Ticket[]): Ticket[] => tickets.filter(({ state }) => state === 'valid');
+export const isOnResale = ({ resale }: Ticket): boolean => resale === 'offered' || resale === 'wanted_back';
+/** A ticket that waits for resale is void, but can still be taken back or refunded. */
+export const isSelectable = (ticket: Ticket): boolean => ticket.state === 'valid' || isOnResale(ticket);
+
+/** An order's tickets without those that were exchanged for others. */
+export const currentTickets = ({ tickets }: Schemas['Order']): Ticket[] =>
+  tickets.filter(({ exchanged }) => !exchanged);
+
+/** One item for each performance that the order is still for. */
+export function currentPerformances(order: Schemas['Order']): Schemas['OrderItem'][] {
+  const current = new Set(currentTickets(order).map(({ showtime }) => showtime));
+  const items = order.items.filter(({ showtime }) => !current.size || current.has(showtime));
+  return groupBy(items, ({ showtime }) => showtime).map(([first]) => first);
+}
+
+/** Tickets in the shape of a hold's places. */
+export const placesOf = (tickets: Ticket[]) => ({
+  places: tickets.filter(({ place }) => place),
+  areas: tickets.filter(({ place }) => !place).map(({ label }) => ({ label, quantity: 1 })),
+});
+
+export const typesFor = (bands: Bands, { showtime, tier, place_tier }: Ticket): Schemas['TicketType'][] =>
+  bands[showtime]?.find(({ id }) => id === (place_tier ?? tier))?.ticket_types ?? [];
 
 export function namesOf(
   bands: Bands,
@@ -37,11 +60,19 @@ export function namesOf(
   return { band: band?.name ?? '', type: band?.ticket_types?.find(({ id }) => id === ticket.ticket_type)?.name ?? '' };
 }
 
-/** Before discounts and fees. A ticket that was moved no longer has the seat that was bought, but keeps its band. */
-export function priceOf({ items }: Schemas['Order'], ticket: Ticket): number {
-  const alike = items
-    .filter(({ showtime }) => showtime === ticket.showtime)
-    .flatMap(({ places, areas = [] }) => [...places, ...areas])
-    .filter(({ tier, ticket_type }) => tier === ticket.tier && (ticket_type ?? '') === (ticket.ticket_type ?? ''));
-  return (alike.find(({ label }) => label === ticket.label) ?? alike[0])?.price.amount ?? 0;
+/** What a ticket was bought as. Tickets are issued in the order of the items, and keep their band if they are moved. */
+export function lineOf({ items, tickets }: Schemas['Order'], ticket: Ticket): Schemas['PricedTicket'] | undefined {
+  const isAlike = ({ tier, ticket_type }: Pick<Ticket, 'tier' | 'ticket_type'>) =>
+    tier === ticket.tier && (ticket_type ?? '') === (ticket.ticket_type ?? '');
+  const isThen = ({ showtime }: { showtime: string }) => showtime === ticket.showtime;
+  let earlier = tickets.filter((one) => isThen(one) && isAlike(one)).findIndex(({ id }) => id === ticket.id);
+  for (const { places, areas = [] } of items.filter(isThen)) {
+    const alike = [...places, ...areas].filter(isAlike);
+    earlier -= alike.reduce((count, line) => count + ('quantity' in line ? line.quantity : 1), 0);
+    if (earlier < 0) return alike.find(({ label }) => label === ticket.label) ?? alike[0];
+  }
+  return undefined;
 }
+
+/** Before discounts and fees. */
+export const priceOf = (order: Schemas['Order'], ticket: Ticket): number => lineOf(order, ticket)?.price.amount ?? 0;

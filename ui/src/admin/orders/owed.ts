@@ -22,9 +22,10 @@ export function reversedTransfer({ payments, unpaid, invoice_payments: later, re
 
 /** The name of a step in an order's history. On invoice, tickets are issued and refunded without any money moving. */
 export function stepName({ payments, refunds }: Order, { step, refund }: Schemas['OrderStep']): string {
-  if (step === 'paid' && payments.some(({ kind }) => kind === 'invoice')) return 'sold_on_invoice';
+  if (step === 'paid' && payments.some(({ kind, exchange }) => kind === 'invoice' && !exchange)) return 'sold_on_invoice';
   if (step === 'paid' && payments.some(({ kind }) => kind === 'comp')) return 'given';
   const isDeducted = refunds.some(({ id, amount, deducted }) => id === refund && deducted?.amount === amount.amount);
+  if (step === 'refunding' && refunds.some(({ id, exchange }) => id === refund && exchange)) return 'difference_due';
   if (step === 'refunding' && isDeducted) return 'tickets_cancelled';
   return step === 'refunded' && isDeducted ? 'deducted' : step;
 }

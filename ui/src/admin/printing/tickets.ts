@@ -4,6 +4,7 @@ import { asAddress, codeOf } from '../../api/pictures';
 import { day, money, time } from '../../i18n/format';
 import { say } from '../../i18n/words.svelte';
 import { seatNamed } from '../../show/rows';
+import { lineOf } from '../orders/groups';
 import { credentials, houses, organization } from '../session.svelte';
 import type { Field } from './layout';
 import { printer, printOut } from './printer.svelte';
@@ -20,11 +21,8 @@ export const houseName = (): string => houses().find((one) => one.organization =
 
 /** After any discount and with the ticket's fees. */
 function priceOf(order: Schemas['Order'], ticket: Schemas['Ticket']): string {
-  if (order.payments.some((payment) => payment.kind === 'comp')) return word('printing.free');
-  const places = order.items.filter((item) => item.showtime === ticket.showtime).flatMap((item) => [...item.places, ...(item.areas ?? [])]);
-  const alike = places.filter((place) => place.tier === ticket.tier && place.ticket_type === ticket.ticket_type);
-  // A ticket that was moved no longer has the seat it was bought for.
-  const place = alike.find((one) => 'id' in one && one.id === ticket.place) ?? alike[0];
+  if (!order.exchanges?.some(({ new_tickets, new_value }) => new_value.amount && new_tickets.includes(ticket.id)) && order.payments.some((payment) => payment.kind === 'comp')) return word('printing.free');
+  const place = lineOf(order, ticket);
   return place ? money({ ...place.price, amount: place.price.amount - (place.discount?.amount ?? 0) + place.fees.amount }) : '';
 }
 

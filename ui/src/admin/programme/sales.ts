@@ -13,7 +13,7 @@ const YOUNG_MS = 45 * 60_000;
 
 /** Its valid tickets, and what was paid less what was given back. */
 export function saleOf({ payments, refunds, tickets }: Order): Sale {
-  const desk = payments.some(({ method }) => method === 'box_office');
+  const desk = payments.some(({ method, exchange }) => method === 'box_office' && !exchange);
   const back = refunds.map(({ amount }) => ({ ...amount, amount: -amount.amount }));
   const paid = [...payments.map(({ captured }) => captured), ...back];
   return { tickets: tickets.filter(({ state }) => state === 'valid').length, desk, paid };

@@ -24,7 +24,9 @@
     <strong>{receipt.seller.name}</strong>
     {#if receipt.seller.address}<div class="address">{receipt.seller.address}</div>{/if}
     {#if receipt.seller.tax_id}<div>{word('receipts.tax_id')}: {receipt.seller.tax_id}</div>{/if}
-    <div class="title">{word(receipt.total < 0 ? refundTitle : 'receipts.title')}</div>
+    <div class="title">
+      {word(kind === 'exchange' ? 'receipts.title.exchange' : receipt.total < 0 ? refundTitle : 'receipts.title')}
+    </div>
     <div>{dateTime(receipt.at)}</div>
   </header>
   <section>

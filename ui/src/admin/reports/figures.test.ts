@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { columnsOf, everyDay, noShows, reconcile, stacked, tillDifferences } from './figures';
 
-const figures = { tickets: 2, free: 0, returned: 0, sold: 2_000, refunded: 0, takings: 2_000, online: 0, fees: 0, discounts: 0, tax: 0, net: 2_000, taxed_gift_vouchers: 0 };
+const figures = { tickets: 2, free: 0, returned: 0, exchanged: 0, exchanged_in: 0, exchanged_out: 0, sold: 2_000, refunded: 0, takings: 2_000, online: 0, fees: 0, discounts: 0, tax: 0, net: 2_000, taxed_gift_vouchers: 0 };
 
 test('empty columns are left out', () => {
   expect(columnsOf([{ figures }])).toEqual(['tickets', 'takings', 'tax', 'net']);

@@ -8,8 +8,8 @@ export type Row = Section['rows'][number];
 export type Figures = Section['total'];
 export type MoneyReport = NonNullable<Section['money']>;
 
-const COUNTS = ['tickets', 'free', 'returned'] as const;
-const AMOUNTS = ['sold', 'refunded', 'takings', 'online', 'fees', 'discounts', 'taxed_gift_vouchers', 'tax', 'net'] as const;
+const COUNTS = ['tickets', 'free', 'returned', 'exchanged_in', 'exchanged_out'] as const;
+const AMOUNTS = ['sold', 'refunded', 'exchanged', 'takings', 'online', 'fees', 'discounts', 'taxed_gift_vouchers', 'tax', 'net'] as const;
 export type Column = (typeof COUNTS | typeof AMOUNTS)[number];
 const ALWAYS: Column[] = ['tickets', 'takings', 'tax', 'net'];
 /** Longer stretches are drawn without their empty days. */
@@ -19,7 +19,7 @@ export const isCount = (column: Column): boolean => COUNTS.some((one) => one ===
 
 /** Columns with nothing in them are left out, and so are sales where they would only repeat the takings. */
 export function columnsOf(rows: Pick<Row, 'figures'>[]): Column[] {
-  const isUsed = (column: Column) => rows.some(({ figures }) => figures[column === 'sold' ? 'refunded' : column]);
+  const isUsed = (column: Column) => rows.some(({ figures }) => (column === 'sold' ? figures.refunded || figures.exchanged : figures[column]));
   return [...COUNTS, ...AMOUNTS].filter((column) => ALWAYS.includes(column) || isUsed(column));
 }
 

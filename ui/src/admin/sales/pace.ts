@@ -23,7 +23,7 @@ export function comparable<T extends { id: string; event: string; starts_at: str
 /** From a report by day. Anything that happened after the show counts on its day. */
 export function curveOf(sections: Sections, showDay: string, today: string): Curve {
   const before = (day: string) => Math.max(0, daysBetween(day, showDay));
-  const sales = sections.flatMap(({ rows }) => rows).map(({ key, figures }) => ({ before: before(key), tickets: figures.tickets - figures.returned }));
+  const sales = sections.flatMap(({ rows }) => rows).map(({ key, figures }) => ({ before: before(key), tickets: figures.tickets - figures.returned + (figures.exchanged_in ?? 0) - (figures.exchanged_out ?? 0) }));
   return { left: before(today), sales };
 }
 

@@ -1,6 +1,6 @@
 //! The types of changes that a webhook can be sent, by group.
 export const GROUPS = {
-  order: ['placed', 'paid', 'refunded', 'cancelled', 'failed', 'changed', 'deleted'],
+  order: ['placed', 'paid', 'exchanged', 'refunded', 'cancelled', 'failed', 'changed', 'deleted'],
   ticket: ['issued', 'changed', 'voided'],
   refund: ['created', 'changed', 'completed', 'failed'],
   scan: ['recorded'],

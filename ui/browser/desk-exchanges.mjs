@@ -1,0 +1,86 @@
+// Exchanges, resale and the choice after a cancellation, on the staff pages.
+import assert from 'node:assert/strict';
+import { button, clerk, look, printed, shows } from './clerk.mjs';
+import { until } from './demo.mjs';
+import { smallHouse } from './small-house.mjs';
+
+const BUYER = { name: 'Juno Hazel', email: 'juno@hazel.example' };
+
+export const deskExchanges = (demo) => ({
+  'orders: a clerk exchanges tickets for another date and type, and returns one for resale': async () => {
+    const { call, sell, member, addPerformance } = await smallHouse(demo, 'Swap Street');
+    const later = await addPerformance({ starts_at: new Date(Date.now() + 90 * 86_400_000).toISOString() });
+    const order = await sell(['adult', 'child'], 'cash', BUYER);
+    const page = await clerk(demo, `/admin/order/${order.id}`, await member('box_office'));
+    const dialog = page.getByRole('dialog');
+    const firstTicket = page.locator('[data-ticket]').first().getByRole('checkbox');
+
+    await page.getByLabel('Select all tickets').check();
+    await button(page, 'Exchange…').click();
+    await dialog.getByRole('radio', { name: /Same seats/ }).check();
+    await shows(dialog.locator('[data-difference]'), '€0.00');
+    await dialog.getByLabel(order.tickets[1].label).selectOption('adult');
+    await dialog.getByLabel('Exchange fee').fill('2');
+    await shows(dialog.locator('[data-difference]'), '€27.00');
+    await dialog.getByLabel('Print the new tickets').check();
+    await look(page, 'order-exchange');
+    await button(dialog, 'Take €27.00 and exchange').click();
+    assert.equal((await printed(page, 0)).codes.length, 2);
+
+    await firstTicket.check();
+    await button(page, 'Change ticket type…').click();
+    await dialog.getByLabel(order.tickets[0].label).selectOption('child');
+    await button(dialog, 'Exchange and return €25.00').click();
+    await page.getByLabel('Show 3 exchanged tickets').waitFor();
+    await shows(page.locator('[data-balance] strong, [data-total]'), '€0.00', '€67.00');
+
+    await firstTicket.check();
+    await button(page, 'Return for resale…').click();
+    await dialog.getByText('€45.00').waitFor();
+    await button(dialog, 'Return for resale').click();
+    await page.getByRole('cell', { name: 'Offered for resale' }).waitFor();
+    await firstTicket.check();
+    await button(page, 'Take back from resale').click();
+    await page.getByText('The ticket is valid again.').waitFor();
+
+    const valid = (await call('GET', `/orders/${order.id}`)).tickets.filter(({ state }) => state === 'valid');
+    assert.deepEqual(
+      valid.map((one) => `${one.showtime} ${one.ticket_type}`),
+      [`${later} adult`, `${later} child`],
+    );
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'changes: a manager allows exchanges, and lets the customers of a cancelled performance choose': async () => {
+    const { owner, event, showtime, call, sell } = await smallHouse(demo, 'Choice Court');
+    await sell(['adult'], 'cash', BUYER);
+    const page = await clerk(demo, `/admin/event/${event}`, owner);
+    const dialog = page.getByRole('dialog');
+    await page.getByLabel('Customers can exchange tickets themselves').check();
+    await page.getByLabel('Fee per exchange').fill('2.50');
+    await page.getByLabel('Customers can return tickets for resale').check();
+    await button(page, 'Update event').click();
+    await until('the rule is saved', async () => {
+      const { exchanges, resale } = await call('GET', `/events/${event}`);
+      return resale && exchanges.fee === 250;
+    });
+
+    await page.goto(`${demo.url}/admin/dates/${event}`);
+    await page.getByLabel('Select all').check();
+    await button(page, 'Cancel…').click();
+    await dialog.getByLabel('Refunds').selectOption('choice');
+    await dialog.getByLabel('If they don’t choose').selectOption('credit');
+    await dialog.getByText('The law may require').waitFor();
+    await button(dialog, 'Cancel 1 performance').click();
+    await button(page, /^(Send|Apply) now/).click();
+    await button(dialog, /^(Send|Apply) now/).click();
+    await dialog.waitFor({ state: 'detached' });
+
+    await page.goto(`${demo.url}/admin/house/${showtime}`);
+    await page.getByText('The rest then get credit.').waitFor();
+    await button(page, 'Change the offer…').click();
+    await dialog.getByLabel('If they don’t choose').selectOption('refund');
+    await button(dialog, /^Save/).click();
+    await page.getByText('The rest are then refunded.').waitFor();
+  },
+});

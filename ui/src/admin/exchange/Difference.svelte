@@ -1,0 +1,96 @@
+<!-- How the difference of an exchange comes about, and how it is paid or returned. -->
+<script lang="ts">
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { amountIn } from '../books/format';
+  import Tenders from '../paying/Tenders.svelte';
+  import TillNote from '../paying/TillNote.svelte';
+  import type { Settlement } from './settlement.svelte';
+  import { word } from './words';
+
+  let { settlement = $bindable() }: { settlement: Settlement } = $props();
+  const { preview, payment, amount, isCurrent } = $derived(settlement);
+  const { currency } = $derived(settlement.order.total);
+  const show = (value: number) => (isCurrent ? amountIn(currency)(value) : '–');
+</script>
+
+{#snippet line(name: string, value: number)}
+  <p class="line"><span>{name}</span><span class="num"><Exact text={show(value)} /></span></p>
+{/snippet}
+
+{#if preview}
+  <div>
+    {@render line(word('swap.new_value'), preview.new_value.amount)}
+    {@render line(word('swap.old_value'), -preview.old_value.amount)}
+    {#if preview.kept.amount}{@render line(word('swap.kept'), preview.kept.amount)}{/if}
+    <label class="line">
+      <span>{word('swap.fee', { currency })}</span>
+      <input
+        class="input num"
+        inputmode="decimal"
+        autocomplete="off"
+        placeholder="0"
+        aria-invalid={settlement.feeAmount === undefined}
+        bind:value={settlement.fee}
+        onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
+      />
+    </label>
+    {#if settlement.feeAmount === undefined}<p class="line small bad" role="alert">{word('swap.fee.wrong')}</p>{/if}
+    {#if settlement.waivesDifference || preview.new_value.amount > preview.old_value.amount}
+      <label class="check">
+        <input type="checkbox" bind:checked={settlement.waivesDifference} />{word('swap.waive')}
+      </label>
+    {/if}
+  </div>
+  <div class="figure" role="status">
+    {#if settlement.isOnInvoice}{word(amount > 0 ? 'swap.invoice.more' : 'swap.invoice.less')}
+    {:else}{word(amount > 0 ? 'swap.take' : amount < 0 ? 'swap.return' : 'swap.even')}{/if}
+    <b class="num" data-difference><Exact text={show(Math.abs(amount))} /></b>
+  </div>
+  {#if preview.new_value.amount < preview.old_value.amount}
+    <label class="field">
+      <span>{word('swap.lower')}</span>
+      <select bind:value={settlement.lowerPrice}>
+        {#each ['refund', 'credit', 'keep'] as const as one (one)}<option value={one}>
+            {word(`swap.lower.${one}`)}
+          </option>{/each}
+      </select>
+    </label>
+  {/if}
+  {#each ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const as way (way)}
+    {@const part = preview.returned?.[way].amount}
+    {#if part && !settlement.isOnInvoice}<p><Filled text={word(`swap.${way}`)} amount={show(part)} /></p>{/if}
+  {/each}
+  {#if preview.returned?.to_pay_out.amount}
+    <label class="check"><input type="checkbox" bind:checked={settlement.paysOutLater} />{word('swap.later')}</label>
+  {/if}
+  {#if payment}
+    {#key payment}<Tenders {payment} />{/key}
+    <p class="small"><TillNote till={settlement.till} {currency} /></p>
+  {/if}
+{:else}<p class="dim">{word('swap.difference.hint')}</p>{/if}
+
+<style>
+  .line {
+    display: flex;
+    justify-content: space-between;
+    align-items: center;
+    gap: var(--s2);
+    margin-block: 0 var(--s1);
+  }
+  .line input {
+    inline-size: 6rem;
+    text-align: end;
+  }
+  .figure {
+    display: grid;
+    padding: var(--s3) var(--s4);
+    border-radius: var(--r-control);
+    background: var(--ink);
+    color: var(--card);
+  }
+  b {
+    font-size: 2.25rem;
+    line-height: 1.1;
+  }
+</style>

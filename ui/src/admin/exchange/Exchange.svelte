@@ -1,0 +1,92 @@
+<!-- Exchanges tickets for other seats, another performance or another event. -->
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import type { Schemas } from '../../api/client';
+  import { dayShort, time } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import { seatsIn, ticketsIn } from '../desk/places';
+  import { type Bands, groupBy, namesOf, type Ticket } from '../orders/groups';
+  import Dialog from './Dialog.svelte';
+  import { NewHold } from './new-hold.svelte';
+  import NewSeats from './NewSeats.svelte';
+  import Performances from './Performances.svelte';
+  import type { Exchanged } from './settlement.svelte';
+  import { word } from './words';
+
+  type Props = {
+    order: Schemas['Order'];
+    tickets: Ticket[];
+    bands: Bands;
+    fee: number;
+    ondone: (exchanged: Exchanged) => void;
+    onclose: () => void;
+  };
+  let { order, tickets, bands, fee, ondone, onclose }: Props = $props();
+  let target: NewHold | undefined = $state();
+  const hold = $derived(target?.hold);
+  const change = $derived(hold && { tickets: tickets.map(({ id }) => id), holds: [hold.id] });
+  const warning = $derived.by(() => {
+    if (hold && ticketsIn(hold) !== tickets.length)
+      return word('swap.count', { n: ticketsIn(hold), old: tickets.length });
+    return tickets.some(({ holder }) => holder) ? word('swap.transferred') : '';
+  });
+
+  const itemOf = (ticket?: Ticket) => order.items.find(({ showtime }) => showtime === ticket?.showtime);
+  const zoneOf = (ticket?: Ticket) => itemOf(ticket)?.zone ?? 'UTC';
+  const typeOf = (ticket: Ticket) => namesOf(bands, ticket).type;
+  const describe = (group: Ticket[]) =>
+    [
+      ...new Set(seatsIn(group.map(({ label }) => label))),
+      ...groupBy(group.filter(typeOf), typeOf).map((alike) => `${alike.length} × ${typeOf(alike[0])}`),
+    ].join(' · ');
+
+  function choose(proposal?: Schemas['ExchangeProposal']): void {
+    target?.release();
+    target = proposal && new NewHold(proposal.showtime, proposal.hold ?? undefined);
+  }
+  function finish(exchanged: Exchanged): void {
+    target?.forget();
+    ondone(exchanged);
+  }
+  onDestroy(() => target?.release());
+</script>
+
+<Dialog
+  {order}
+  title={word('swap.title', { n: tickets.length })}
+  {change}
+  {fee}
+  {warning}
+  isWide
+  ondone={finish}
+  {onclose}
+>
+  <div class="stack">
+    <h3>{word('swap.old_value')}</h3>
+    {#each groupBy(tickets, ({ showtime }) => showtime) as group (group[0].id)}
+      {@const [first] = group}
+      <p class="old">
+        <strong>
+          <Exact text="{dayShort(first.starts_at, zoneOf(first))}, {time(first.starts_at, zoneOf(first))}" />
+        </strong>
+        <span class="small">{itemOf(first)?.title}</span>
+        <span class="small"><Exact text={describe(group)} /></span>
+      </p>
+    {/each}
+    <Performances order={order.id} {tickets} zone={zoneOf(tickets[0])} chosen={target?.showtime} onchoose={choose} />
+  </div>
+  <div class="stack">
+    <h3>{word('swap.seats')}</h3>
+    {#if target}{#key target}<NewSeats bind:target oldTypes={tickets.map(typeOf)} />{/key}
+    {:else}<p class="dim">{word('swap.seats.hint')}</p>{/if}
+  </div>
+</Dialog>
+
+<style>
+  .old {
+    display: grid;
+    padding: var(--s2) var(--s3);
+    border-radius: var(--r-control);
+    background: var(--soft);
+  }
+</style>

@@ -1,0 +1,49 @@
+<!-- Returns an order's ticked tickets for resale, or takes them back. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { money, sum } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import Confirm from '../Confirm.svelte';
+  import { isOnResale, type Ticket } from '../orders/groups';
+  import { type OrderPage, Task } from './task.svelte';
+  import { word } from './words';
+
+  let { order, picked, page }: { order: Schemas['Order']; picked: Ticket[]; page: OrderPage } = $props();
+  const task = new Task(() => page);
+
+  async function offer(): Promise<void> {
+    let now = order;
+    for (const { id } of task.tickets)
+      now = await given(client.POST('/api/v1/tickets/{ticket}/return', { params: { path: { ticket: id } } }));
+    task.finish(now, word('swap.resale.done', { n: task.tickets.length }));
+  }
+  async function takeBack(): Promise<void> {
+    const ids = picked.filter(isOnResale).map(({ id }) => id);
+    let now = order;
+    for (const ticket of ids)
+      now = await given(client.DELETE('/api/v1/tickets/{ticket}/return', { params: { path: { ticket } } }));
+    const isWaiting = now.tickets.some(({ id, resale }) => ids.includes(id) && resale === 'wanted_back');
+    task.finish(now, word(isWaiting ? 'swap.back.waiting' : 'swap.back.done', { n: ids.length }));
+  }
+</script>
+
+{#if picked.some(isOnResale)}
+  <button class="button" type="button" onclick={() => task.attempt(takeBack)}>{word('swap.back')}</button>
+{:else}
+  <button class="button" type="button" disabled={!picked.length} onclick={() => task.open('resale', order.id, picked)}>
+    {word('swap.resale')}…
+  </button>
+{/if}
+{#if task.kind}
+  {@const n = task.tickets.length}
+  {@const amounts = task.options.flatMap(({ resale }) => resale?.amount ?? [])}
+  <Confirm
+    title={word('swap.resale.sure', { n })}
+    does={word('swap.resale')}
+    busy={task.isBusy}
+    onyes={() => task.attempt(offer)}
+    onno={task.close}
+  >
+    <p><Filled text={word('swap.resale.more', { n })} amount={money(sum(amounts, order.total.currency))} /></p>
+  </Confirm>
+{/if}

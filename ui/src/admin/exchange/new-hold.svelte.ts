@@ -1,0 +1,82 @@
+// Keeps one hold in step with the places that the clerk picks for an exchange.
+import { client, given, type Schemas } from '../../api/client';
+import { type Problem, problemOf } from '../../api/problem';
+import { lifting, type Override } from '../desk/overrides';
+import { countOf, holdBody, type Places } from './places';
+
+/** Shared by all performances, so that seats are released before the clerk comes back for them. */
+let queue = Promise.resolve();
+
+export class NewHold {
+  places: Places = $state.raw({ seats: [], areas: [] });
+  /** Undefined unless exactly `places` are held. */
+  hold: Schemas['Hold'] | undefined = $state.raw();
+  problem: Problem | undefined = $state.raw();
+  /** The overrides that the server has asked for, and those that the clerk has ticked. */
+  needed: Override[] = $state.raw([]);
+  allowed: Override[] = $state([]);
+  isProposal = $state(true);
+
+  #id: string | undefined;
+  #body: Schemas['HoldBody'] | undefined;
+  #turn = 0;
+
+  constructor(
+    readonly showtime: string,
+    proposal: Schemas['HoldBody'] | undefined,
+  ) {
+    this.#body = proposal;
+    this.update();
+  }
+
+  pick(places: Places): void {
+    this.places = places;
+    this.isProposal = false;
+    this.#body = countOf(places) ? holdBody(places) : undefined;
+    this.update();
+  }
+
+  release(): void {
+    this.pick({ seats: [], areas: [] });
+  }
+
+  /** The hold has been used or has expired, so there is nothing to change or release. */
+  forget(problem?: Problem): void {
+    this.#id = this.hold = undefined;
+    this.problem = problem;
+  }
+
+  update(): void {
+    const turn = ++this.#turn;
+    this.hold = this.problem = undefined;
+    queue = queue.then(async () => {
+      if (turn !== this.#turn) return;
+      try {
+        const hold = await this.#send();
+        this.#id = hold?.id;
+        if (!hold || turn !== this.#turn) return;
+        this.hold = hold;
+        this.places = { seats: hold.places, areas: hold.areas ?? [] };
+      } catch (error) {
+        const problem = problemOf(error);
+        const override = lifting(problem);
+        if (problem.status === 404 || problem.status === 410) this.#id = undefined;
+        if (override && !this.needed.includes(override)) this.needed = [...this.needed, override];
+        if (turn === this.#turn) this.problem = problem;
+      }
+    });
+  }
+
+  async #send(): Promise<Schemas['Hold'] | undefined> {
+    const params = this.#id && { path: { hold: this.#id } };
+    if (!this.#body) {
+      if (params) await given(client.DELETE('/api/v1/holds/{hold}', { params }));
+      return undefined;
+    }
+    const body = { ...this.#body, overrides: [...this.allowed] };
+    if (params) return given(client.PATCH('/api/v1/holds/{hold}', { params, body }));
+    return given(
+      client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.showtime } }, body }),
+    );
+  }
+}

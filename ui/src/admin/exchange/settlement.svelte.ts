@@ -1,0 +1,134 @@
+// The money side of an exchange: the server's preview of the latest input, and the request that confirms it.
+import { untrack } from 'svelte';
+import { client, given, type Schemas } from '../../api/client';
+import { type Problem, problemOf } from '../../api/problem';
+import { usualPayout } from '../orders/owed';
+import { Once } from '../paying/once';
+import { Payment } from '../paying/payment.svelte';
+import { OwnTill } from '../paying/till.svelte';
+import { amountOf } from '../prices/amounts';
+
+type Body = Schemas['ExchangeBody'];
+export type Change = Pick<Body, 'tickets' | 'holds' | 'ticket_types'>;
+export type Exchanged = { order: Schemas['Order']; prints: boolean; change: number | undefined };
+
+/** Create it while a component is initialised. */
+export class Settlement {
+  fee = $state('');
+  waivesDifference = $state(false);
+  lowerPrice: NonNullable<Body['lower_price']> = $state('refund');
+  paysOutLater = $state(false);
+  isBeyondLimit = $state(false);
+  /** Stays on the page while a newer one loads, so that no field disappears under the clerk's hands. */
+  preview: Schemas['ExchangePreview'] | undefined = $state.raw();
+  problem: Problem | undefined = $state.raw();
+  isBusy = $state(false);
+  readonly till = new OwnTill();
+
+  readonly #body: Body | undefined;
+  #previewed: Body | undefined = $state.raw();
+  #once = new Once();
+  readonly #incoming: Payment;
+  readonly #outgoing: Payment;
+
+  constructor(
+    readonly order: Schemas['Order'],
+    change: () => Change | undefined,
+  ) {
+    const { till } = this;
+    const nothing = { ...order.total, amount: 0 };
+    this.#incoming = new Payment({
+      due: () => this.preview?.difference ?? nothing,
+      ways: () => (order.buyer.name ? ['cash', 'card', 'gift', 'invoice'] : ['cash', 'card', 'gift']),
+      till,
+    });
+    if (order.buyer.name && order.unpaid?.amount) this.#incoming.choose('invoice');
+    this.#outgoing = new Payment({
+      due: () => this.preview?.returned?.to_pay_out ?? nothing,
+      ways: () => ['cash', 'card', 'transfer', 'gift'],
+      till,
+      out: true,
+    });
+    this.#body = $derived(this.#bodyFor(change()));
+    $effect(() => {
+      if (this.#body) void untrack(() => this.refresh());
+    });
+  }
+
+  get feeAmount(): number | undefined {
+    return this.fee.trim() ? amountOf(this.fee, this.order.total.currency) : 0;
+  }
+  get isCurrent(): boolean {
+    return !!this.#body && this.#previewed === this.#body;
+  }
+  /** What changes hands at the desk, if anything does. */
+  get payment(): Payment | undefined {
+    if (this.#incoming.terms.due().amount > 0) return this.#incoming;
+    return this.#outgoing.terms.due().amount && !this.paysOutLater ? this.#outgoing : undefined;
+  }
+  /** The difference after cash rounding. Negative if money goes back. */
+  get amount(): number {
+    const difference = this.preview?.difference.amount ?? 0;
+    return difference + Math.sign(difference) * (this.payment?.cash?.rounding ?? 0);
+  }
+  /** Whether only the amount due changes, so that the clerk neither takes nor returns money. */
+  get isOnInvoice(): boolean {
+    if (this.amount < 0) return this.preview?.returned?.deducted.amount === -this.amount;
+    return !!this.payment?.tenders.every(({ method }) => method === 'invoice');
+  }
+  get isReady(): boolean {
+    return this.isCurrent && !this.isBusy && !this.payment?.missing;
+  }
+
+  #bodyFor(change: Change | undefined): Body | undefined {
+    if (!change || this.feeAmount === undefined) return undefined;
+    return {
+      ...change,
+      fee: this.feeAmount,
+      lower_price: this.lowerPrice,
+      waive_difference: this.waivesDifference,
+      beyond_limit: this.isBeyondLimit,
+    };
+  }
+
+  async refresh(): Promise<void> {
+    const body = this.#body;
+    this.problem = this.#previewed = undefined;
+    if (!body) return;
+    try {
+      const params = { path: { order: this.order.id } };
+      const preview = await given(client.POST('/api/v1/orders/{order}/exchanges/preview', { params, body }));
+      if (body !== this.#body) return;
+      const toPayOut = preview.returned?.to_pay_out.amount;
+      if (toPayOut && toPayOut !== this.#outgoing.terms.due().amount)
+        this.#outgoing.propose(usualPayout(this.order, toPayOut));
+      this.preview = preview;
+      this.#previewed = body;
+      this.#once = new Once();
+    } catch (error) {
+      if (body === this.#body) this.problem = problemOf(error);
+    }
+  }
+
+  /** Returns nothing if the server refused. */
+  async confirm(): Promise<Schemas['Order'] | undefined> {
+    if (!this.#body || !this.isReady) return undefined;
+    const params = { path: { order: this.order.id } };
+    const payment = this.payment && { method: 'box_office', tenders: this.payment.tenders };
+    const body = { ...this.#body, payment, expected_difference: this.preview?.difference.amount };
+    this.isBusy = true;
+    this.problem = undefined;
+    try {
+      return await this.#once.send((headers) =>
+        given(client.POST('/api/v1/orders/{order}/exchanges', { params, headers, body })),
+      );
+    } catch (error) {
+      const problem = problemOf(error);
+      if (problem.reason === 'difference-changed') await this.refresh();
+      this.problem = problem;
+      return undefined;
+    } finally {
+      this.isBusy = false;
+    }
+  }
+}

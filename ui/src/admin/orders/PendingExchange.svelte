@@ -1,0 +1,44 @@
+<!-- An exchange that the customer has started online and not yet paid for. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Confirm from '../Confirm.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
+  import { word } from './words';
+
+  let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
+  const work = new Work();
+  let isAsking = $state(false);
+
+  const stop = (exchange: string) =>
+    work.do(async () => {
+      const params = { path: { order: order.id, exchange } };
+      onchange(await given(client.DELETE('/api/v1/orders/{order}/exchanges/{exchange}', { params })));
+      isAsking = false;
+    });
+</script>
+
+{#if order.exchange_payment?.state === 'pending'}
+  {@const { id, payment } = order.exchange_payment}
+  <div class="note warn row">
+    <span><Filled text={word('order.exchange.pending')} amount={money(payment.amount)} /></span>
+    {#if may('sell')}<button class="button push" type="button" onclick={() => (isAsking = true)}>
+        {word('order.exchange.stop')}…
+      </button>{/if}
+  </div>
+  {#if isAsking}
+    <Confirm
+      title={word('order.exchange.stop')}
+      does={word('order.exchange.stop')}
+      busy={work.busy}
+      onyes={() => stop(id)}
+      onno={() => (isAsking = false)}
+    >
+      <p>{word('order.exchange.stop.more')}</p>
+      {#if work.problem}<Refusal problem={work.problem} />{/if}
+    </Confirm>
+  {/if}
+{/if}
