@@ -1,7 +1,7 @@
 //! The refund rules of the events in a basket, for the notice at the order button.
 import type { Schemas } from '../api/client';
 
-export type SoldEvent = Pick<Schemas['Event'], 'title' | 'refunds'>;
+export type SoldEvent = Pick<Schemas['Event'], 'title' | 'refunds' | 'exchanges' | 'resale'>;
 export type RuleGroup = { rule?: Schemas['RefundRule']; titles: string[] };
 
 /** Events with the same rule share a group. A group without a rule has no refunds. */

@@ -5,14 +5,22 @@
   import type { Schemas } from '../api/client';
   import { list } from '../i18n/format';
   import { language } from '../i18n/words.svelte';
+  import { exchangeTerms } from '../legal/exchange-terms';
   import { groupByRefundRule, noticePeriod, type SoldEvent } from '../legal/refund-rules';
   import { tell } from '../legal/words';
   import { brand } from './brand.svelte';
 
-  type Props = { organization: string; events?: SoldEvent[]; children?: Snippet };
-  let { organization, events, children }: Props = $props();
+  type Props = { organization: string; events?: SoldEvent[]; currency?: string; children?: Snippet };
+  let { organization, events, currency, children }: Props = $props();
 
   const groups = $derived(groupByRefundRule(events ?? []));
+  const exchanges = $derived.by(() => {
+    if (!events || !currency) return [];
+    const texts = events.map((event) => exchangeTerms(event, currency));
+    const distinct = [...new Set(texts)];
+    const titles = (text: string) => new Set(events.filter((_, n) => texts[n] === text).map(({ title }) => title));
+    return distinct.filter(Boolean).map((text) => (distinct.length > 1 ? `${list([...titles(text)])}: ${text}` : text));
+  });
   const profile = $derived(brand()?.id === organization ? brand() : undefined);
   const seller = $derived(profile?.seller?.name ?? profile?.name);
 
@@ -43,6 +51,7 @@
     {@render linked(tell('sale.withdrawal'), '/withdraw')}
   {/if}
 </p>
+{#each exchanges as text (text)}<p class="small" data-exchange-rule>{text}</p>{/each}
 {@render children?.()}
 <p class="small dim" data-sale-terms>
   {@render linked(tell('sale.terms'), '/terms')}
