@@ -12,6 +12,7 @@ const FILES = {
   'paying.mjs': 'paying',
   'stripe.mjs': 'stripeAccounts',
   'transfer.mjs': 'transfer',
+  'exchanges.mjs': 'exchanges',
   'gifts.mjs': 'gifts',
   'legal.mjs': 'legal',
   'waitlist.mjs': 'waitlist',

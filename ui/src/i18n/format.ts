@@ -2,7 +2,7 @@
 //! What a browser does not know (a zone that is newer, a language tag of somebody's own) never throws: one date less would be a
 //! page less.
 import decimals from './decimals.json';
-import { language, say, sayIf } from './words.svelte';
+import { language, sayIf } from './words.svelte';
 
 export type Money = { amount: number; currency: string };
 
@@ -34,8 +34,9 @@ export function money({ amount, currency }: Money, short = false): string {
   return once(`${language()} ${currency} ${shown}`, format).format(amount / unit);
 }
 
-/** The name of a receipt's fee. The server calls those that an organization has not named "Fees". */
-export const feeName = (name: string): string => (name === 'Fees' ? say('fees') : name);
+const SERVER_FEES = new Map([['Fees', 'fees'], ['Exchange fee', 'fees.exchange'], ['Price difference', 'fees.difference']]);
+/** The name of a receipt's fee. Those that an organization has not named come from the server in English. */
+export const feeName = (name: string): string => sayIf(SERVER_FEES.get(name) ?? '') ?? name;
 
 /** The sum of amounts of one currency. */
 export function sum(values: Money[], currency: string): Money {

@@ -9,7 +9,7 @@
   import { onMount, tick } from 'svelte';
   import { client, given, meta, type Schemas } from '../api/client';
   import { follow } from '../api/follow';
-  import { allKept, bearer, holdToken, keep, ofHold, ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
+  import { allKept, bearer, forget, holdToken, keep, ofHold, ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
   import { lostReason, type Problem, problemOf, read } from '../api/problem';
   import { now } from '../api/now.svelte';
   import { wouldGoBack } from '../api/refunds.svelte';
@@ -21,10 +21,11 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Receipt from '../parts/Receipt.svelte';
   import Title from '../parts/Title.svelte';
-  import { here } from '../router.svelte';
+  import { go, here } from '../router.svelte';
   import { directions } from '../show/directions';
   import { inWords, seatNotes } from '../show/rows';
   import { dropTicket, forgetsSites, keepOffline } from './keep-offline';
+  import { currentItems } from './order/items';
 
   let { id }: { id: string } = $props();
   /** While something is under way it is looked at again: soon at first, then less and less. */
@@ -49,6 +50,13 @@
   let refundsHeading: HTMLElement | undefined = $state();
   /** The parts for bank transfers and gift vouchers, if the order needs them. */
   let more: typeof import('../paying/order') | undefined = $state.raw();
+  /** The parts for exchanges, resale and the choice after a cancellation, if the order needs them. */
+  let changes: typeof import('./exchange/order') | undefined = $state.raw();
+  let options: Record<string, Schemas['TicketOptions']> | undefined = $state.raw();
+  let optionsProblem: Problem | undefined = $state.raw();
+  let reselling = $state(false);
+  let resaleButton: HTMLElement | undefined = $state();
+  let mainHeading: HTMLElement | undefined = $state();
   let busy = $state(false);
   let copied = $state(false);
   /** Its holder transferred the ticket a moment ago: this is the last that they see of it. */
@@ -58,17 +66,21 @@
   let token = $state('');
   const lost = $derived(lostReason(problem));
   const payment = $derived(order?.payments[0]);
-  const underway = $derived(order?.state === 'pending' || (order?.refunds ?? []).some((r) => (r.state === 'pending' && !r.to_pay_out) || r.state === 'sent'));
-  const tickets = $derived((lone ? [lone] : order?.tickets ?? []).filter((t) => !ticketId || t.id === ticketId));
+  const items = $derived(order ? currentItems(order) : []);
+  const isExchangePending = $derived(order?.exchange_payment?.state === 'pending');
+  const underway = $derived(order?.state === 'pending' || isExchangePending || order?.tickets.some((t) => t.resale === 'wanted_back') || (order?.refunds ?? []).some((r) => (r.state === 'pending' && !r.to_pay_out) || r.state === 'sent'));
+  const tickets = $derived((lone ? [lone] : order?.tickets ?? []).filter((t) => (ticketId ? t.id === ticketId : !t.exchanged && !(t.resale && changes))));
   const valid = $derived(tickets.filter((t) => t.state === 'valid'));
+  /** The performance whose tickets are being exchanged. */
+  const changing = $derived(showtimes[valid.find((t) => t.showtime === new URLSearchParams(here.query).get('change'))?.showtime ?? '']);
   const isLarge = $derived(tickets.length > UNFOLDED_MAX);
   let showsTickets = $state(false);
   /** A code is still to be had. */
   const incomplete = $derived(valid.some((t) => !codes[t.id] && (lone || !t.holder)));
-  const first = $derived(showtimes[(ticketId ? tickets[0]?.showtime : order?.items[0]?.showtime) ?? '']);
+  const first = $derived(showtimes[(ticketId ? tickets[0]?.showtime : items[0]?.showtime) ?? '']);
   /** The performances on this page, in the order of the tickets. */
-  const performances = $derived([...new Set((ticketId ? tickets : (order?.items ?? [])).map((one) => one.showtime))].flatMap((of) => showtimes[of] ?? []));
-  const hasSeveral = $derived(new Set(order?.items.map((item) => item.showtime)).size > 1);
+  const performances = $derived([...new Set((ticketId ? tickets : items).map((one) => one.showtime))].flatMap((of) => showtimes[of] ?? []));
+  const hasSeveral = $derived(new Set(items.map((item) => item.showtime)).size > 1);
   const event = $derived(first && events[first.event]);
   $effect(() => void (event && wear(event.organization)));
   const wallets = $derived(brand()?.wallets);
@@ -87,9 +99,14 @@
   });
   /** The tickets that the buyer may give back, by their event's rule or because their date has changed. */
   const returnable = $derived(ticketId ? [] : valid.filter((t) => {
+    // After an exchange the strictest rule of the chain applies, which only the server knows.
+    if (order?.exchanges?.length) return options?.[t.id]?.refund;
     const [rule, starts] = [events[t.event]?.refunds, showtimes[t.showtime]?.starts_at];
     return instead[t.showtime] || (rule && starts && now() < Date.parse(starts) - (rule.until_minutes_before_start ?? 0) * 60_000);
   }));
+  const keepsFees = (t: Schemas['Ticket']) => !instead[t.showtime] && !!(options?.[t.id]?.refund ?? events[t.event]?.refunds)?.keep_fees;
+  const allows = (what: 'exchange' | 'resale' | 'choice', s: Schemas['Showtime']) => !isExchangePending && valid.some((t) => t.showtime === s.id && options?.[t.id]?.[what]);
+  const headline = $derived(order && changes?.headline(order, performances.some((s) => allows('choice', s))));
   /** At the door: the tickets for the same performance that this browser can show. */
   const party = $derived(ticketId ? (order?.tickets ?? []).filter((t) => t.showtime === first?.id && (t.id === ticketId || (t.state === 'valid' && !t.holder))) : []);
   const nth = $derived(party.findIndex((t) => t.id === ticketId));
@@ -126,7 +143,9 @@
       keptAt = response.headers.get('x-kept') ?? undefined;
       order = data;
       problem = undefined;
-      for (const item of data.items) {
+      const current = currentItems(data);
+      const isCurrent = (hold: string) => current.some((item) => item.hold === hold);
+      for (const item of data.items.filter(({ hold, showtime }) => isCurrent(hold) || (ticketId && showtime === tickets[0]?.showtime))) {
         showtimes[item.showtime] ??= await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: item.showtime } } }));
         const s = showtimes[item.showtime] as Schemas['Showtime'];
         events[s.event] ??= await given(client.GET('/api/v1/events/{event}', { params: { path: { event: s.event } } }));
@@ -134,8 +153,10 @@
         const title = events[s.event]?.title ?? '';
         if (token && !ofHold(item.hold)?.order) keep({ hold: item.hold, token, showtime: s.id, title, startsAt: s.starts_at, zone: s.zone ?? 'UTC', order: data.id });
       }
+      for (const { hold } of data.items) if (token && !isCurrent(hold)) forget(hold);
       if (!keptAt) updateHeader(data);
-      await readCodes(data.tickets, headers);
+      for (const ticket of data.tickets) if (ticket.state !== 'valid') delete codes[ticket.id];
+      await Promise.all([readCodes(data.tickets, headers), loadOptions(data)]);
       if (!keptAt && data.tickets.length) void putAside(data.tickets, data);
     } catch (error) {
       const refused = problemOf(error);
@@ -153,7 +174,25 @@
   function updateHeader(of: Schemas['Order']): void {
     if (of.state === 'pending' || allKept().some((one) => one.order === of.id && one.paysUntil)) import('../basket/store.svelte').then(({ markOrdered }) => markOrdered([], of), () => undefined);
   }
+  async function loadOptions(of: Schemas['Order']): Promise<void> {
+    const hasOptions = performances.some((s) => s.choice || events[s.event]?.exchanges || events[s.event]?.resale);
+    if (ticketId || !of.tickets.length || !(changes || changing || hasOptions)) return;
+    try {
+      changes ??= await import('./exchange/order');
+      [options, optionsProblem] = [keptAt ? undefined : await changes.readOptions(of.id, holdToken(token)), undefined];
+    } catch (error) {
+      optionsProblem = problemOf(error);
+    }
+  }
+  async function showExchanged(exchanged: Schemas['Order'], link: string): Promise<void> {
+    order = exchanged;
+    go(link, true);
+    scrollTo(0, 0);
+    await load();
+    mainHeading?.focus({ preventScroll: true });
+  }
   async function loadMoreFor(data: Schemas['Order']): Promise<void> {
+    if (!ticketId && (data.exchange_payment || data.tickets.some((t) => t.exchanged || t.resale))) changes ??= await import('./exchange/order').catch(() => undefined);
     if (!(data.gift || data.transfer || data.unpaid || data.to_return || data.payments.some((one) => one.kind === 'gift' || one.method === 'transfer') || data.refunds.some((one) => one.credited ?? one.deducted ?? one.charged_back ?? one.to_pay_out))) return;
     // Tickets are shown without them, if need be.
     more ??= await import('../paying/order').catch((error: unknown) => { if (!data.tickets.length) throw error; return undefined; });
@@ -193,6 +232,7 @@
     for (const [key, s] of Object.entries(showtimes)) answers.set(`/api/v1/showtimes/${key}`, $state.snapshot(s));
     for (const [key, e] of Object.entries(events)) answers.set(`/api/v1/events/${key}`, $state.snapshot(e));
     for (const [key, v] of Object.entries(venues)) answers.set(`/api/v1/venues/${key}`, $state.snapshot(v));
+    for (const t of tickets) if (t.state !== 'valid') await dropTicket(t.id);
     for (const t of tickets) answers.set(`/api/v1/tickets/${t.id}`, t);
     await wear(event?.organization);
     const house = brand();
@@ -252,8 +292,9 @@
   const titleOf = (s: Schemas['Showtime'] | undefined) => (s ? `${events[s.event]?.title ?? ''}, ${dayShort(s.starts_at, s.zone ?? 'UTC')}, ${time(s.starts_at, s.zone ?? 'UTC')}` : '');
   const nameOf = (ticket: Schemas['Ticket']) => (hasSeveral ? `${titleOf(showtimes[ticket.showtime])}: ` : '') + (ticket.seat ? inWords([ticket.label])[0] : `${ticket.label} (${ticket.number})`);
   const notesOf = (ticket: Schemas['Ticket']) => seatNotes(order?.items.flatMap((item) => (item.showtime === ticket.showtime ? item.places : [])).find((place) => place.id === ticket.place) ?? {});
+  const cost = (of: Schemas['Order']) => (of.exchanges?.length ? of.receipt.total : of.total);
   const heading = $derived(
-    !order ? say('order') : order.refunds.some(({ state }) => state === 'failed') ? say('order.refund_failed') : more?.headingOf(order) ?? (order.state === 'pending' ? (payment?.state === 'capturing' || payment?.state === 'captured' ? say('order.confirming') : payment?.declined ? say('order.declined') : payment?.state === 'lapsing' || payment?.state === 'voiding' ? say('order.lapsed') : say('order.unpaid')) : say(order.state === 'failed' && order.history.some(({ step }) => step === 'lapsed') ? 'order.late' : (`order.${order.state}` as 'order.paid'))),
+    !order ? say('order') : order.refunds.some(({ state }) => state === 'failed') ? say('order.refund_failed') : headline?.title ?? more?.headingOf(order) ?? (order.state === 'pending' ? (payment?.state === 'capturing' || payment?.state === 'captured' ? say('order.confirming') : payment?.declined ? say('order.declined') : payment?.state === 'lapsing' || payment?.state === 'voiding' ? say('order.lapsed') : say('order.unpaid')) : say(order.state === 'failed' && order.history.some(({ step }) => step === 'lapsed') ? 'order.late' : (`order.${order.state}` as 'order.paid'))),
   );
 </script>
 
@@ -293,6 +334,7 @@
       {#each order.refunds as refund (refund.id)}
         {@const paidBack = more?.paidBack(refund) ?? refund.amount}
         <li>
+          {#if changes && (refund.exchange || refund.resale)}<div class="small dim">{changes.tell(refund.resale ? 'resale.refund' : 'change.refund')}</div>{/if}
           {#if more && refund.deducted}<more.Deducted {refund} deducted={refund.deducted} />
           {:else if paidBack.amount || !refund.amount.amount}<div class="row"><strong class="num"><Exact text={money(paidBack)} /></strong><span class="tag {refund.state === 'done' ? 'ok' : 'warn'}">{more && refund.to_pay_out && payment?.method === 'transfer' ? more.tell('refund.bank') : say(`refund.${refund.to_pay_out ? 'desk' : refund.state}` as 'refund.done')}</span></div>{/if}
           {#if more}<more.Credited {refund} />{/if}
@@ -303,7 +345,7 @@
 {/snippet}
 
 {#snippet receipt(order: Schemas['Order'])}
-  <Receipt groups={order.items.map(({ showtime, places, areas }) => ({ title: hasSeveral ? titleOf(showtimes[showtime]) : '', places, areas, typeName: typeNames(showtime) }))} receipt={order.receipt} total={order.total} />
+  <Receipt groups={items.map(({ showtime, places, areas }) => ({ title: hasSeveral ? titleOf(showtimes[showtime]) : '', places, areas, typeName: typeNames(showtime) }))} receipt={order.receipt} total={cost(order)} />
 {/snippet}
 
 {#snippet visit()}
@@ -328,7 +370,7 @@
             {#if ticket.entrance}<p class="small">{say('entrance', { name: ticket.entrance })}</p>{/if}
             <p>{day(s.starts_at, s.zone ?? 'UTC')}<br /><strong><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></strong>{#if s.venue && venues[s.venue]}&nbsp;· {venues[s.venue]?.name}{/if}{#if s.doors_at}<br /><Filled text={say('doors.open')} time={time(s.doors_at, s.zone ?? 'UTC')} />{/if}</p>
             <p class="small dim">{typeNames(ticket.showtime)(ticket.tier, ticket.ticket_type)}</p>
-            {#if ticket.state !== 'valid'}<span class="tag warn">{say('ticket.void')}</span>{/if}
+            {#if ticket.state !== 'valid'}<span class="tag warn">{say(ticket.exchanged ? 'ticket.exchanged' : 'ticket.void')}</span>{/if}
             {#if ticket.inside_since}<span class="tag ok"><Filled text={say('ticket.used')} time={time(ticket.inside_since, s.zone ?? 'UTC')} /></span>{/if}
             {#if ticket.holder}<p class="small">{say('ticket.passed', { name: ticket.holder.name })}</p>{/if}
             {#if !ticketId && ticket.state === 'valid' && !ticket.holder}<a class="small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>{/if}
@@ -346,7 +388,7 @@
   {/if}
 {/snippet}
 
-<Title text={lone && event ? event.title : heading} />
+<Title text={lone && event ? event.title : changing && changes ? changes.tell('change.title') : heading} />
 {#if problem && ticketId && problem.status === 409}
   <div class="wrap unknown">{#await import('./pass/Over.svelte') then { default: Over }}<Over />{/await}</div>
 {:else if lost}
@@ -373,12 +415,17 @@
   </div>
 {:else if order?.gift && more}
   <more.GiftOrder {order} gift={order.gift} {token} {zone} {heading} {progress} {refunds} />
+{:else if order && changing && !ticketId && !isExchangePending && !keptAt && (options || !optionsProblem)}
+  {@const event = events[changing.event]}
+  {#await import('./exchange/Exchange.svelte') then { default: Exchange }}
+    {#if event && options}<Exchange {order} showtime={changing} {event} {token} {options} finish={showExchanged} />{/if}
+  {:catch}<div class="wrap"><ProblemBox problem={{ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 }} retry={() => location.reload()} /></div>{/await}
 {:else if order && event && first}
   <section class="paper">
     <div class="wrap">
-      <h1 data-state={order.state} class:plain={!!ticketId}>{ticketId ? event.title : heading}</h1>
+      <h1 tabindex="-1" bind:this={mainHeading} data-state={order.state} class:plain={!!ticketId}>{ticketId ? event.title : heading}</h1>
       {#if !ticketId}
-        <p class="say">{#if order.state === 'paid'}{say('order.paid.more', { email: order.buyer.email ?? '' })} {say(forgetsSites() ? 'order.save' : 'order.offline')}{:else}{#each performances as s, n (s.id)}{#if n}<br />{/if}{titleOf(s)}{/each}{/if}</p>
+        <p class="say">{#if headline?.more}{headline.more}{:else if order.state === 'paid' && !headline}{say('order.paid.more', { email: order.buyer.email ?? '' })} {say(forgetsSites() ? 'order.save' : 'order.offline')}{:else}{#each performances as s, n (s.id)}{#if n}<br />{/if}{titleOf(s)}{/each}{/if}</p>
         <p class="say" data-reference><Filled text={say('order.reference')} reference={order.booking_reference} /></p>
       {/if}
     </div>
@@ -388,10 +435,14 @@
     {#each performances as s (s.id)}
       {@const zone = s.zone ?? 'UTC'}
       {#if s.moved_from}<div class="note warn" data-moved>{#if hasSeveral}<p>{titleOf(s)}</p>{/if}<h2><Filled text={say('moved')} from="{day(s.moved_from, zone)}, {time(s.moved_from, zone)}" /></h2>{@render choice(instead[s.id])}</div>{/if}
-      {#if s.state === 'cancelled' || s.state === 'postponed'}<div class="note warn">{#if hasSeveral}<p>{titleOf(s)}</p>{/if}<h2>{say(`state.${s.state}`)}</h2>{#if s.reason}<p>{s.reason}</p>{/if}{#if !s.moved_from}{@render choice(instead[s.id])}{/if}</div>{/if}
+      {#if s.state === 'cancelled' || s.state === 'postponed'}<div class="note warn">{#if hasSeveral}<p>{titleOf(s)}</p>{/if}<h2>{say(`state.${s.state}`)}</h2>{#if s.reason}<p>{s.reason}</p>{/if}
+        {#if changes && options && allows('choice', s)}<changes.Choice {order} showtime={s} {options} headers={holdToken(token)} {nameOf} paying={more} onrefunded={showRefunded} />
+        {:else if !s.moved_from}{@render choice(instead[s.id])}{/if}</div>{/if}
     {/each}
 
     {@render progress(order, hasSeveral ? home() : `/s/${first.id}`)}
+    {#if changes && order.exchange_payment && !keptAt}<changes.Payment {order} exchange={order.exchange_payment} headers={holdToken(token)} onchanged={load} />{/if}
+    {#if changes}<changes.Returned {order} headers={holdToken(token)} {nameOf} onchanged={load} />{/if}
     {#if !isLarge}{@render passes()}
     {:else}
       {#if more && order.unpaid}<more.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
@@ -408,11 +459,19 @@
           {#if !isLarge}<button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button>{/if}
         {/if}
         {#if token}<button class="button" type="button" onclick={share}>{copied ? say('link.copied') : say('link.copy')}</button>{/if}
+        {#if changes}
+          {#each performances.filter((s) => allows('exchange', s) && !allows('choice', s)) as s (s.id)}
+            <a class="button" href={changes.stepLink({ change: s.id })}>{changes.tell(hasSeveral ? 'change.open.one' : 'change.open', { performance: titleOf(s) })}</a>
+          {/each}
+          {#if performances.some((s) => allows('resale', s))}<button class="button quiet" type="button" aria-expanded={reselling} bind:this={resaleButton} onclick={() => (reselling = !reselling)}>{changes.tell('resale.open')}</button>{/if}
+        {/if}
         {#if returnable.length}<button class="button quiet" type="button" aria-expanded={giving} bind:this={refundButton} onclick={() => (giving = !giving)}>{more && order.unpaid ? more.tell('unpaid.return') : say('return')}</button>{/if}
       </div>
+      {#if optionsProblem && !keptAt}<ProblemBox problem={optionsProblem} retry={load} />{/if}
+      {#if reselling && changes && options}<changes.ResaleForm tickets={valid} {options} headers={holdToken(token)} {nameOf} onchanged={load} onclose={() => { reselling = false; resaleButton?.focus(); }} />{/if}
       {#if giving}
         {#await import('./order/RefundForm.svelte') then { default: RefundForm }}
-          <RefundForm {order} tickets={returnable} headers={holdToken(token)} {nameOf} keepsFees={(t) => !instead[t.showtime] && !!events[t.event]?.refunds?.keep_fees} paying={more} onrefunded={showRefunded} oncancel={() => { giving = false; refundButton?.focus(); }} />
+          <RefundForm {order} tickets={returnable} headers={holdToken(token)} {nameOf} {keepsFees} paying={more} onrefunded={showRefunded} oncancel={() => { giving = false; refundButton?.focus(); }} />
         {:catch}<ProblemBox problem={{ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 }} />{/await}
       {/if}
       {#if token}<p class="small dim no-print">{say('link.more')}</p>{/if}
@@ -430,9 +489,10 @@
         {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={valid.filter((t) => !t.inside_since)} headers={holdToken(token)} onpassed={(ticket, now) => { gone(ticket); order = now ?? order; }} />{/await}
       {/if}
       {#if more && order.unpaid && !isLarge}<more.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
+      {#if changes && order.exchanges?.length}<changes.History {order} {zone} />{/if}
       {@render refunds(order)}
       <h2 class="rule">{say(!order.tickets.length || order.state === 'pending' || order.state === 'failed' || order.unpaid || order.refunds.some((one) => one.deducted) ? 'receipt' : 'receipt.paid')}</h2>
-      {#if isLarge}<details><summary><span><Filled text={say('order.receipt.all')} total={money(order.total)} /></span></summary>{@render receipt(order)}</details>
+      {#if isLarge}<details><summary><span><Filled text={say('order.receipt.all')} total={money(cost(order))} /></span></summary>{@render receipt(order)}</details>
       {:else}{@render receipt(order)}{/if}
       {#if more}<more.Tenders {order} />{/if}
     {:else}

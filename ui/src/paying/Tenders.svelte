@@ -10,6 +10,7 @@
   const gifts = $derived(order.payments.filter((one) => one.kind === 'gift' && one.amount.amount > 0));
   const others = $derived(order.payments.filter((one) => one.kind !== 'gift' && one.state !== 'voided'));
   const rest = $derived(sum(others.map((one) => one.amount), order.total.currency));
+  const returned = $derived(-(order.exchanges ?? []).reduce((all, { difference }) => all + Math.min(0, difference.amount), 0));
 </script>
 
 {#if gifts.length}
@@ -20,6 +21,7 @@
         <tr><th scope="row">{say('gift')}<br /><span class="small dim"><Exact text={gift.reference ?? ''} />{#if gift.state !== 'captured'}<br />{tell(gift.state === 'voided' ? 'tenders.back' : 'tenders.reserved')}{/if}</span></th><td><Exact text={money(gift.amount)} /></td></tr>
       {/each}
       {#if rest.amount}<tr><th scope="row">{tell(others[0]?.method === 'transfer' ? 'way.transfer' : 'tenders.rest')}</th><td><Exact text={money(rest)} /></td></tr>{/if}
+      {#if returned}<tr><th scope="row">{tell('tenders.exchanged')}</th><td><Exact text="−{money({ ...rest, amount: returned })}" /></td></tr>{/if}
     </tbody>
   </table>
 {/if}

@@ -5,7 +5,7 @@ type Order = Pick<Schemas['Order'], 'state' | 'refunds' | 'unpaid'>;
 
 /** The state to show where "refunded" would be untrue: the money was never paid, was charged back, or is still due. */
 export function cancelledState({ state, refunds, unpaid }: Order): 'cancelled' | 'partly_cancelled' | undefined {
-  const isUnrefunded = refunds.some((refund) => refund.deducted ?? refund.charged_back ?? refund.to_pay_out);
+  const isUnrefunded = refunds.some((one) => !one.exchange && (one.deducted ?? one.charged_back ?? one.to_pay_out));
   if (!unpaid?.amount && !isUnrefunded) return undefined;
   return state === 'refunded' ? 'cancelled' : state === 'partly_refunded' ? 'partly_cancelled' : undefined;
 }

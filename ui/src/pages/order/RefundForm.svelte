@@ -1,6 +1,6 @@
 <!-- Giving tickets back: which ones, what comes back for them, and in what form. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { Preview } from '../../api/refunds.svelte';
   import { money } from '../../i18n/format';
@@ -20,12 +20,14 @@
     keepsFees: (ticket: Ticket) => boolean;
     /** The parts for invoices and gift vouchers, if the order has any. */
     paying: typeof import('../../paying/order') | undefined;
+    /** What the buyer has already asked for. All tickets are then ticked. */
+    preset?: 'credit' | 'refund';
     onrefunded: (order: Schemas['Order']) => Promise<void>;
     oncancel: () => void;
   };
-  let { order, tickets, headers, nameOf, keepsFees, paying, onrefunded, oncancel }: Props = $props();
-  let chosenIds: string[] = $state([]);
-  let asGift = $state(false);
+  let { order, tickets, headers, nameOf, keepsFees, paying, preset, onrefunded, oncancel }: Props = $props();
+  let chosenIds: string[] = $state(untrack(() => (preset ? tickets.map(({ id }) => id) : [])));
+  let asGift = $state(untrack(() => preset === 'credit'));
   let heading: HTMLElement | undefined = $state();
   const work = new Work();
   const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
@@ -36,6 +38,7 @@
   const invoiced = $derived(order.unpaid ? paying : undefined);
   const action = $derived.by(() => {
     if (!chosen.length) return invoiced?.tell('unpaid.return') ?? tell('return.none');
+    if (preset && asGift) return tell('return.credit', { n: chosen.length });
     return invoiced?.tell('unpaid.return.do', { n: chosen.length }) ?? tell('return.do', { n: chosen.length });
   });
   onMount(() => heading?.focus());

@@ -28,11 +28,14 @@
   // The page is made anew for each showtime.
   const { showtime, event, venue } = untrack(() => show);
   const [id, zone, image] = [showtime.id, showtime.zone ?? 'UTC', event.images?.[0]];
+  /** Whoever queues in order to exchange tickets goes back to their order. */
+  const then = new URLSearchParams(here.query).get('then');
+  const seatsLink = $derived(then?.startsWith('/o/') ? then : `/s/${id}`);
   const place = new Place(id, { ticket: /^#(uqt_[\w-]+)/.exec(here.hash)?.[1], pass: new URLSearchParams(here.query).get('pass') ?? undefined });
   printOn('whole', () => image);
   onMount(() => {
     // Whoever shares the page's address must not give their place away with it.
-    void place.ask().then(() => here.path === `/q/${id}` && place.queue?.ticket && rename(here.path));
+    void place.ask().then(() => here.path === `/q/${id}` && place.queue?.ticket && rename(here.path + (then ? here.query : '')));
     return () => place.stop();
   });
 
@@ -73,7 +76,7 @@
     if (isSeen) void place.ask();
   }
   $effect(() => {
-    if (queue?.state === 'off' || (!queue && place.trouble?.status === 404) || (stage === 'admitted' && isSeen)) go(`/s/${id}`, true);
+    if (queue?.state === 'off' || (!queue && place.trouble?.status === 404) || (stage === 'admitted' && isSeen)) go(seatsLink, true);
   });
 
   let said = $state('');
@@ -100,7 +103,7 @@
       {#if lead}<p class="say">{lead}</p>{/if}
       {#if place.trouble}<p class="small" data-trouble>{tell(ticket ? 'room.trouble.kept' : 'room.trouble')}</p>{/if}
       {#if held && stage !== 'admitted'}<a class="button main" href="/basket">{tell('room.basket')}</a>{/if}
-      {#if stage === 'admitted'}<a class="button main" href="/s/{id}">{say('choose.seats')}</a>
+      {#if stage === 'admitted'}<a class="button main" href={seatsLink}>{say('choose.seats')}</a>
       {:else if stage === 'lapsed'}<button class="button" class:main={!held} type="button" disabled={place.isProving} onclick={() => place.join().catch(() => undefined)}>{tell('room.again')}</button>
       {:else if stage === 'sold_out' && showtime.waitlist.open}<a class="button" class:main={!held} href="/w/{id}">{tell('room.waitlist')}</a>{/if}
       {#if stage === 'sold_out' || stage === 'closed'}<a href="/e/{event.id}">{say('back.event')}</a>{/if}

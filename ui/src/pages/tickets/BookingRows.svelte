@@ -9,7 +9,7 @@
 </script>
 
 <ol class="plain">
-  {#each bookings as { key, href, title, startsAt, zone, giftValue, reference, tickets, status, change } (key)}
+  {#each bookings as { key, href, title, startsAt, zone, giftValue, reference, tickets, status, change, hasChoice } (key)}
     <li>
       <span class="day" aria-hidden="true">
         {change === 'postponed' ? '–' : date(startsAt, zone, { day: 'numeric' }).replace(/\D/g, '')}
@@ -19,6 +19,7 @@
           {#if giftValue}{say('gift')}, <Exact text={money(giftValue)} />{:else}{title}{/if}
         </a>
         {#if change}<p><span class="tag warn">{tell(`find.show.${change}`)}</span></p>{/if}
+        {#if hasChoice}<p class="small"><b>{tell('find.choose')}</b></p>{/if}
         <p class="small dim">
           {#if change === 'postponed'}{tell('find.originally')}{/if}
           {date(startsAt, zone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' })},

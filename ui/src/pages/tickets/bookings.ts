@@ -1,9 +1,10 @@
 // The rows of "My tickets": one for each performance of an order, and one for each gift voucher.
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
+import { currentItems, isOnResale } from '../order/items';
 
 type Order = Schemas['Order'];
-export type Performance = Pick<Schemas['Showtime'], 'id' | 'state' | 'starts_at' | 'moved_from'>;
+export type Performance = Pick<Schemas['Showtime'], 'id' | 'state' | 'starts_at' | 'moved_from' | 'choice'>;
 
 export type Booking = {
   key: string;
@@ -12,6 +13,8 @@ export type Booking = {
   showtime?: string;
   /** What has happened to the performance. */
   change?: 'cancelled' | 'postponed' | 'moved' | undefined;
+  /** Whether the buyer is asked what is to become of the tickets. */
+  hasChoice?: boolean;
   /** For a gift voucher, when it was ordered. */
   startsAt: string;
   zone: string;
@@ -20,7 +23,7 @@ export type Booking = {
   reference?: string;
   /** Valid tickets. */
   tickets?: number;
-  status?: 'unpaid' | 'cancelled' | 'refunded' | undefined;
+  status?: 'unpaid' | 'cancelled' | 'refunded' | 'resale' | undefined;
 };
 export type Group = 'upcoming' | 'postponed' | 'gifts' | 'past';
 
@@ -45,8 +48,9 @@ function fromOrder(order: Order, token?: string): Booking[] {
       { ...common, key: order.id, title: '', startsAt: order.placed_at, zone, giftValue: order.gift.value, status },
     ];
   }
-  return order.items.map(({ showtime, title, starts_at: startsAt, zone }) => {
+  return currentItems(order).map(({ showtime, title, starts_at: startsAt, zone }) => {
     const tickets = order.tickets.filter((ticket) => ticket.showtime === showtime && ticket.state === 'valid').length;
+    const isReselling = order.tickets.some((ticket) => ticket.showtime === showtime && isOnResale(ticket));
     return {
       ...common,
       key: order.id + showtime,
@@ -55,7 +59,7 @@ function fromOrder(order: Order, token?: string): Booking[] {
       startsAt,
       zone,
       tickets,
-      status: statusOf(order, tickets > 0),
+      status: !tickets && isReselling ? 'resale' : statusOf(order, tickets > 0),
     };
   });
 }
@@ -63,12 +67,14 @@ function fromOrder(order: Order, token?: string): Booking[] {
 function withChange(booking: Booking, performances: Performance[]): Booking {
   const performance = performances.find(({ id }) => id === booking.showtime);
   if (!performance) return booking;
-  const { state, starts_at: startsAt, moved_from } = performance;
-  if (state === 'cancelled' || state === 'postponed') return { ...booking, startsAt, change: state };
+  const { state, starts_at: startsAt, moved_from, choice } = performance;
+  const hasChoice = !!choice && !!booking.tickets;
+  if (state === 'cancelled' || state === 'postponed') return { ...booking, startsAt, change: state, hasChoice };
   return { ...booking, startsAt, change: moved_from ? 'moved' : undefined };
 }
 
-function groupOf({ giftValue, startsAt, status, change }: Booking, now: number): Group {
+function groupOf({ giftValue, startsAt, status, change, hasChoice }: Booking, now: number): Group {
+  if (hasChoice && change === 'cancelled') return 'upcoming';
   if (status === 'cancelled' || status === 'refunded' || change === 'cancelled') return 'past';
   if (change === 'postponed') return 'postponed';
   if (giftValue) return 'gifts';

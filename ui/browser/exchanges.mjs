@@ -1,0 +1,153 @@
+// Buyers change their tickets, choose after a cancellation, and return tickets for resale.
+import assert from 'node:assert/strict';
+import { api, until } from './demo.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { barriers, DESK, fillIn, pay, reachPaymentPage, state, visitor } from './visitor.mjs';
+
+const RULE = { until_minutes_before_start: 1_440, any_event: false, max: 3, free: 1, fee: 200, lower_price: 'refund' };
+const button = (page, name) => page.getByRole('button', { name });
+const link = (page, name) => page.getByRole('link', { name });
+const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
+
+/** A theatre of its own, where an adult pays €20 on Tuesday and €28 on Friday, and a child half of that. */
+async function theatre(demo, rules, size = { rows: 4, seats: 8 }) {
+  const { key } = await api(demo, 'POST', '/api/v1/organizations', { name: 'Harrowick Stages' });
+  const call = (method, path, body) => api({ ...demo, key }, method, `/api/v1${path}`, body);
+  const address = { address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' };
+  const venue = await call('POST', '/venues', { name: 'Corn Hall', ...address });
+  const sections = [{ name: 'Stalls', ...size, categories: [{ category: 'Stalls' }] }];
+  const plan = await call('POST', `/venues/${venue.id}/plans/generate`, { name: 'Main house', sections });
+  const event = await call('POST', '/events', { title: 'The Salt Wedding', ...rules });
+  async function addDate(day, amount) {
+    const ticket_types = [
+      { id: 'adult', name: 'Adult', price: { amount, currency: 'EUR' } },
+      { id: 'child', name: 'Child', price: { amount: amount / 2, currency: 'EUR' } },
+    ];
+    const price_tiers = [{ id: 'stalls', name: 'Stalls', categories: ['Stalls'], ticket_types }];
+    const body = { plan: plan.id, price_tiers, starts_at: `2099-03-${day}T18:30:00Z`, state: 'on_sale' };
+    return (await call('POST', `/events/${event.id}/showtimes`, body)).id;
+  }
+  const [tuesday, friday] = [await addDate(17, 2_000), await addDate(20, 2_800)];
+  await call('PATCH', `/events/${event.id}`, { state: 'published' });
+  const { places } = await call('GET', `/plans/${plan.id}/geometry`);
+  const hold = (showtime, seats) =>
+    call('POST', `/showtimes/${showtime}/holds`, { places: seats.map((n) => places[n].id) });
+
+  /** Buys seats A1 and A2 for Tuesday by card, and opens the order. */
+  async function book(page) {
+    const { id, token } = await hold(tuesday, [0, 1]);
+    await page.goto(`${demo.url}/c/${id}#${token}`);
+    await fillIn(page);
+    const terms = await page.locator('.panel').innerText();
+    await button(page, /^Pay/).click();
+    await pay(page);
+    await state(page, 'paid');
+    return terms;
+  }
+  return { call, tuesday, friday, hold, book };
+}
+
+export const exchanges = (demo) => ({
+  'a buyer changes date on a phone and pays the difference': async () => {
+    const { call, friday, hold, book } = await theatre(demo, { exchanges: RULE });
+    const page = await visitor(SMALL_PHONE);
+    assert.match(await book(page), /until 24 hours before the start. Your first exchange is free; after that it’s €2/);
+    const reference = await page.locator('[data-reference]').innerText();
+    const sameSeats = button(page, /Friday, 19:30 Same seats €16 to pay/);
+    const confirm = button(page, 'Pay €16.00 and change tickets');
+
+    await link(page, 'Change date or seats').click();
+    await sameSeats.click();
+    await confirm.waitFor();
+    await assert.rejects(hold(friday, [0, 1]), /seats-taken/);
+    await page.goBack();
+    const released = await until('going back releases the seats', () => hold(friday, [0, 1]));
+    await call('DELETE', `/holds/${released.id}`);
+    await page.reload();
+    await sameSeats.waitFor();
+    await checkAllViews(page, 'exchange-dates');
+    await sameSeats.click();
+    await confirm.waitFor();
+    await page.reload();
+    await page.getByText('How we worked it out').click();
+    await page.getByRole('row', { name: 'New tickets €56.00' }).waitFor();
+    await checkAllViews(page, 'exchange-review');
+
+    await confirm.click();
+    await reachPaymentPage(page);
+    await page.goBack();
+    await heading(page, 'Payment not completed');
+    await page.locator('[data-ticket]', { hasText: '17 March' }).getByRole('img').nth(1).waitFor();
+    await pay(page);
+    await heading(page, 'All changed!');
+    await page.locator('[data-ticket]', { hasText: '20 March' }).getByRole('img').nth(1).waitFor();
+    assert.equal(await page.locator('[data-ticket]').count(), 2);
+    assert.equal(await page.locator('[data-reference]').innerText(), reference);
+    assert.equal(await page.locator('[data-total]').innerText(), '€56.00');
+
+    await link(page, 'My tickets').click();
+    await page.getByText('2 tickets').waitFor();
+    assert.match(await page.locator('[data-group] li').innerText(), /20 March/);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'after a cancellation a buyer exchanges one ticket for a seat of their choice and takes credit for the other':
+    async () => {
+      const { call, tuesday, book } = await theatre(demo, {});
+      const page = await visitor(DESK);
+      await book(page);
+      await call('PATCH', `/showtimes/${tuesday}`, { state: 'cancelled', reason: 'Our lead is ill.' });
+      const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString();
+      await call('PUT', `/showtimes/${tuesday}/choice`, { until: nextWeek, default: 'refund' });
+      await until('the node has the choice', async () => (await call('GET', `/showtimes/${tuesday}`)).choice);
+      await page.reload();
+      await page.getByText('If we don’t hear from you, we’ll refund you in full.').waitFor();
+      assert.deepEqual(await barriers(page), []);
+
+      await link(page, 'Choose another date').click();
+      await page.getByText('Only changing some').click();
+      await page.getByRole('checkbox', { name: /Seat 2/ }).uncheck();
+      await button(page, /Friday, 19:30 Same seat Nothing to pay/).click();
+      await link(page, 'Choose other seats').click();
+      await button(page, 'List').click();
+      await page.getByRole('gridcell', { name: /Row C, Seat 1\b.*available/ }).click();
+      assert.deepEqual(await barriers(page), []);
+      await button(page, 'Continue').click();
+      await button(page, 'Change tickets').click();
+      await page.locator('[data-ticket]', { hasText: /Row C, Seat 1.*20 March/s }).waitFor();
+
+      await button(page, 'Take credit').click();
+      await button(page, 'Take credit for 1 ticket').click();
+      await page.locator('[data-credited]', { hasText: '€20.00' }).waitFor();
+      assert.equal(await page.locator('[data-choice]').count(), 0);
+      assert.deepEqual(page.complaints, []);
+    },
+
+  'a buyer returns two tickets for resale, takes one back and is repaid for the other': async () => {
+    const { call, tuesday, hold, book } = await theatre(demo, { resale: true }, { rows: 1, seats: 2 });
+    const page = await visitor(DESK);
+    await book(page);
+    await button(page, 'Return for resale').click();
+    for (const seat of [1, 2]) await page.getByRole('checkbox', { name: `Seat ${seat} €20.00 back` }).check();
+    await button(page, 'Return 2 tickets').click();
+    await heading(page, 'Your tickets are up for resale');
+    assert.equal(await page.locator('[data-ticket]').count(), 0);
+    assert.deepEqual(await barriers(page), []);
+
+    await button(page, 'Take it back').first().click();
+    await page.getByRole('img', { name: /^Code for the door.*Seat 1/ }).waitFor();
+    const holds = [(await hold(tuesday, [1])).id];
+    await button(page, 'Take it back').click();
+    await page.locator('[data-resale=wanted_back]').waitFor();
+    await call('POST', '/orders', {
+      holds,
+      buyer: { name: 'Robin Ash' },
+      payment: { method: 'box_office', kind: 'cash' },
+    });
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: /Ticket resold\s*€20.00/ })
+      .waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+});

@@ -1,0 +1,68 @@
+<!-- Another date, credit or a refund for a cancelled or postponed performance, and what happens without an answer. -->
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import type { Schemas } from '../../api/client';
+  import { dayAndTime } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import RefundForm from '../order/RefundForm.svelte';
+  import { stepLink } from './links';
+  import { tell } from './words';
+
+  type Props = Pick<ComponentProps<typeof RefundForm>, 'order' | 'headers' | 'nameOf' | 'paying' | 'onrefunded'> & {
+    showtime: Schemas['Showtime'];
+    options: Record<string, Schemas['TicketOptions']>;
+  };
+  let { showtime, options, order, onrefunded, ...form }: Props = $props();
+  const tickets = $derived(
+    order.tickets.filter((one) => one.showtime === showtime.id && one.state === 'valid' && options[one.id]?.choice),
+  );
+  const choice = $derived(options[tickets[0]?.id ?? '']?.choice);
+  let wanted: 'credit' | 'refund' | undefined = $state();
+  let opener: HTMLElement | undefined;
+</script>
+
+{#snippet button(kind: 'credit' | 'refund')}
+  <button
+    class="button"
+    type="button"
+    aria-expanded={wanted === kind}
+    onclick={({ currentTarget }) => ([wanted, opener] = [kind, currentTarget])}
+  >
+    {tell(`choice.${kind}`)}
+  </button>
+{/snippet}
+
+{#if choice}
+  <div class="no-print" data-choice>
+    <p>
+      <strong><Filled text={tell('choice.until')} when={dayAndTime(choice.until, showtime.zone ?? 'UTC')} /></strong>
+      {tell(`choice.default.${choice.default}`)}
+    </p>
+    <p class="row">
+      {#if tickets.some(({ id }) => options[id]?.exchange)}
+        <a class="button main" href={stepLink({ change: showtime.id })}>{tell('choice.date')}</a>
+      {/if}
+      {#if order.total.amount && !order.unpaid}{@render button('credit')}{/if}
+      {@render button('refund')}
+    </p>
+    {#if wanted}
+      {#key wanted}
+        <RefundForm
+          {...form}
+          {order}
+          {tickets}
+          preset={wanted}
+          keepsFees={() => false}
+          onrefunded={(refunded) => ((wanted = undefined), onrefunded(refunded))}
+          oncancel={() => ((wanted = undefined), opener?.focus())}
+        />
+      {/key}
+    {:else}<p class="small">{tell('choice.more')}</p>{/if}
+  </div>
+{/if}
+
+<style>
+  .button {
+    flex: 1 1 auto;
+  }
+</style>

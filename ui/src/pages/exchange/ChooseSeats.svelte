@@ -1,0 +1,142 @@
+<!-- Choosing as many new places as there are old tickets, on the plan or from the list. -->
+<script lang="ts">
+  import { problemOf } from '../../api/problem';
+  import { dayAndTime } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { go } from '../../router.svelte';
+  import { places, wanted } from '../../seats/cart';
+  import SeatMap from '../../seats/SeatMap.svelte';
+  import type { Show } from '../../show/show';
+  import Areas from '../seats/Areas.svelte';
+  import { chooseArea, findBest, setFilter, toggleSeat } from '../seats/finding';
+  import List from '../seats/List.svelte';
+  import Prices from '../seats/Prices.svelte';
+  import type { Selection } from '../seats/selection.svelte';
+  import { placesLine } from '../seats/summary';
+  import { tell as tellSeats } from '../seats/words';
+  import Back from './Back.svelte';
+  import { announce, type Booking } from './booking';
+  import { queueLink, stepLink } from './links';
+  import { describe } from './places';
+  import { explained, tell } from './words';
+
+  type Props = {
+    booking: Booking;
+    show: Show;
+    selection: Selection;
+    map: ReturnType<typeof SeatMap> | undefined;
+    list: ReturnType<typeof List> | undefined;
+  };
+  let { booking, show, selection, map = $bindable(), list = $bindable() }: Props = $props();
+  const { house, showtime, live, lines, mine, shows, size, missing, lost, refusal } = $derived(selection);
+  const change = $derived(booking.showtime.id);
+  const review = $derived(stepLink({ change, to: showtime.id }));
+  let asList = $state(false);
+  let section = $state(0);
+
+  async function hold(): Promise<void> {
+    if (selection.busy) return;
+    // Holding replaces this component with the review, after which its props cannot be read.
+    const [chosen, { draft }, link] = [selection, booking, review];
+    [chosen.busy, chosen.refusal] = [true, undefined];
+    try {
+      await draft.holdPlaces(showtime.id, wanted(house, lines));
+      if (!draft.isClosed) go(link, true);
+    } catch (error) {
+      chosen.refusal = problemOf(error);
+    }
+    chosen.busy = false;
+    if (chosen.refusal?.code === 'queue-required') go(queueLink(change, showtime.id));
+    if (chosen.refusal?.code === 'seats-taken') chosen.dropTaken();
+  }
+  function pickArea(index: number): void {
+    const area = selection.areas.find((one) => one.index === index);
+    if (area) chooseArea(selection, area);
+  }
+</script>
+
+<div>
+  <section class="paper">
+    <div class="wrap head">
+      <Back
+        href={booking.draft.hold ? review : stepLink({ change, event: showtime.event })}
+        text={tell('change.back')}
+      />
+      <h1 tabindex="-1" use:announce>{house.count ? tellSeats('pick.choose', { n: size }) : say('choose.tickets')}</h1>
+      <p class="small">{show.event.title}, <Exact text={dayAndTime(showtime.starts_at, showtime.zone ?? 'UTC')} /></p>
+    </div>
+  </section>
+  <div class="wrap body">
+    {#if house.count}
+      <Prices {selection} onfilter={(filter) => setFilter(selection, filter, true)} />
+      <div class="row">
+        <p class="small dim">{tell('change.current')} <Exact text={describe(booking.tickets)} /></p>
+        <button class="button quiet small" type="button" onclick={() => (asList = !asList)}>
+          {say(asList ? 'view.plan' : 'view.list')}
+        </button>
+      </div>
+      {#if asList}<List bind:this={list} bind:section {selection} canChoose />
+      {:else}
+        <section class="plan" aria-label={say('plan')}>
+          <SeatMap
+            bind:this={map}
+            {house}
+            {mine}
+            {shows}
+            status={live.status === 'stale' ? live.status : undefined}
+            chosenIn={(area) => places(lines.filter((line) => line.area === area))}
+            ontoggle={(seat) => toggleSeat(selection, seat)}
+            onsection={(to) => (section = to)}
+            onarea={pickArea}
+          />
+        </section>
+      {/if}
+    {:else}<Areas {selection} canChoose />{/if}
+    {#if lost.length}<p class="note warn" role="alert">{say('lost.title', { n: lost.length })}</p>{/if}
+    {#if refusal}<ProblemBox problem={explained(refusal)} />{/if}
+    <div class="row bar">
+      <p class="small" role="status">
+        <Exact text={placesLine(selection)} />
+        {#if missing && lines.length}<br /><strong>{tellSeats('pick.more', { n: missing })}</strong>{/if}
+      </p>
+      <button
+        class="button main"
+        type="button"
+        disabled={!!missing && !house.count}
+        onclick={() => (missing ? live.known.then(() => findBest(selection)) : hold())}
+      >
+        {#if selection.busy}{say('holding')}
+        {:else}{missing && house.count ? tellSeats('pick.best', { n: size }) : tell('change.continue')}{/if}
+      </button>
+    </div>
+  </div>
+</div>
+
+<style>
+  h1 {
+    font-size: var(--t-xl);
+  }
+  p:not(.note) {
+    flex: 1 1 8rem;
+    margin: 0;
+  }
+  .head {
+    padding-block-end: var(--s3);
+  }
+  .body {
+    padding-block: var(--s3) var(--s6);
+  }
+  .row {
+    justify-content: space-between;
+  }
+  .plan {
+    block-size: max(18rem, 100vh - 25rem);
+    border-radius: var(--r-control);
+    overflow: hidden;
+  }
+  .bar {
+    margin-block-start: var(--s3);
+  }
+</style>

@@ -1,0 +1,129 @@
+<!-- Previews an exchange and makes it. The server refuses any other difference than the one that was shown. -->
+<script lang="ts">
+  import { onMount, type Snippet, untrack } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { type Problem, problemOf } from '../../api/problem';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { here, leaveTo } from '../../router.svelte';
+  import { PaymentMethod } from '../../show/payment-method.svelte';
+  import type { Booking } from './booking';
+  import Difference from './Difference.svelte';
+  import GiftCode, { type Gift } from './GiftCode.svelte';
+  import { explained, tell } from './words';
+
+  type Props = {
+    booking: Booking;
+    /** The event of the new tickets. */
+    event: Schemas['Event'];
+    body: Schemas['ExchangeBody'];
+    isChanging?: boolean;
+    children?: Snippet;
+  };
+  let { booking, event, body, isChanging = false, children }: Props = $props();
+  const { draft, finish } = untrack(() => booking);
+  const params = { path: { order: draft.order } };
+  const provider = new PaymentMethod();
+  const work = new Work();
+  let preview: Schemas['ExchangePreview'] | undefined = $state.raw();
+  let problem: Problem | undefined = $state.raw();
+  let isCurrent = $state(false);
+  let gift: Gift | undefined = $state.raw();
+  let giftCode: ReturnType<typeof GiftCode> | undefined = $state();
+  /** Set when the payment page opens. Back may bring this page out of the browser's cache. */
+  let showOrder: (() => void) | undefined = $state.raw();
+  let requests = 0;
+  const due = $derived(Math.max(0, (preview?.difference.amount ?? 0) - (gift?.balance ?? 0)));
+  const isBusy = $derived(work.busy || !!showOrder);
+  const [beforeTerms, terms, afterTerms] = $derived(tell('change.terms').split(/[[\]]/));
+
+  async function refresh(): Promise<void> {
+    const request = ++requests;
+    [isCurrent, problem] = [false, undefined];
+    try {
+      const { headers } = draft;
+      const answer = await given(client.POST('/api/v1/orders/{order}/exchanges/preview', { params, headers, body }));
+      if (request === requests) [preview, isCurrent] = [answer, true];
+    } catch (error) {
+      if (request === requests) [preview, problem] = [undefined, problemOf(error)];
+    }
+  }
+  $effect(() => {
+    void body;
+    work.problem = undefined;
+    void untrack(refresh);
+  });
+  onMount(() => void provider.load(event.organization));
+
+  async function exchange(difference: number): Promise<void> {
+    const path = `${here.path}?exchange=${(booking.order.exchanges?.length ?? 0) + 1}`;
+    const link = path + here.hash;
+    const shown = due;
+    const payment = {
+      method: (due && provider.name) || 'free',
+      return_url: location.origin + path,
+      gift_vouchers: gift ? [gift.code] : [],
+    };
+    const wanted = { ...body, expected_difference: difference, payment: difference > 0 ? payment : undefined };
+    const order = await draft.once(wanted, (key) => {
+      const headers = { ...draft.headers, ...key };
+      return given(client.POST('/api/v1/orders/{order}/exchanges', { params, headers, body: wanted }));
+    });
+    draft.confirmed();
+    const pending = order.exchange_payment?.state === 'pending' ? order.exchange_payment.payment : undefined;
+    // A gift voucher may have been spent meanwhile. The order then shows the amount before it is paid.
+    if (!pending?.page || pending.amount.amount !== shown) return finish(order, link);
+    showOrder = () => finish(order, link);
+    history.replaceState(null, '', link);
+    leaveTo(pending.page);
+  }
+
+  async function confirm(clicked: MouseEvent): Promise<void> {
+    // The second click of a double click must not accept a figure that the first one brought up.
+    if (!preview || clicked.detail > 1 || giftCode?.finish()) return;
+    const { amount } = preview.difference;
+    await work.do(() => exchange(amount));
+    if (work.problem?.reason === 'difference-changed') await refresh();
+  }
+</script>
+
+<svelte:window onpageshow={() => showOrder?.()} />
+
+{#if preview}
+  {@const { difference } = preview}
+  <Difference {preview} />
+  {#if difference.amount > 0}<GiftCode
+      bind:this={giftCode}
+      bind:gift
+      organization={event.organization}
+      {difference}
+    />{/if}
+  {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  {#if due && provider.test}<p class="note warn small">{say('pay.test')}</p>{/if}
+  {#if due && !provider.name}<p class="note warn">{tell('change.no_payment')}</p>
+  {:else}
+    <button class="button main wide" type="button" disabled={isBusy || isChanging || !isCurrent} onclick={confirm}>
+      <span>
+        {#if isBusy}{say('paying')}
+        {:else if due}<Filled text={tell('change.do.pay')} price={money({ ...difference, amount: due })} />
+        {:else}{tell(difference.amount > 0 ? 'change.do.gift' : 'change.do')}{/if}
+      </span>
+    </button>
+  {/if}
+{:else if problem}<ProblemBox problem={explained(problem)} retry={refresh} />
+{:else}<p class="dim" role="status">{say('holding')}</p>{/if}
+{@render children?.()}
+<p class="small dim">
+  {tell('change.safe')}
+  {beforeTerms}<a href="/terms?of={event.organization}" target="_blank">{terms}</a>{afterTerms}
+  {#if event.id !== booking.event.id}{tell('change.stricter')}{/if}
+</p>
+
+<style>
+  button {
+    margin-block: var(--s3);
+  }
+</style>

@@ -1,0 +1,63 @@
+<!-- The one figure of an exchange, where money goes back to, and how it was worked out. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { unsigned } from './places';
+  import { tell } from './words';
+
+  let { preview }: { preview: Schemas['ExchangePreview'] } = $props();
+  const { old_value, new_value, fee, kept, difference, returned } = $derived(preview);
+  const WAYS = ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
+</script>
+
+<p class="figure" role="status" data-difference>
+  {#if difference.amount}
+    {tell(difference.amount > 0 ? 'change.pay' : 'change.get')}
+    <span class:good={difference.amount < 0}><Exact text={money(unsigned(difference))} /></span>
+  {:else}{tell('change.nothing')}{/if}
+</p>
+{#each WAYS as way (way)}
+  {#if returned?.[way].amount}
+    <p class="small dim"><Filled text={tell(`change.how.${way}`)} sum={money(returned[way])} /></p>
+  {/if}
+{/each}
+{#if kept.amount}<p class="note warn small"><Filled text={tell('change.loses')} sum={money(kept)} /></p>{/if}
+<details class="small">
+  <summary>{tell('change.sums')}</summary>
+  <table class="receipt">
+    <tbody>
+      <tr><th scope="row">{tell('change.sums.new')}</th><td><Exact text={money(new_value)} /></td></tr>
+      <tr><th scope="row">{tell('change.sums.old')}</th><td><Exact text="−{money(old_value)}" /></td></tr>
+      <tr>
+        <th scope="row">{say('fees.exchange')}</th><td><Exact text={fee.amount ? money(fee) : say('price.free')} /></td>
+      </tr>
+      {#if kept.amount}<tr>
+          <th scope="row">{tell('change.sums.kept')}</th><td><Exact text={money(kept)} /></td>
+        </tr>{/if}
+    </tbody>
+  </table>
+</details>
+
+<style>
+  p {
+    margin-block: 0 var(--s1);
+  }
+  .figure {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 var(--s3);
+    font: 750 var(--t-l) / 1.3 var(--display);
+  }
+  .figure span {
+    font-size: 2rem;
+    letter-spacing: -0.03em;
+  }
+  .good {
+    color: var(--ok);
+  }
+</style>

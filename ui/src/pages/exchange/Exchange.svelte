@@ -1,0 +1,141 @@
+<!-- Changing the date, seats or type of an order's tickets, for one of its performances at a time. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import type { Schemas } from '../../api/client';
+  import { dayAndTime } from '../../i18n/format';
+  import { say, sayIf } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import Back from './Back.svelte';
+  import { announce, type Booking } from './booking';
+  import Dates from './Dates.svelte';
+  import { Draft } from './draft.svelte';
+  import { orderLink, queryValue, stepLink } from './links';
+  import { describe } from './places';
+  import Retype from './Retype.svelte';
+  import Target from './Target.svelte';
+  import { tell } from './words';
+
+  type Props = Pick<Booking, 'order' | 'showtime' | 'event' | 'finish'> & {
+    token: string;
+    options: Record<string, Schemas['TicketOptions']>;
+  };
+  let { order, showtime, event, finish, token, options }: Props = $props();
+
+  const draft = untrack(() => new Draft(order.id, token));
+  let isRestored = $state(false);
+  const [to, view] = $derived([queryValue('to'), queryValue('view')]);
+  const zone = $derived(showtime.zone ?? 'UTC');
+  const valid = $derived(order.tickets.filter((one) => one.showtime === showtime.id && one.state === 'valid'));
+  const tickets = $derived(
+    valid.filter(({ id }) => options[id]?.exchange && (valid.length === 1 || !draft.unticked.includes(id))),
+  );
+  const terms = $derived([...tickets, ...valid].map(({ id }) => options[id]?.exchange).find(Boolean));
+  const booking = $derived(
+    terms && tickets.length ? { order, showtime, event, tickets, terms, draft, finish } : undefined,
+  );
+  const hasTypes = $derived(
+    showtime.prices.some(
+      (prices) => prices.ticket_types.length > 1 && tickets.some(({ tier }) => tier === prices.tier),
+    ),
+  );
+  const refusalOf = (ticket = '') =>
+    sayIf(`problem.change.${options[ticket]?.exchange_refused}`) ?? tell('problem.change.not-exchangeable');
+  const typeOf = ({ tier, ticket_type }: Schemas['Ticket']) =>
+    showtime.price_tiers.find(({ id }) => id === tier)?.ticket_types?.find(({ id }) => id === ticket_type)?.name;
+
+  onMount(() => {
+    void draft.restore().then(() => (isRestored = true));
+    return () => draft.close();
+  });
+  // This runs before the dates are asked for again, so that they can propose the same seats.
+  $effect.pre(() => {
+    if (isRestored && to !== untrack(() => draft.hold?.showtime)) untrack(() => draft.release());
+  });
+</script>
+
+{#if !isRestored}
+  <div class="skeleton wrap" aria-hidden="true"><div></div></div>
+{:else if booking && to}
+  {#key to}<Target {booking} id={to} isChoosing={view === 'seats'} />{/key}
+{:else if booking && view === 'types'}
+  <Retype {booking} />
+{:else}
+  <div>
+    <section class="paper">
+      <div class="wrap head">
+        <Back href={orderLink()} text={say('back.order')} />
+        <h1 tabindex="-1" use:announce>{tell('change.title')}</h1>
+        <p class="small">
+          <strong>{event.title}</strong><br />
+          <Filled text={tell('change.booked')} when={dayAndTime(showtime.starts_at, zone)} /><br />
+          <Exact text={describe(valid)} /><br />
+          <Filled text={say('order.reference')} reference={order.booking_reference} />
+        </p>
+      </div>
+    </section>
+    <div class="wrap columns">
+      {#if terms}
+        <div>
+          {#if valid.length > 1}
+            <details open={untrack(() => tickets.length < valid.length)}>
+              <summary class="small">{tell('change.some')}</summary>
+              <fieldset>
+                <legend class="vh">{tell('change.which')}</legend>
+                {#each valid as ticket (ticket.id)}
+                  {@const isRefused = !options[ticket.id]?.exchange}
+                  <label class="check small">
+                    <input
+                      type="checkbox"
+                      disabled={isRefused}
+                      bind:checked={() => tickets.includes(ticket), (is) => draft.tick(ticket.id, is)}
+                    />
+                    <span>
+                      <Exact text={describe([ticket])} /><br />
+                      <span class="dim">{isRefused ? refusalOf(ticket.id) : typeOf(ticket)}</span>
+                    </span>
+                  </label>
+                {/each}
+              </fieldset>
+            </details>
+          {/if}
+          {#if booking && showtime.state === 'on_sale'}
+            <div class="chips">
+              {#if tickets.some(({ seat }) => seat) || showtime.prices.length > 1}
+                <a class="chip" href={stepLink({ change: showtime.id, to: showtime.id })}>{tell('change.seats')}</a>
+              {/if}
+              {#if hasTypes}
+                <a class="chip" href={stepLink({ change: showtime.id, view: 'types' })}>{tell('change.types')}</a>
+              {/if}
+            </div>
+          {/if}
+        </div>
+        {#if booking}<Dates {booking} />{:else}<p role="status">{tell('change.none')}</p>{/if}
+      {:else}<p class="note warn">{refusalOf(valid[0]?.id)}</p>{/if}
+    </div>
+  </div>
+{/if}
+
+<style>
+  .head {
+    padding-block-end: var(--s5);
+  }
+  .head p {
+    margin-block: var(--s3) 0;
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s4) var(--s8);
+    padding-block: var(--s3) var(--s7);
+  }
+  .check {
+    margin-block-end: var(--s2);
+  }
+  @media (min-width: 62rem) {
+    .columns {
+      grid-template-columns: 20rem minmax(0, 42rem);
+      padding-block-start: var(--s6);
+    }
+  }
+</style>

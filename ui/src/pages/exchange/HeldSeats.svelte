@@ -1,0 +1,120 @@
+<!-- The review of an exchange for other places, which are held meanwhile. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
+  import { time } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import SeatMap from '../../seats/SeatMap.svelte';
+  import { seatNotes } from '../../show/rows';
+  import type { Show } from '../../show/show';
+  import type { Selection } from '../seats/selection.svelte';
+  import { tell as tellSeats } from '../seats/words';
+  import type { Booking } from './booking';
+  import Confirm from './Confirm.svelte';
+  import { stepLink } from './links';
+  import { describe, holdBody, type Place, placesIn } from './places';
+  import Review from './Review.svelte';
+  import Types from './Types.svelte';
+  import { explained, tell } from './words';
+
+  type Props = {
+    booking: Booking;
+    show: Show;
+    selection: Selection;
+    hold: Schemas['Hold'];
+    map: ReturnType<typeof SeatMap> | undefined;
+  };
+  let { booking, show, selection, hold, map = $bindable() }: Props = $props();
+  const { house, mine, shows } = $derived(selection);
+  const work = new Work();
+  let places = $derived(placesIn(hold));
+  const isSame = $derived(
+    show.showtime.venue === booking.showtime.venue &&
+      places.every(({ label }) => booking.tickets.some((ticket) => ticket.label === label)),
+  );
+  const notes = $derived(seatNotes({ attributes: hold.places.flatMap(({ attributes }) => attributes ?? []) }));
+  const ids = $derived(booking.tickets.map(({ id }) => id).join());
+  const body = $derived({ tickets: ids.split(','), holds: [hold.id] });
+  const ignore = () => undefined;
+
+  async function holdAgain(wanted: Place[]): Promise<void> {
+    places = wanted;
+    await work.do(() => booking.draft.holdPlaces(hold.showtime, holdBody(wanted)));
+    if (work.problem) places = placesIn(hold);
+  }
+</script>
+
+<Review {booking} {show}>
+  {#if hold.places.length}
+    <div class="plan">
+      <SeatMap
+        bind:this={map}
+        {house}
+        {mine}
+        {shows}
+        chosenLabel={tellSeats('pick.yours', { n: mine.size })}
+        ontoggle={ignore}
+        onsection={ignore}
+      />
+    </div>
+  {/if}
+  <p class="note small" class:good={isSame} data-new-seats>
+    {#if hold.places.length}<strong>{tell(isSame ? 'change.same' : 'change.new', { n: places.length })}:</strong>{/if}
+    <Exact text={describe(places)} />
+    {#if notes}<strong>({notes})</strong>{/if}
+  </p>
+  {#if house.count || house.areas.length > 1}
+    <a class="button quiet small" href={stepLink({ change: booking.showtime.id, to: hold.showtime, view: 'seats' })}>
+      {tell('change.other')}
+    </a>
+  {/if}
+  {#if selection.types.length > 1}
+    <details>
+      <summary class="small">{tell('change.types')}</summary>
+      <Types showtime={show.showtime} {places} onchange={holdAgain} />
+    </details>
+  {/if}
+  {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+
+  {#snippet stub()}
+    <Confirm {booking} event={show.event} {body} isChanging={work.busy}>
+      {#if Date.parse(hold.expires_at) > now()}
+        <p class="small dim">
+          <Filled
+            text={tell('change.held')}
+            time={time(hold.expires_at, Intl.DateTimeFormat().resolvedOptions().timeZone)}
+          />
+        </p>
+      {:else}
+        <div class="note warn" role="alert">
+          <p>{tell('problem.change.hold-expired')}</p>
+          <button class="button small" type="button" disabled={work.busy} onclick={() => holdAgain(places)}>
+            {say('retry')}
+          </button>
+        </div>
+      {/if}
+    </Confirm>
+  {/snippet}
+</Review>
+
+<style>
+  .plan {
+    block-size: clamp(11rem, 24vw, 20rem);
+    border-radius: var(--r-control);
+    overflow: hidden;
+    pointer-events: none;
+  }
+  .plan :global(.map) {
+    min-block-size: 0;
+  }
+  .plan :global(.zoom) {
+    display: none;
+  }
+  p.note {
+    margin-block: var(--s3) var(--s1);
+  }
+</style>

@@ -1,0 +1,89 @@
+<!-- An exchange whose difference has not been paid: paying after all, giving up, or why it has ended. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { cluster } from '../../api/clock';
+  import { dayAndTime, money, time } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { describe, placesIn } from './places';
+  import { explained, tell } from './words';
+
+  type Props = {
+    order: Schemas['Order'];
+    exchange: Schemas['ExchangePayment'];
+    headers: Record<string, string>;
+    onchanged: () => Promise<void>;
+  };
+  let { order, exchange, headers, onchanged }: Props = $props();
+  const FAILURE_SHOWN_MS = 3 * 86_400_000;
+  const { payment, refunded } = $derived(exchange);
+  const work = new Work();
+  let hasGivenUp = $state(false);
+  const hasJustFailed = $derived.by(() => {
+    const last = order.history.filter(({ step }) => step === 'exchanged' || step === 'exchange_failed').at(-1);
+    return last?.step === 'exchange_failed' && Date.parse(last.at) > cluster.now() - FAILURE_SHOWN_MS;
+  });
+
+  async function giveUp(): Promise<void> {
+    const params = { path: { order: order.id, exchange: exchange.id } };
+    await given(client.DELETE('/api/v1/orders/{order}/exchanges/{exchange}', { params, headers }));
+    hasGivenUp = true;
+    await onchanged();
+  }
+</script>
+
+<div class="no-print" role="status" data-exchange={exchange.state}>
+  {#if exchange.state === 'pending'}
+    {@const isConfirming = payment.state === 'capturing' || payment.state === 'captured'}
+    {@const isDeclined = !!payment.declined && !isConfirming}
+    <div class="note {isDeclined ? 'bad' : 'warn'}">
+      <h2>
+        {#if isConfirming}{say('order.confirming')}
+        {:else if payment.state === 'creating'}{say('order.asking')}
+        {:else}{say(isDeclined ? 'order.declined' : 'order.unpaid')}{/if}
+      </h2>
+      {#each exchange.items as item, n (n)}
+        <p>
+          {tell('change.sums.new')}:
+          <strong>{item.title}, <Exact text={dayAndTime(item.starts_at, item.zone)} /></strong><br />
+          <Exact text={describe(placesIn(item))} />
+        </p>
+      {/each}
+      {#if isConfirming}<p>{say('order.confirming.more')}</p>
+      {:else}
+        <p>
+          {#if isDeclined}{say('order.declined.more')}{/if}
+          {tell('change.safe')}
+          {#if payment.pays_until}
+            <Filled
+              text={say('order.until')}
+              time={time(payment.pays_until, Intl.DateTimeFormat().resolvedOptions().timeZone)}
+            />
+          {/if}
+        </p>
+        <p class="row">
+          {#if payment.page}
+            <a class="button main" href={payment.page}>
+              <Filled text={say(isDeclined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
+            </a>
+          {/if}
+          <button class="button" type="button" disabled={work.busy} onclick={() => work.do(giveUp)}>
+            {tell('change.give_up')}
+          </button>
+        </p>
+      {/if}
+    </div>
+    {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  {:else if hasGivenUp || (hasJustFailed && (exchange.state === 'failed' || refunded?.amount))}
+    <div class="note" class:warn={!hasGivenUp}>
+      <h2>{tell(hasGivenUp ? 'change.given_up' : 'change.failed')}</h2>
+      <p>
+        {#if refunded?.amount}<Filled text={tell('change.how.to_card')} sum={money(refunded)} />
+        {:else}{tell('change.failed.more')}{/if}
+      </p>
+    </div>
+  {/if}
+</div>

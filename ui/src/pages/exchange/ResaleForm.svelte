@@ -1,0 +1,64 @@
+<!-- Returning tickets for resale: which ones, and what each brings if it sells. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { explained, tell } from './words';
+
+  type Props = {
+    tickets: Schemas['Ticket'][];
+    options: Record<string, Schemas['TicketOptions']>;
+    headers: Record<string, string>;
+    nameOf: (ticket: Schemas['Ticket']) => string;
+    onchanged: () => Promise<void>;
+    onclose: () => void;
+  };
+  let { tickets, options, headers, nameOf, onchanged, onclose }: Props = $props();
+  let chosenIds: string[] = $state([]);
+  let heading: HTMLElement | undefined = $state();
+  const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
+  const work = new Work();
+  onMount(() => heading?.focus());
+
+  async function offer(): Promise<void> {
+    try {
+      for (const { id: ticket } of chosen)
+        await given(client.POST('/api/v1/tickets/{ticket}/return', { params: { path: { ticket } }, headers }));
+    } finally {
+      // Those before a refused one have been returned.
+      await onchanged();
+    }
+    onclose();
+    document.getElementById('returned')?.focus();
+  }
+</script>
+
+<fieldset class="note stack no-print" aria-labelledby="resale-title">
+  <h2 id="resale-title" tabindex="-1" bind:this={heading}>{tell('resale.which')}</h2>
+  <p class="small">{tell('resale.how')}</p>
+  {#each tickets as ticket (ticket.id)}
+    {@const amount = options[ticket.id]?.resale?.amount}
+    {#if amount}
+      <label class="check">
+        <input type="checkbox" value={ticket.id} bind:group={chosenIds} />
+        <span>
+          <Exact text={nameOf(ticket)} /><br />
+          <span class="small"><Filled text={tell('resale.amount')} sum={money(amount)} /></span>
+          {#if ticket.holder}<br /><span class="small">{say('ticket.passed', { name: ticket.holder.name })}</span>{/if}
+        </span>
+      </label>
+    {/if}
+  {/each}
+  {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  <p class="row">
+    <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(offer)}>
+      {chosen.length ? tell('resale.do', { n: chosen.length }) : tell('resale.do.none')}
+    </button>
+    <button class="button quiet" type="button" onclick={onclose}>{say('return.not')}</button>
+  </p>
+</fieldset>

@@ -1,0 +1,68 @@
+<!-- The tickets that were returned for resale, and taking them back. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { explained, tell } from './words';
+
+  type Props = {
+    order: Schemas['Order'];
+    headers: Record<string, string>;
+    nameOf: (ticket: Schemas['Ticket']) => string;
+    onchanged: () => Promise<void>;
+  };
+  let { order, headers, nameOf, onchanged }: Props = $props();
+  const work = new Work();
+  let takenBack = $state('');
+  const STATES = ['offered', 'wanted_back', 'sold'] as const;
+  const focus = (element: HTMLElement) => element.focus();
+
+  async function takeBack(ticket: string): Promise<void> {
+    takenBack = ticket;
+    const params = { path: { ticket } };
+    await given(client.DELETE('/api/v1/tickets/{ticket}/return', { params, headers })).finally(onchanged);
+  }
+</script>
+
+{#if order.tickets.some(({ resale }) => resale)}
+  <section class="note no-print">
+    <h2 id="returned" tabindex="-1">{tell('resale.list')}</h2>
+    <ul class="plain stack">
+      {#each order.tickets as ticket (ticket.id)}
+        {@const resale = STATES.find((one) => one === ticket.resale)}
+        {#if resale}
+          {@const isUnsold = resale === 'offered' && Date.parse(ticket.starts_at) < now()}
+          <li class="row" data-resale={resale}>
+            <span class="about">
+              <strong id="returned-{ticket.id}"><Exact text={nameOf(ticket)} /></strong><br />
+              <span class="small" role="status">{tell(isUnsold ? 'resale.unsold' : `resale.${resale}`)}</span>
+            </span>
+            {#if resale === 'offered'}
+              <button
+                class="button small"
+                type="button"
+                aria-describedby="returned-{ticket.id}"
+                disabled={work.busy}
+                onclick={() => work.do(() => takeBack(ticket.id))}
+              >
+                {tell('resale.take')}
+              </button>
+            {/if}
+          </li>
+        {/if}
+      {/each}
+    </ul>
+    {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  </section>
+{/if}
+{#if order.tickets.some(({ id, state }) => id === takenBack && state === 'valid')}
+  <p class="note good no-print" tabindex="-1" use:focus>{tell('resale.taken')}</p>
+{/if}
+
+<style>
+  .about {
+    flex: 0 1 30rem;
+  }
+</style>

@@ -1,0 +1,114 @@
+<!-- The performance that tickets move to: its live plan until places are held, and then the review. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import '../../seats/seats.css';
+  import { client, given } from '../../api/client';
+  import { cluster } from '../../api/clock';
+  import { queued } from '../../api/kept';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { go } from '../../router.svelte';
+  import { House } from '../../seats/house';
+  import { partyOf } from '../../seats/party';
+  import type SeatMap from '../../seats/SeatMap.svelte';
+  import { listed, tiersOf } from '../../seats/tiers';
+  import { readShow, type Show } from '../../show/show';
+  import type List from '../seats/List.svelte';
+  import { LiveSeats } from '../seats/live-seats.svelte';
+  import { Selection } from '../seats/selection.svelte';
+  import { loadSeatWords } from '../seats/words';
+  import Back from './Back.svelte';
+  import type { Booking } from './booking';
+  import ChooseSeats from './ChooseSeats.svelte';
+  import HeldSeats from './HeldSeats.svelte';
+  import { queueLink, stepLink } from './links';
+  import { tell } from './words';
+
+  let { booking, id, isChoosing }: { booking: Booking; id: string; isChoosing: boolean } = $props();
+  const hold = $derived(booking.draft.hold);
+  let show: Show | undefined = $state.raw();
+  let selection: Selection | undefined = $state.raw();
+  let map: ReturnType<typeof SeatMap> | undefined = $state();
+  let list: ReturnType<typeof List> | undefined = $state();
+  const loading = new Work();
+
+  const live = new LiveSeats(
+    untrack(() => id),
+    {
+      get shows() {
+        return selection?.shows ?? (() => true);
+      },
+      isMoving: () => !!map?.inHand(),
+      seatChanged(seat) {
+        map?.touch(seat);
+        list?.changed(seat);
+        if (selection?.seats.has(seat)) queueMicrotask(dropTaken);
+      },
+      counted: () => map?.recounted(),
+      ownSeatChanged: () => undefined,
+      gone: () => void loading.do(load),
+    },
+  );
+
+  /** The feed may report the buyer's own hold after the answer to it, and those seats are not lost. */
+  function dropTaken(): void {
+    if (hold && Date.parse(hold.expires_at) > cluster.now()) {
+      selection?.setHold(hold);
+      live.refresh();
+    }
+    selection?.dropTaken();
+  }
+
+  async function load(): Promise<void> {
+    const { tickets, showtime: old } = booking;
+    [show] = await Promise.all([readShow(id), loadSeatWords()]);
+    const { showtime } = show;
+    if (showtime.queue && (queued(id).until ?? 0) <= Date.now() && !hold) return go(queueLink(old.id, id), true);
+    const params = { path: { plan: showtime.plan ?? '' } };
+    const geometry = await given(client.GET('/api/v1/plans/{plan}/geometry', { params }));
+    const house = new House(geometry, tiersOf(showtime), showtime);
+    const oldTiers = listed(old);
+    const people = tickets.map(
+      ({ tier, ticket_type }) =>
+        oldTiers.find((one) => one.id === tier)?.types.find((one) => one.id === ticket_type)?.name ?? '',
+    );
+    selection = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas));
+    selection.party = partyOf(selection.types, people);
+    live.attach(house);
+  }
+  onMount(() => {
+    void loading.do(load);
+    return live.follow();
+  });
+
+  // Each step starts from what is held, so seats that were only clicked are forgotten.
+  $effect.pre(() => {
+    void [selection, hold, isChoosing];
+    untrack(() => {
+      if (!selection || !hold) return;
+      selection.choose([]);
+      selection.filter = undefined;
+      selection.setHold(hold);
+      selection.adopt(hold);
+      live.refresh();
+    });
+  });
+  $effect(() => {
+    void selection?.lines;
+    untrack(() => map?.recounted());
+  });
+</script>
+
+{#if loading.problem}
+  <div class="wrap">
+    <Back href={stepLink({ change: booking.showtime.id })} text={tell('change.dates')} />
+    <h1>{tell('change.title')}</h1>
+    <ProblemBox problem={loading.problem} retry={() => loading.do(load)} />
+  </div>
+{:else if !show || !selection}
+  <div class="skeleton wrap" aria-hidden="true"><div></div></div>
+{:else if hold && !isChoosing}
+  <HeldSeats {booking} {show} {selection} {hold} bind:map />
+{:else}
+  <ChooseSeats {booking} {show} {selection} bind:map bind:list />
+{/if}

@@ -1,0 +1,20 @@
+import type { Schemas } from '../../api/client';
+import type { Draft } from './draft.svelte';
+
+/** What each step of an exchange knows about the tickets that are given up. */
+export type Booking = {
+  order: Schemas['Order'];
+  showtime: Schemas['Showtime'];
+  event: Schemas['Event'];
+  tickets: Schemas['Ticket'][];
+  terms: Schemas['ExchangeOption'];
+  draft: Draft;
+  /** Leads back to the order, at this URL. */
+  finish: (order: Schemas['Order'], link: string) => void;
+};
+
+/** The steps share a path, so the frame does not take them for new pages. */
+export function announce(heading: HTMLElement): void {
+  scrollTo(0, 0);
+  heading.focus({ preventScroll: true });
+}

@@ -1,0 +1,110 @@
+// An exchange that is not confirmed yet: which tickets go, and the hold of the new places. It survives a reload.
+import { client, drawn, given, type Schemas } from '../../api/client';
+import { cluster } from '../../api/clock';
+import { holdToken, queueTicket } from '../../api/kept';
+import { problemOf } from '../../api/problem';
+import { store, stored, visit } from '../../api/storage';
+
+type Access = { hold: string; token: string };
+type Saved = { unticked: string[]; access?: Access };
+
+const request = ({ hold, token }: Access) => ({ params: { path: { hold } }, headers: holdToken(token) });
+
+export class Draft {
+  /** The tickets that the buyer keeps as they are. */
+  unticked: string[] = $state.raw([]);
+  hold: Schemas['Hold'] | undefined = $state.raw();
+  private access: Access | undefined;
+  private unanswered: { body: string; key: string } | undefined;
+  /** Resolves once the seats that were last given up can be proposed again. */
+  released: Promise<unknown> = Promise.resolve();
+  isClosed = false;
+
+  constructor(
+    readonly order: string,
+    private readonly orderToken: string,
+  ) {}
+
+  get headers(): Record<string, string> {
+    return holdToken([this.orderToken, this.access?.token].filter(Boolean).join(','));
+  }
+
+  async restore(): Promise<void> {
+    const saved = stored<Saved>(`usher.exchange.${this.order}`, { unticked: [] }, visit);
+    [this.unticked, this.access] = [saved.unticked, saved.access];
+    if (!this.access) return;
+    const hold = await given(client.GET('/api/v1/holds/{hold}', request(this.access))).catch(() => undefined);
+    if (hold?.state === 'active') this.hold = hold;
+    else this.release();
+  }
+
+  private save(): void {
+    store(`usher.exchange.${this.order}`, { unticked: this.unticked, access: this.access } satisfies Saved, visit);
+  }
+
+  tick(ticket: string, isTicked: boolean): void {
+    this.unticked = isTicked ? this.unticked.filter((id) => id !== ticket) : [...this.unticked, ticket];
+    this.save();
+  }
+
+  /** A request that got no answer may have worked, so its repeat has the same idempotency key. */
+  async once<T>(content: unknown, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+    const body = JSON.stringify(content);
+    if (this.unanswered?.body !== body) this.unanswered = { body, key: drawn() };
+    try {
+      const answer = await send({ 'Idempotency-Key': this.unanswered.key });
+      this.unanswered = undefined;
+      return answer;
+    } catch (error) {
+      const { status } = problemOf(error);
+      if (status >= 400 && status < 500) this.unanswered = undefined;
+      throw error;
+    }
+  }
+
+  /** Changes the hold if there is one, so that a refusal does not cost the seats that it has. */
+  async holdPlaces(showtime: string, body: Schemas['HoldBody']): Promise<void> {
+    const { access, hold } = this;
+    if (access && hold?.showtime === showtime && Date.parse(hold.expires_at) > cluster.now()) {
+      const headers = { ...holdToken(access.token), ...queueTicket(showtime) };
+      const changed = await given(client.PATCH('/api/v1/holds/{hold}', { ...request(access), headers, body }));
+      if (this.access === access) this.hold = changed;
+      return;
+    }
+    await this.released;
+    const placed = await this.once([showtime, body], (key) => placeHold(showtime, body, key));
+    this.release();
+    [this.hold, this.access] = [placed, { hold: placed.id, token: placed.token ?? '' }];
+    this.save();
+    if (this.isClosed) this.release();
+  }
+
+  /** If this fails, the hold runs out by itself. */
+  release(): void {
+    if (this.access) this.released = client.DELETE('/api/v1/holds/{hold}', request(this.access)).catch(() => undefined);
+    this.hold = this.access = undefined;
+    this.save();
+  }
+
+  /** The hold now belongs to the exchange, and must not be released. */
+  confirmed(): void {
+    this.access = undefined;
+    visit.set(`usher.exchange.${this.order}`);
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.release();
+  }
+}
+
+function placeHold(showtime: string, body: Schemas['HoldBody'], key: Record<string, string>): Promise<Schemas['Hold']> {
+  const ask = (proof = {}) => {
+    const headers = { ...key, ...queueTicket(showtime), ...proof };
+    return given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime } }, headers, body }));
+  };
+  return ask().catch(async (error: unknown) => {
+    if (problemOf(error).code !== 'proof-required') throw error;
+    return (await import('../queue/proof')).withProof(error, ask);
+  });
+}

@@ -1,0 +1,35 @@
+// What the order page loads if its tickets were or can be exchanged or resold, or if their buyer has a choice.
+import { client, given, type Schemas } from '../../api/client';
+import { isOnResale } from '../order/items';
+import { queryValue } from './links';
+import { tell } from './words';
+
+export { default as Choice } from './Choice.svelte';
+export { default as History } from './History.svelte';
+export { stepLink } from './links';
+export { default as Payment } from './Payment.svelte';
+export { default as ResaleForm } from './ResaleForm.svelte';
+export { default as Returned } from './Returned.svelte';
+export { tell };
+
+/** What the buyer may do with each valid ticket, by its id. */
+export async function readOptions(
+  order: string,
+  headers: Record<string, string>,
+): Promise<Record<string, Schemas['TicketOptions']>> {
+  const { tickets } = await given(
+    client.GET('/api/v1/orders/{order}/options', { params: { path: { order } }, headers }),
+  );
+  return Object.fromEntries(tickets.map((ticket) => [ticket.id, ticket]));
+}
+
+/** The page's heading and the sentence below it, where "You're booked!" would mislead. */
+export function headline(order: Schemas['Order'], hasChoice: boolean): { title: string; more?: string } | undefined {
+  if (order.exchange_payment?.state === 'pending') return { title: tell('change.pending') };
+  if (hasChoice) return { title: tell('choice.title') };
+  if (order.tickets.every(({ state }) => state !== 'valid'))
+    return order.tickets.some(isOnResale) ? { title: tell('resale.title') } : undefined;
+  // The URL has the number of the exchange that the buyer has just confirmed.
+  const isDone = order.exchanges?.length === Number(queryValue('exchange'));
+  return isDone ? { title: tell('change.done'), more: tell('change.done.more') } : undefined;
+}

@@ -1,0 +1,19 @@
+// An exchange appends items and tickets to an order and leaves the old ones in it.
+import type { Schemas } from '../../api/client';
+
+/** The order's items without the places that were exchanged, and without items that have none left. */
+export function currentItems({ items, tickets }: Pick<Schemas['Order'], 'items' | 'tickets'>): Schemas['OrderItem'][] {
+  if (!tickets.some(({ exchanged }) => exchanged)) return items;
+  // Tickets are issued in the order of the items: seats first, then areas.
+  const rest = [...tickets];
+  const countCurrent = (issued: number) => rest.splice(0, issued).filter(({ exchanged }) => !exchanged).length;
+  return items.flatMap((item) => {
+    const places = item.places.filter(() => countCurrent(1));
+    const areas = (item.areas ?? [])
+      .map((area) => ({ ...area, quantity: countCurrent(area.quantity) }))
+      .filter(({ quantity }) => quantity);
+    return places.length || areas.length ? { ...item, places, areas } : [];
+  });
+}
+
+export const isOnResale = ({ resale }: Schemas['Ticket']): boolean => resale === 'offered' || resale === 'wanted_back';
