@@ -37,7 +37,7 @@ fn path_text(path: &Path) -> String {
 
 impl BackupTarget {
     pub fn folder() -> Self {
-        let home = tempfile::Builder::new().prefix("usher-archive-").tempdir().unwrap();
+        let home = tempfile::Builder::new().prefix("usher-repository-").tempdir().unwrap();
         let folder = home.path().join("buckets/theatre");
         std::fs::create_dir_all(&folder).unwrap();
         Self { home, arguments: vec![path_text(&folder)], server: None }

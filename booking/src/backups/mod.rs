@@ -18,7 +18,7 @@ use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
 use crate::{limits, text};
 
-/// Where the archive is. Append-only.
+/// Where the repository is. Append-only.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum BackupTarget {
     /// The absolute path of a folder that all nodes have mounted.

@@ -1,4 +1,4 @@
-//! Why the archive cannot be read or written. The texts are shown to operators.
+//! Why the repository cannot be read or written. The texts are shown to operators.
 
 use std::io;
 
@@ -8,7 +8,7 @@ pub enum Error {
     #[error("{0}")]
     Target(String),
     #[error("there is no backup in {0}: check the path, and that a shared folder is mounted on every node")]
-    NoArchive(String),
+    NoRepository(String),
     #[error("this is not a recovery key, or it has a typing mistake")]
     MalformedKey,
     #[error("the backup in {0} was made with another recovery key")]

@@ -1,9 +1,9 @@
-//! The histories in an archive: one for the cluster that created it, and one for each cluster that was restored.
+//! The histories in a repository: one for the cluster that created it, and one for each cluster that was restored.
 
 use client::timestamp;
 
 use crate::names::{self, Snapshot};
-use crate::{Archive, ClusterSecrets, Error};
+use crate::{ClusterSecrets, Error, Repository};
 
 #[derive(Debug, Clone)]
 pub struct History {
@@ -15,7 +15,7 @@ pub struct History {
     pub(crate) snapshots: Vec<Snapshot>,
 }
 
-impl Archive {
+impl Repository {
     /// All histories that have a snapshot, by their latest moment.
     pub async fn histories(&self) -> Result<Vec<History>, Error> {
         let mut all = Vec::new();

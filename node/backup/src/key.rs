@@ -14,8 +14,8 @@ use aws_lc_rs::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKe
 use aws_lc_rs::{digest, hkdf, hmac};
 
 use crate::Error;
-use crate::archive::FORMAT;
 use crate::blocking::random;
+use crate::repository::FORMAT;
 
 const PREFIX: &str = "usher-recovery";
 const KEY_BYTES: usize = 32;

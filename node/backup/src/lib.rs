@@ -1,12 +1,12 @@
-//! Continuous backup. The leader ships snapshots, the log and pictures to an encrypted *archive* in a folder or an
+//! Continuous backup. The leader ships snapshots, the log and pictures to an encrypted *repository* in a folder or an
 //! S3-compatible bucket, from which a cluster can be restored to any moment with one recovery key.
 //!
 //! Writers need no lock. Only committed entries are shipped, so two leaders write the same facts, and every cluster
-//! has a *history* of its own in the archive, so a restored cluster never writes to the one that it came from.
+//! has a *history* of its own in the repository, so a restored cluster never writes to the one that it came from.
 //!
 //! - `store`: objects in a folder or a bucket
 //! - `key`: the recovery key, and encryption
-//! - `names`, `segment`, `archive`: the names of the objects, the format of the log in them, and reading and writing
+//! - `names`, `segment`, `repository`: the names of the objects, the format of the log in them, and reading and writing
 //! - `shipper`: what the leader does, and the weekly verification
 //! - `prune`: deleting what is no longer needed
 //! - `histories`, `replay`: choosing a history, and replaying its log
@@ -14,7 +14,6 @@
 //! - `restore`, `verify`: the commands of those names
 //! - `blocking`, `error`: work on other threads, and errors
 
-mod archive;
 mod blocking;
 mod error;
 mod histories;
@@ -22,6 +21,7 @@ mod key;
 mod names;
 mod prune;
 mod replay;
+mod repository;
 pub mod restore;
 mod segment;
 mod shipper;
@@ -29,11 +29,11 @@ mod store;
 mod takeovers;
 mod verify;
 
-pub use archive::{Archive, ClusterSecrets, FormerSecret};
 pub use error::Error;
 pub use histories::History;
 pub use key::RecoveryKey;
 pub use prune::prune;
+pub use repository::{ClusterSecrets, FormerSecret, Repository};
 pub use shipper::{Intervals, Keys, Progress, Shipper, ShipperStatus};
 pub use store::Store;
 pub use verify::{Depth, Period, Report, verify};

@@ -5,7 +5,7 @@
 //! snapshots/HISTORY/INDEX-TIME                      a snapshot's manifest, written after its parts
 //! parts/HISTORY/INDEX-UPLOAD-NUMBER                 a piece of a snapshot file
 //! log/HISTORY/GROUP/LAST-FIRST-CHAIN-TIME           a segment: the log entries from FIRST to LAST
-//! pictures/HISTORY/TAG-TIME                         a picture, under a keyed hash
+//! pictures/HISTORY/TAG-TIME                         a picture or an archive segment, under a keyed hash
 //! secrets/HISTORY/INDEX                             the cluster secrets from this index on
 //! takeovers/NUMBER-CLUSTER                          a restored cluster has opened its sales as the successor
 //! ```
@@ -18,7 +18,7 @@ pub(crate) const HEADER: &str = "usher-backup.json";
 pub(crate) const SNAPSHOTS: &str = "snapshots";
 pub(crate) const PARTS: &str = "parts";
 pub(crate) const LOG: &str = "log";
-pub(crate) const PICTURES: &str = "pictures";
+pub(crate) const FILES: &str = "pictures";
 pub(crate) const SECRETS: &str = "secrets";
 pub(crate) const TAKEOVERS: &str = "takeovers";
 /// Objects that are written and deleted again to try a target.
@@ -109,14 +109,14 @@ impl Segment {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Picture {
+pub(crate) struct ShippedFile {
     pub(crate) tag: String,
     pub(crate) shipped_at_ms: u64,
 }
 
-impl Picture {
+impl ShippedFile {
     pub(crate) fn name(&self, history: &str) -> String {
-        format!("{PICTURES}/{history}/{}-{}", self.tag, self.shipped_at_ms)
+        format!("{FILES}/{history}/{}-{}", self.tag, self.shipped_at_ms)
     }
 
     pub(crate) fn parse(name: &str) -> Option<Self> {

@@ -9,20 +9,20 @@ use raft::FileHash;
 
 use crate::names::{self, Segment};
 use crate::store::Listing;
-use crate::{Archive, Error, History};
+use crate::{Error, History, Repository};
 
 const DELETIONS_AT_ONCE: usize = 4;
 
-/// Prunes the history `own`, and deletes other histories that ended before the kept days. `in_use` are the pictures of
+/// Prunes the history `own`, and deletes other histories that ended before the kept days. `in_use` are the files of
 /// the current state.
 pub async fn prune(
-    archive: &Archive,
+    repository: &Repository,
     own: &str,
     keep_days: u16,
     now_ms: u64,
     in_use: &[FileHash],
 ) -> Result<(), Error> {
-    let histories = archive.histories().await?;
+    let histories = repository.histories().await?;
     // Days count only if they have a snapshot. So a clock that leaps ahead, or a long outage, costs one day at most.
     let days: BTreeSet<u64> = histories.iter().flat_map(|h| &h.snapshots).map(|s| s.at_ms / DAY_MS).collect();
     let Some(oldest_day) = days.iter().rev().nth(usize::from(keep_days).saturating_sub(1)) else { return Ok(()) };
@@ -32,18 +32,23 @@ pub async fn prune(
     }
     for history in &histories {
         if history.id == own {
-            prune_own(archive, history, cutoff_ms, in_use).await?;
+            prune_own(repository, history, cutoff_ms, in_use).await?;
         } else if history.until_ms < cutoff_ms {
             // The snapshots go last, because only they make the history known.
-            for kind in [names::LOG, names::PICTURES, names::PARTS, names::SECRETS, names::SNAPSHOTS] {
-                delete(archive, archive.store.list(names::all(kind, &history.id)).await?).await?;
+            for kind in [names::LOG, names::FILES, names::PARTS, names::SECRETS, names::SNAPSHOTS] {
+                delete(repository, repository.store.list(names::all(kind, &history.id)).await?).await?;
             }
         }
     }
     Ok(())
 }
 
-async fn prune_own(archive: &Archive, history: &History, cutoff_ms: u64, in_use: &[FileHash]) -> Result<(), Error> {
+async fn prune_own(
+    repository: &Repository,
+    history: &History,
+    cutoff_ms: u64,
+    in_use: &[FileHash],
+) -> Result<(), Error> {
     let id = &history.id;
     // Counted from the oldest, so that a cluster time that was set back does not make new snapshots look old.
     let Some(base) = history.snapshots.iter().take_while(|snapshot| snapshot.at_ms <= cutoff_ms).last() else {
@@ -54,18 +59,19 @@ async fn prune_own(archive: &Archive, history: &History, cutoff_ms: u64, in_use:
         (names::PARTS, names::at_index(names::PARTS, id, base.index)),
         (names::LOG, Segment::bound(id, base.index + 1)),
     ] {
-        delete(archive, archive.store.list(Listing { before: Some(before), ..names::all(kind, id) }).await?).await?;
+        delete(repository, repository.store.list(Listing { before: Some(before), ..names::all(kind, id) }).await?)
+            .await?;
     }
-    let mut kept: BTreeSet<String> = in_use.iter().map(|hash| archive.picture_tag(hash)).collect();
+    let mut kept: BTreeSet<String> = in_use.iter().map(|hash| repository.file_tag(hash)).collect();
     for snapshot in history.snapshots.iter().filter(|snapshot| *snapshot >= base) {
-        kept.extend(archive.manifest(id, *snapshot).await?.pictures);
+        kept.extend(repository.manifest(id, *snapshot).await?.pictures);
     }
-    let pictures = archive.pictures(id).await?.into_values();
-    let unused = pictures.filter(|picture| picture.shipped_at_ms < base.at_ms && !kept.contains(&picture.tag));
-    delete(archive, unused.map(|picture| picture.name(id)).collect()).await
+    let pictures = repository.files(id).await?.into_values();
+    let unused = pictures.filter(|file| file.shipped_at_ms < base.at_ms && !kept.contains(&file.tag));
+    delete(repository, unused.map(|file| file.name(id)).collect()).await
 }
 
-async fn delete(archive: &Archive, names: Vec<String>) -> Result<(), Error> {
-    let deletions = futures_util::stream::iter(names).map(|name| async move { archive.store.delete(&name).await });
+async fn delete(repository: &Repository, names: Vec<String>) -> Result<(), Error> {
+    let deletions = futures_util::stream::iter(names).map(|name| async move { repository.store.delete(&name).await });
     deletions.buffer_unordered(DELETIONS_AT_ONCE).try_collect().await
 }

@@ -1,4 +1,4 @@
-//! Applies the archive's log to a state. Applying blocks, so this must not run on a node's own threads.
+//! Applies the repository's log to a state. Applying blocks, so this must not run on a node's own threads.
 
 use booking::{Applied, State};
 use client::timestamp;
@@ -7,7 +7,7 @@ use raft::DetachedState;
 
 use crate::names::Segment;
 use crate::segment::SegmentContent;
-use crate::{Archive, Error, OnProgress};
+use crate::{Error, OnProgress, Repository};
 
 /// Segments are small and many, so reading them one by one would mostly wait.
 const SEGMENTS_AT_ONCE: usize = 16;
@@ -30,7 +30,7 @@ pub(crate) enum Stop {
 }
 
 pub(crate) struct Replay<'a> {
-    pub(crate) archive: &'a Archive,
+    pub(crate) repository: &'a Repository,
     pub(crate) history: &'a str,
     /// By their last index. They overlap where two leaders shipped the same entries.
     pub(crate) segments: &'a [Segment],
@@ -77,7 +77,7 @@ impl Replay<'_> {
                     }
                 };
             }
-            for content in join_all(batch.iter().map(|segment| self.archive.segment(self.history, *segment))).await {
+            for content in join_all(batch.iter().map(|segment| self.repository.segment(self.history, *segment))).await {
                 if let Some(stop) = apply(&content?, state, until, earlier, &mut observe)? {
                     return Ok(stop);
                 }

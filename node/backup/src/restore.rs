@@ -14,9 +14,9 @@ use raft::DetachedState;
 use storage::Files;
 
 use crate::replay::{Replay, Stop, Until};
-use crate::{Archive, Error, History, OnProgress};
+use crate::{Error, History, OnProgress, Repository};
 
-const PICTURES_AT_ONCE: usize = 8;
+const FILES_AT_ONCE: usize = 8;
 
 pub struct Rebuilt {
     pub state: DetachedState,
@@ -26,7 +26,7 @@ pub struct Rebuilt {
 
 /// The state at a moment, by default the last. `scratch` needs room for a snapshot. Blocks.
 pub async fn rebuild(
-    archive: &Archive,
+    repository: &Repository,
     history: &History,
     to_ms: Option<u64>,
     scratch: &Path,
@@ -35,15 +35,15 @@ pub async fn rebuild(
     let until = Until { index: u64::MAX, at_ms: to_ms.unwrap_or(u64::MAX) };
     let mut warnings = Vec::new();
     for snapshot in history.snapshots.iter().rev().filter(|snapshot| snapshot.at_ms <= until.at_ms) {
-        let mut state = match archive.load_snapshot(&history.id, *snapshot, scratch, progress).await {
+        let mut state = match repository.load_snapshot(&history.id, *snapshot, scratch, progress).await {
             Err(Error::Damaged(why)) => {
                 warnings.push(format!("the snapshot of {} cannot be used: {why}", timestamp(snapshot.at_ms)));
                 continue;
             }
             loaded => loaded?,
         };
-        let segments = archive.segments_after(&history.id, snapshot.index).await?;
-        let replay = Replay { archive, history: &history.id, segments: &segments, progress };
+        let segments = repository.segments_after(&history.id, snapshot.index).await?;
+        let replay = Replay { repository, history: &history.id, segments: &segments, progress };
         let stop = replay.run(&mut state, until, |_, _| {}).await;
         let reached = timestamp(state.state().now_ms());
         match stop {
@@ -60,24 +60,24 @@ pub async fn rebuild(
     Err(Error::Damaged(format!("no snapshot can be used: {}", warnings.join("; "))))
 }
 
-/// Stores the pictures that the state references, and returns how many the archive lacks. Blocks.
-pub async fn copy_pictures(
-    archive: &Archive,
+/// Stores the files that the state references, and returns how many the repository lacks. Blocks.
+pub async fn copy_files(
+    repository: &Repository,
     history: &History,
     state: &State,
     files: &Files,
     progress: OnProgress<'_>,
 ) -> Result<usize, Error> {
-    let shipped = archive.pictures(&history.id).await?;
-    let wanted: Vec<_> = state.files().filter_map(|hash| shipped.get(&archive.picture_tag(&hash))).collect();
+    let shipped = repository.files(&history.id).await?;
+    let wanted: Vec<_> = state.files().filter_map(|hash| shipped.get(&repository.file_tag(&hash))).collect();
     let (mut copied, all) = (0, state.files().count());
-    let downloads = futures_util::stream::iter(wanted).map(|picture| archive.picture(&history.id, picture));
-    let mut downloads = downloads.buffer_unordered(PICTURES_AT_ONCE);
+    let downloads = futures_util::stream::iter(wanted).map(|file| repository.file(&history.id, file));
+    let mut downloads = downloads.buffer_unordered(FILES_AT_ONCE);
     while let Some(download) = downloads.next().await {
         if !matches!(download, Err(Error::Damaged(_))) {
             files.put(&download?).map_err(std::io::Error::other)?;
             copied += 1;
-            progress(&format!("copied {copied} of {all} picture files"));
+            progress(&format!("copied {copied} of {all} files"));
         }
     }
     Ok(all - copied)

@@ -6,24 +6,24 @@ use booking::backups::succession::Takeover;
 use booking::ids::OrganizationId;
 use serde::{Deserialize, Serialize};
 
-use crate::archive::{from_json, to_json};
+use crate::repository::{from_json, to_json};
 use crate::store::Listing;
-use crate::{Archive, Error, names};
+use crate::{Error, Repository, names};
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct TakeoverNote {
-    /// Counts up through the archive's notes, because the clocks of two clusters cannot be compared.
+    /// Counts up through the repository's notes, because the clocks of two clusters cannot be compared.
     pub(crate) number: u64,
     pub(crate) cluster: String,
     pub(crate) takeover: Takeover,
     pub(crate) nodes: Vec<Box<str>>,
-    /// The clusters that had written to the archive by then.
+    /// The clusters that had written to the repository by then.
     pub(crate) replaces: BTreeSet<String>,
-    /// The cluster's oldest organization. A cluster without it has other data, and only shares the archive.
+    /// The cluster's oldest organization. A cluster without it has other data, and only shares the repository.
     pub(crate) organization: Option<OrganizationId>,
 }
 
-impl Archive {
+impl Repository {
     /// Oldest first.
     pub(crate) async fn takeovers(&self) -> Result<Vec<TakeoverNote>, Error> {
         let mut notes: Vec<TakeoverNote> = Vec::new();

@@ -9,10 +9,10 @@ use booking::{Change, State};
 use client::timestamp;
 use raft::DetachedState;
 
-use crate::archive::digest_text;
 use crate::names::Snapshot;
 use crate::replay::{Replay, Stop, Until};
-use crate::{Archive, Error, History, OnProgress};
+use crate::repository::digest_text;
+use crate::{Error, History, OnProgress, Repository};
 
 /// One fault can show in every later check.
 const PROBLEMS_MAX: usize = 20;
@@ -75,7 +75,7 @@ impl Report {
 
 /// `scratch` needs room for a snapshot. Blocks.
 pub async fn verify(
-    archive: &Archive,
+    repository: &Repository,
     history: &History,
     period: Period,
     depth: Depth,
@@ -87,15 +87,15 @@ pub async fn verify(
         history.snapshots.iter().skip(first).filter(|snapshot| snapshot.at_ms <= period.to_ms).copied().collect();
     let start =
         snapshots.first().ok_or_else(|| Error::Unavailable("the backup has nothing of that period".to_owned()))?;
-    let segments = archive.segments_after(&history.id, start.index).await?;
-    let replay = Replay { archive, history: &history.id, segments: &segments, progress };
+    let segments = repository.segments_after(&history.id, start.index).await?;
+    let replay = Replay { repository, history: &history.id, segments: &segments, progress };
     let mut report = Report { from_ms: start.at_ms, to_ms: start.at_ms, ..Report::default() };
     let mut current: Option<DetachedState> = None;
     for (nth, snapshot) in snapshots.iter().enumerate() {
         let next = snapshots.get(nth + 1);
         report.sound_from_ms.get_or_insert(snapshot.at_ms);
         let replayed = current.take().filter(|state| state.index() == snapshot.index);
-        let manifest = archive.manifest(&history.id, *snapshot).await;
+        let manifest = repository.manifest(&history.id, *snapshot).await;
         let Some(manifest) = report.unless_damaged(manifest)? else { continue };
         if replayed.as_ref().is_some_and(|state| digest_text(state) != manifest.digest) {
             report.add_problem(format!("the log does not lead to the snapshot of {}", timestamp(snapshot.at_ms)));
@@ -103,7 +103,8 @@ pub async fn verify(
         // The replayed state is dropped before another is loaded, because each takes as much memory as a node.
         current = replayed.filter(|_| depth == Depth::Routine && next.is_some());
         if current.is_none() {
-            current = report.unless_damaged(archive.load_snapshot(&history.id, *snapshot, scratch, progress).await)?;
+            current =
+                report.unless_damaged(repository.load_snapshot(&history.id, *snapshot, scratch, progress).await)?;
         }
         let Some(state) = &mut current else { continue };
         report.snapshots += 1;
@@ -117,8 +118,8 @@ pub async fn verify(
         }
     }
     if let Some(state) = current {
-        report.unless_damaged(archive.cluster_secrets(history, state.index()).await)?;
-        check_pictures(archive, history, state.state(), depth, &mut report).await?;
+        report.unless_damaged(repository.cluster_secrets(history, state.index()).await)?;
+        check_files(repository, history, state.state(), depth, &mut report).await?;
     }
     Ok(report)
 }
@@ -144,19 +145,19 @@ async fn replay_checking(
     stop
 }
 
-async fn check_pictures(
-    archive: &Archive,
+async fn check_files(
+    repository: &Repository,
     history: &History,
     state: &State,
     depth: Depth,
     report: &mut Report,
 ) -> Result<(), Error> {
-    let shipped = archive.pictures(&history.id).await?;
+    let shipped = repository.files(&history.id).await?;
     for image in state.images() {
         let is_due = image.created_at_ms.max(history.from_ms) + PICTURE_DELAY_MAX_MS < history.until_ms;
         for file in &image.files {
-            let found = match shipped.get(&archive.picture_tag(&file.hash)) {
-                Some(picture) if depth == Depth::Everything => archive.picture(&history.id, picture).await.map(drop),
+            let found = match shipped.get(&repository.file_tag(&file.hash)) {
+                Some(picture) if depth == Depth::Everything => repository.file(&history.id, picture).await.map(drop),
                 None if is_due => Err(Error::Damaged(format!("a file of the picture {} is missing", image.id))),
                 Some(_) | None => Ok(()),
             };

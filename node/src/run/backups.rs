@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api::{BackupKeys, BackupProgress, BackupService, PreparedBackup, Tokens};
-use backup::{Archive, ClusterSecrets, FormerSecret, Intervals, Keys, RecoveryKey, Shipper, ShipperStatus, Store};
+use backup::{ClusterSecrets, FormerSecret, Intervals, Keys, RecoveryKey, Repository, Shipper, ShipperStatus, Store};
 use booking::backups::BackupTarget;
 use futures_util::future::BoxFuture;
 use raft::Cluster;
@@ -81,8 +81,11 @@ impl BackupService for Backups {
         let opened = self.open(&target, &keys);
         Box::pin(async move {
             let (store, key) = opened?;
-            let archive = Box::pin(Archive::create(store, key.clone())).await.map_err(|error| explain(&error))?;
-            Ok(PreparedBackup { recovery_key: key.to_string(), keeps_deleted_objects: archive.keeps_deleted_objects() })
+            let repository = Box::pin(Repository::create(store, key.clone())).await.map_err(|error| explain(&error))?;
+            Ok(PreparedBackup {
+                recovery_key: key.to_string(),
+                keeps_deleted_objects: repository.keeps_deleted_objects(),
+            })
         })
     }
 
@@ -90,7 +93,7 @@ impl BackupService for Backups {
         let opened = self.open(&target, &keys);
         Box::pin(async move {
             let (store, key) = opened?;
-            Box::pin(Archive::try_target(store, key)).await.map_err(|error| explain(&error))
+            Box::pin(Repository::try_target(store, key)).await.map_err(|error| explain(&error))
         })
     }
 }

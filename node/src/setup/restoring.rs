@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use anyhow::{Context as _, ensure};
-use backup::{Archive, Store};
+use backup::{Repository, Store};
 use clap::Args;
 use rustix::fs::Mode;
 
@@ -133,10 +133,10 @@ async fn read_backup(
     let key = prompt
         .secret(&question, given.as_deref(), |typed| typed.parse().map_err(|error: backup::Error| error.to_string()))?;
     say("Reading the backup.");
-    let archive = Archive::open(store.waiting_out_failures(crate::cli::progress_printer()), key).await?;
-    let history = archive.choose_history(args.history.as_deref(), args.to).await?;
+    let repository = Repository::open(store.waiting_out_failures(crate::cli::progress_printer()), key).await?;
+    let history = repository.choose_history(args.history.as_deref(), args.to).await?;
     // The temporary folder may be in memory, and too small for a snapshot.
     let data = &machine.config.node.data_dir;
     let scratch = if data.is_dir() { data.clone() } else { std::env::temp_dir() };
-    Restoration::prepare(archive, history, args.to, &scratch).await
+    Restoration::prepare(repository, history, args.to, &scratch).await
 }

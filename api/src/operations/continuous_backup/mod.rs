@@ -29,7 +29,7 @@ pub struct BackupProgress {
     /// Everything that is older can be restored.
     pub behind_ms: u64,
     pub snapshot_at_ms: Option<u64>,
-    /// The cluster's history in the archive, and the last log index that has been shipped to it.
+    /// The cluster's history in the repository, and the last log index that has been shipped to it.
     pub shipped: Option<(String, u64)>,
     pub error: Option<String>,
     /// Whether `error` means that what has been shipped cannot be restored.
@@ -49,9 +49,9 @@ pub trait BackupService: fmt::Debug + Send + Sync {
     /// Asks for a snapshot of this cluster time or later, whenever this node leads. Must not block.
     fn request_snapshot(&self, at_ms: u64);
 
-    /// Opens or creates the archive, and tries writing to it. Fails with a sentence that says what is wrong.
+    /// Opens or creates the repository, and tries writing to it. Fails with a sentence that says what is wrong.
     fn prepare(&self, target: BackupTarget, keys: BackupKeys) -> BoxFuture<'static, Result<PreparedBackup, String>>;
 
-    /// Fails where `prepare` would, but creates no archive.
+    /// Fails where `prepare` would, but creates no repository.
     fn try_target(&self, target: BackupTarget, keys: BackupKeys) -> BoxFuture<'static, Result<(), String>>;
 }

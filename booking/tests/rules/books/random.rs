@@ -112,7 +112,8 @@ impl Evening {
 
     fn exchange(&mut self) -> Option<(&'static str, Result<(), Rejection>)> {
         let again = self.rng.one_in(3);
-        let order = self.random_order(|order| (1..=6).contains(&valid(order).len()) && order.exchanges().is_empty() != again)?;
+        let order =
+            self.random_order(|order| (1..=6).contains(&valid(order).len()) && order.exchanges().is_empty() != again)?;
         let showtime = self.showtime();
         let mut request = self.office.request(order.id, showtime);
         request.tickets.truncate(1 + self.rng.below(6) as usize);

@@ -1,4 +1,4 @@
-//! After a restore, the leader reads what other clusters add to the archive, and lists their sales as lost. An old
+//! After a restore, the leader reads what other clusters add to the repository, and lists their sales as lost. An old
 //! cluster that comes back ships the entries that it had no time for, and whatever it sold before it stopped.
 
 use std::convert::Infallible;
@@ -47,14 +47,14 @@ async fn record(shipper: &Shipper, change: SearchChange) -> Result<(), Error> {
 /// Returns whether any history had grown.
 async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &LostSalesSearch) -> Result<bool, Error> {
     let cluster = &shipper.cluster;
-    let (archive, own) = (shipper.open(settings).await?, names::cluster(cluster.status().cluster_id));
+    let (repository, own) = (shipper.open(settings).await?, names::cluster(cluster.status().cluster_id));
     let restored_at_ms = cluster.state().last_restore().map_or(0, |restore| restore.restored_at_ms);
     let mut has_grown = false;
-    for (id, snapshots) in archive.snapshots().await?.into_iter().filter(|(id, _)| names::cluster_of(id) != own) {
+    for (id, snapshots) in repository.snapshots().await?.into_iter().filter(|(id, _)| names::cluster_of(id) != own) {
         let (Some(newest), read) = (snapshots.last(), search.histories.get(&*id).copied().unwrap_or(0)) else {
             continue;
         };
-        let tip = archive.segments_after(&id, newest.index.max(read)).await?.pop();
+        let tip = repository.segments_after(&id, newest.index.max(read)).await?.pop();
         let (index, until_ms) = tip.map_or((newest.index, newest.at_ms), |tip| (tip.last, tip.at_ms));
         if index <= read {
             continue;
@@ -73,8 +73,8 @@ async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &L
 
 async fn add_sales(shipper: &Shipper, settings: &BackupSettings, history: History) -> Result<(), Error> {
     let own = shipper.cluster.detach();
-    let work = async move |archive, scratch: PathBuf| {
-        let later = Box::pin(restore::rebuild(&archive, &history, None, &scratch, &|_| {})).await?;
+    let work = async move |repository, scratch: PathBuf| {
+        let later = Box::pin(restore::rebuild(&repository, &history, None, &scratch, &|_| {})).await?;
         Ok(own.state().lost_sales_in(later.state.state()))
     };
     let failed = || Error::Damaged("the rules failed while they replayed it".to_owned());

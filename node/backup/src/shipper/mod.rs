@@ -27,7 +27,7 @@ use std::time::Duration;
 use booking::backups::BackupSettings;
 use raft::Cluster;
 
-use crate::{Archive, ClusterSecrets, Error, RecoveryKey, Store};
+use crate::{ClusterSecrets, Error, RecoveryKey, Repository, Store};
 use status::Job;
 pub use status::{Progress, ShipperStatus};
 
@@ -43,7 +43,7 @@ pub struct Intervals {
     pub ship: Duration,
     /// Between two segments while only time passes. Every object costs money, and ticks need not be restored.
     pub ship_idle: Duration,
-    /// Between two checks that the archive is still complete.
+    /// Between two checks that the repository is still complete.
     pub check: Duration,
     pub snapshot: Duration,
     /// From setting up a target to its first verification, and from a verification that could not finish to the next.
@@ -94,7 +94,7 @@ impl Shipper {
     }
 
     /// The settings, unless nothing is to be shipped. A restored cluster ships nothing until its sales are opened, so
-    /// that a trial restore leaves no trace in the archive.
+    /// that a trial restore leaves no trace in the repository.
     fn settings(&self) -> Option<BackupSettings> {
         let state = self.cluster.state();
         state.backup().filter(|_| !state.awaits_opening()).map(|backup| backup.settings.clone())
@@ -106,16 +106,16 @@ impl Shipper {
         Ok((Store::new(&settings.target, &keys.secret_access_key)?, keys.recovery_key.parse()?))
     }
 
-    async fn open(&self, settings: &BackupSettings) -> Result<Archive, Error> {
+    async fn open(&self, settings: &BackupSettings) -> Result<Repository, Error> {
         let (store, key) = self.store_and_key(settings)?;
-        Archive::open(store, key).await
+        Repository::open(store, key).await
     }
 
-    /// Runs work that replays the archive, on a thread of its own because that blocks. `None` if the rules panicked.
+    /// Runs work that replays the repository, on a thread of its own because that blocks. `None` if the rules panicked.
     async fn replay_on_thread<T: Send + 'static>(
         &self,
         settings: &BackupSettings,
-        work: impl AsyncFnOnce(Archive, PathBuf) -> Result<T, Error> + Send + 'static,
+        work: impl AsyncFnOnce(Repository, PathBuf) -> Result<T, Error> + Send + 'static,
     ) -> Result<Option<T>, Error> {
         if !(self.can_verify)() {
             return Err(Error::Unavailable("this node lacks the memory for a second copy of the data".to_owned()));
@@ -125,7 +125,7 @@ impl Shipper {
         std::thread::Builder::new().name("replay-backup".to_owned()).spawn(move || {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Error::from);
             let store = store.waiting_out_failures(|line| tracing::debug!("{line}"));
-            let work = Box::pin(async { work(Archive::open(store, key).await?, scratch).await });
+            let work = Box::pin(async { work(Repository::open(store, key).await?, scratch).await });
             // The node may have stopped meanwhile.
             sender.send(runtime.and_then(|runtime| runtime.block_on(work))).ok();
         })?;
@@ -163,39 +163,39 @@ impl Shipper {
 
     async fn ship(&self, settings: &BackupSettings) -> Infallible {
         loop {
-            if let Some((archive, position)) = self.status.record(Job::Log, Box::pin(self.connect(settings)).await) {
-                return Box::pin(session::run(self, &archive, position, settings.keep_days)).await;
+            if let Some((repository, position)) = self.status.record(Job::Log, Box::pin(self.connect(settings)).await) {
+                return Box::pin(session::run(self, &repository, position, settings.keep_days)).await;
             }
             tokio::time::sleep(self.intervals.ship).await;
         }
     }
 
-    async fn connect(&self, settings: &BackupSettings) -> Result<(Archive, resume::Position), Error> {
+    async fn connect(&self, settings: &BackupSettings) -> Result<(Repository, resume::Position), Error> {
         let (store, key) = self.store_and_key(settings)?;
-        let archive = Archive { store, key };
-        self.ensure_header(&archive).await?;
-        let position = resume::find(&self.cluster, &archive).await?;
-        self.ensure_secrets(&archive, &position.history).await?;
-        Ok((archive, position))
+        let repository = Repository { store, key };
+        self.ensure_header(&repository).await?;
+        let position = resume::find(&self.cluster, &repository).await?;
+        self.ensure_secrets(&repository, &position.history).await?;
+        Ok((repository, position))
     }
 
     /// A bucket that has been emptied gets a new header. A folder does not, because it may merely not be mounted.
-    async fn ensure_header(&self, archive: &Archive) -> Result<(), Error> {
-        let may_write = archive.store.is_bucket() && self.cluster.state().replaced_by().is_none();
-        match archive.check().await {
-            Err(Error::NoArchive(_)) if may_write => archive.put_header_if_missing().await,
+    async fn ensure_header(&self, repository: &Repository) -> Result<(), Error> {
+        let may_write = repository.store.is_bucket() && self.cluster.state().replaced_by().is_none();
+        match repository.check().await {
+            Err(Error::NoRepository(_)) if may_write => repository.put_header_if_missing().await,
             checked => checked,
         }
     }
 
-    async fn ensure_secrets(&self, archive: &Archive, history: &str) -> Result<(), Error> {
+    async fn ensure_secrets(&self, repository: &Repository, history: &str) -> Result<(), Error> {
         let index = self.cluster.applied();
-        let shipped = match archive.secrets(history, index).await {
+        let shipped = match repository.secrets(history, index).await {
             Err(Error::Damaged(_)) => None,
             shipped => shipped?,
         };
         if shipped.as_ref() != Some(&self.secrets) {
-            archive.put_secrets(history, index, &self.secrets).await?;
+            repository.put_secrets(history, index, &self.secrets).await?;
         }
         Ok(())
     }

@@ -1,11 +1,11 @@
-//! Finds where shipping continues. The archive itself is the only record of that, so there is nothing to get out of
+//! Finds where shipping continues. The repository itself is the only record of that, so there is nothing to get out of
 //! step with it.
 
 use raft::Cluster;
 
 use crate::names::{self, Segment, Snapshot};
 use crate::store::Listing;
-use crate::{Archive, Error, blocking};
+use crate::{Error, Repository, blocking};
 
 /// The newest segment is first looked for among this many of the latest entries, which takes one short listing.
 const RECENT_ENTRIES: u64 = 10_000;
@@ -20,25 +20,25 @@ pub(super) struct Position {
 }
 
 /// The cluster's newest history. Its secrets are the first thing that is written to a history.
-pub(super) async fn newest_branch(archive: &Archive, cluster_id: u128) -> Result<u32, Error> {
-    let secrets = archive.store.list(Listing::of(format!("{}/", names::SECRETS))).await?;
+pub(super) async fn newest_branch(repository: &Repository, cluster_id: u128) -> Result<u32, Error> {
+    let secrets = repository.store.list(Listing::of(format!("{}/", names::SECRETS))).await?;
     Ok(secrets.iter().filter_map(|name| names::branch_of(names::history_of(name)?, cluster_id)).max().unwrap_or(0))
 }
 
-pub(super) async fn find(cluster: &Cluster, archive: &Archive) -> Result<Position, Error> {
+pub(super) async fn find(cluster: &Cluster, repository: &Repository) -> Result<Position, Error> {
     let cluster_id = cluster.status().cluster_id;
-    let branch = newest_branch(archive, cluster_id).await?;
+    let branch = newest_branch(repository, cluster_id).await?;
     let history = names::history(cluster_id, branch);
-    let snapshot = archive.snapshots().await?.get(&history).and_then(|all| all.last().copied());
-    let mut tip = archive.segments_after(&history, cluster.applied().saturating_sub(RECENT_ENTRIES)).await?.pop();
+    let snapshot = repository.snapshots().await?.get(&history).and_then(|all| all.last().copied());
+    let mut tip = repository.segments_after(&history, cluster.applied().saturating_sub(RECENT_ENTRIES)).await?.pop();
     if let (None, Some(snapshot)) = (tip, snapshot) {
-        tip = archive.segments_after(&history, snapshot.index).await?.pop();
+        tip = repository.segments_after(&history, snapshot.index).await?.pop();
     }
     // After this, the node has applied everything that any leader of this cluster could have shipped.
     cluster.linearizable().await?;
     let applied = cluster.applied();
     let is_ours = match tip {
-        Some(tip) => tip.last <= applied && matches_log(cluster, archive, &history, tip).await?,
+        Some(tip) => tip.last <= applied && matches_log(cluster, repository, &history, tip).await?,
         None => true,
     };
     if !is_ours || snapshot.is_some_and(|snapshot| snapshot.index > applied) {
@@ -56,12 +56,12 @@ pub(super) async fn find(cluster: &Cluster, archive: &Archive) -> Result<Positio
 }
 
 /// Whether the segment's last entry is the one in the log, as far as that can be known.
-async fn matches_log(cluster: &Cluster, archive: &Archive, history: &str, tip: Segment) -> Result<bool, Error> {
+async fn matches_log(cluster: &Cluster, repository: &Repository, history: &str, tip: Segment) -> Result<bool, Error> {
     let cluster = cluster.clone();
     let Some(ours) = blocking::run(move || cluster.read_applied(tip.last, tip.last, 0)).await?? else {
         return Ok(true);
     };
-    match archive.segment(history, tip).await {
+    match repository.segment(history, tip).await {
         Ok(content) => Ok(content.entries.last() == ours.first()),
         // Continuing after a damaged segment would make everything that follows it worthless too.
         Err(Error::Damaged(_)) => Ok(false),

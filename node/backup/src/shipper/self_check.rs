@@ -10,7 +10,7 @@ use booking::backups::{BackupSettings, Verification};
 use booking::command::{BackupChange, ChangeBackup};
 
 use super::{Shipper, resume};
-use crate::{Archive, Depth, Error, Period, names, verify};
+use crate::{Depth, Error, Period, Repository, names, verify};
 
 /// After a verification that found a problem, the next one comes this many times sooner: after a day.
 const SOONER_AFTER_PROBLEM: u32 = 7;
@@ -62,22 +62,22 @@ async fn verify_and_record(shipper: &Shipper, settings: &BackupSettings, from_ms
 
 async fn verify_on_thread(shipper: &Shipper, settings: &BackupSettings, from_ms: u64) -> Result<Option<String>, Error> {
     let cluster_id = shipper.cluster.status().cluster_id;
-    let work = async move |archive, scratch: PathBuf| first_problem(archive, cluster_id, from_ms, &scratch).await;
+    let work = async move |repository, scratch: PathBuf| first_problem(repository, cluster_id, from_ms, &scratch).await;
     let problem = shipper.replay_on_thread(settings, work).await?;
     Ok(problem.unwrap_or_else(|| Some("the rules failed while they replayed the backup".to_owned())))
 }
 
 async fn first_problem(
-    archive: Archive,
+    repository: Repository,
     cluster_id: u128,
     from_ms: u64,
     scratch: &Path,
 ) -> Result<Option<String>, Error> {
-    let own = names::history(cluster_id, resume::newest_branch(&archive, cluster_id).await?);
-    let Some(history) = archive.histories().await?.into_iter().find(|history| history.id == own) else {
+    let own = names::history(cluster_id, resume::newest_branch(&repository, cluster_id).await?);
+    let Some(history) = repository.histories().await?.into_iter().find(|history| history.id == own) else {
         return Ok(Some("the backup has no snapshot of this cluster".to_owned()));
     };
     let period = Period { from_ms, to_ms: u64::MAX };
-    let report = Box::pin(verify(&archive, &history, period, Depth::Routine, scratch, &|_| {})).await?;
+    let report = Box::pin(verify(&repository, &history, period, Depth::Routine, scratch, &|_| {})).await?;
     Ok(report.problems.into_iter().next())
 }

@@ -1,4 +1,4 @@
-//! Ships to one archive for as long as this node leads.
+//! Ships to one repository for as long as this node leads.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
@@ -11,9 +11,9 @@ use tokio::time::{Instant, sleep, sleep_until};
 
 use super::resume::Position;
 use super::{Job, Shipper, completeness};
-use crate::names::{Picture, Segment, Snapshot};
+use crate::names::{Segment, ShippedFile, Snapshot};
 use crate::segment::SegmentContent;
-use crate::{Archive, Error, blocking, prune};
+use crate::{Error, Repository, blocking, prune};
 
 const SEGMENT_BYTES: u64 = 4 << 20;
 /// A snapshot is taken early once this much log, and four times the last snapshot's size, has been shipped since.
@@ -24,7 +24,7 @@ const NAMES_PER_PAGE: usize = 1_000;
 
 struct Session<'a> {
     shipper: &'a Shipper,
-    archive: &'a Archive,
+    repository: &'a Repository,
     history: String,
     chain: Mutex<Chain>,
 }
@@ -44,10 +44,10 @@ impl Chain {
     }
 }
 
-pub(super) async fn run(shipper: &Shipper, archive: &Archive, position: Position, keep_days: u16) -> Infallible {
+pub(super) async fn run(shipper: &Shipper, repository: &Repository, position: Position, keep_days: u16) -> Infallible {
     let Position { history, shipped, chain: start, snapshot } = position;
     let chain = Mutex::new(Chain { start, shipped, snapshot, snapshot_bytes: 0, log_bytes_since: 0 });
-    let session = Session { shipper, archive, history, chain };
+    let session = Session { shipper, repository, history, chain };
     tokio::select! {
         never = Box::pin(session.ship_log(shipped)) => never,
         never = Box::pin(session.ship_snapshots()) => never,
@@ -106,7 +106,7 @@ impl Session<'_> {
             let bytes: usize = entries.iter().map(|entry| entry.body.len()).sum();
             let segment = Segment { last, first, chain: self.chain().start, at_ms };
             let content = SegmentContent { entries, digest: Some(digest).filter(|_| last == applied) };
-            self.archive.put_segment(&self.history, segment, content).await?;
+            self.repository.put_segment(&self.history, segment, content).await?;
             self.chain().log_bytes_since += bytes as u64;
             *shipped = last;
         }
@@ -133,7 +133,7 @@ impl Session<'_> {
         loop {
             if self.is_snapshot_due() || Instant::now() >= check_at {
                 // Checked first, so that no snapshot is written for a target that is away.
-                let header = Box::pin(self.shipper.ensure_header(self.archive)).await;
+                let header = Box::pin(self.shipper.ensure_header(self.repository)).await;
                 check_at = Instant::now();
                 if header.is_err() {
                     status.record(Job::Snapshots, header);
@@ -161,8 +161,8 @@ impl Session<'_> {
         let is_replaced = cluster.state().replaced_by().is_some();
         let checked = match newest.filter(|_| !is_replaced) {
             Some(snapshot) => {
-                self.shipper.ensure_secrets(self.archive, &self.history).await?;
-                completeness::check(self.archive, &self.history, snapshot, shipped).await
+                self.shipper.ensure_secrets(self.repository, &self.history).await?;
+                completeness::check(self.repository, &self.history, snapshot, shipped).await
             }
             None => Ok(0),
         };
@@ -184,7 +184,7 @@ impl Session<'_> {
     async fn ship_snapshot(&self) -> Result<Snapshot, Error> {
         let (state, log_bytes) = (self.shipper.cluster.detach(), self.chain().log_bytes_since);
         let (snapshot, bytes) =
-            Box::pin(self.archive.put_snapshot(&self.history, state, &self.shipper.scratch)).await?;
+            Box::pin(self.repository.put_snapshot(&self.history, state, &self.shipper.scratch)).await?;
         tracing::info!(index = snapshot.index, bytes, "shipped a snapshot to the backup");
         let mut chain = self.chain();
         (chain.snapshot, chain.snapshot_bytes) = (Some(snapshot), bytes);
@@ -196,7 +196,7 @@ impl Session<'_> {
         let Shipper { cluster, intervals, status, .. } = self.shipper;
         let mut complete_for = None;
         loop {
-            // After each snapshot too, which replaces pictures that have disappeared from the archive.
+            // After each snapshot too, which replaces pictures that have disappeared from the repository.
             let files_digest = cluster.state().files_digest();
             let wanted = Some((files_digest, self.chain().snapshot));
             if complete_for != wanted && status.record(Job::Pictures, self.ship_missing_pictures().await).is_some() {
@@ -208,15 +208,15 @@ impl Session<'_> {
 
     async fn ship_missing_pictures(&self) -> Result<(), Error> {
         let cluster = &self.shipper.cluster;
-        let shipped = self.archive.pictures(&self.history).await?;
+        let shipped = self.repository.files(&self.history).await?;
         let referenced: BTreeSet<_> = cluster.state().files().collect();
         for hash in referenced {
-            let picture = Picture { tag: self.archive.picture_tag(&hash), shipped_at_ms: cluster.now_ms() };
+            let picture = ShippedFile { tag: self.repository.file_tag(&hash), shipped_at_ms: cluster.now_ms() };
             // A file that no node has is not a failure of shipping. Verification reports it.
             if !shipped.contains_key(&picture.tag)
                 && let Some(bytes) = cluster.file(hash).await?
             {
-                self.archive.put_picture(&self.history, &picture, bytes.into()).await?;
+                self.repository.put_file(&self.history, &picture, bytes.into()).await?;
             }
         }
         Ok(())
@@ -231,7 +231,7 @@ impl Session<'_> {
             if snapshot != pruned_for && cluster.state().replaced_by().is_none() {
                 let in_use: Vec<_> = cluster.state().files().collect();
                 let now_ms = cluster.now_ms().min(client::now_ms());
-                let pruned = prune(self.archive, &self.history, keep_days, now_ms, &in_use).await;
+                let pruned = prune(self.repository, &self.history, keep_days, now_ms, &in_use).await;
                 pruned_for = status.record(Job::Pruning, pruned).and(snapshot);
             }
         }

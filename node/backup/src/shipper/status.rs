@@ -15,9 +15,9 @@ pub struct Progress {
     pub behind: Duration,
     /// The cluster time of the newest snapshot.
     pub snapshot_at_ms: Option<u64>,
-    /// The cluster's history in the archive, and the last log index that has been shipped to it.
+    /// The cluster's history in the repository, and the last log index that has been shipped to it.
     pub shipped: Option<(String, u64)>,
-    /// Any damage to the archive, followed by the error of the first failing job.
+    /// Any damage to the repository, followed by the error of the first failing job.
     pub error: Option<String>,
     /// Whether `error` means that what has been shipped cannot be restored.
     pub is_unusable: bool,
@@ -104,7 +104,7 @@ impl ShipperStatus {
             Ok(_) if tracked.errors.remove(&job).is_some() => tracing::info!(?job, "the backup works again"),
             Ok(_) => {}
             Err(error) => {
-                if matches!(error, Error::NoArchive(_) | Error::WrongKey(_)) {
+                if matches!(error, Error::NoRepository(_) | Error::WrongKey(_)) {
                     tracked.damage = Some(error.to_string());
                 }
                 if tracked.errors.insert(job, error.to_string()).is_none() {

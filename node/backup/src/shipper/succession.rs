@@ -1,4 +1,4 @@
-//! Notes in the archive that this cluster has taken over, and stops the cluster if another one has. Every node looks,
+//! Notes in the repository that this cluster has taken over, and stops the cluster if another one has. Every node looks,
 //! because any of them can sell, and any can be the first to come back.
 
 use std::collections::BTreeSet;
@@ -12,9 +12,9 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::Shipper;
 use crate::takeovers::TakeoverNote;
-use crate::{Archive, Error, names};
+use crate::{Error, Repository, names};
 
-/// How long sales wait for the archive after a start.
+/// How long sales wait for the repository after a start.
 const FIRST_LOOK_MAX: Duration = Duration::from_secs(3);
 /// While the cluster sells, or after a failure, it looks once in this many intervals between segments.
 const SEGMENTS_PER_LOOK: u32 = 5;
@@ -59,8 +59,8 @@ async fn look(shipper: &Shipper, takeover: Option<Takeover>) -> Result<Option<Su
     let Some(settings) = shipper.settings().filter(|_| cluster.state().replaced_by().is_none()) else {
         return Ok(None);
     };
-    let (archive, own) = (shipper.open(&settings).await?, names::cluster(cluster.status().cluster_id));
-    let notes = archive.takeovers().await?;
+    let (repository, own) = (shipper.open(&settings).await?, names::cluster(cluster.status().cluster_id));
+    let notes = repository.takeovers().await?;
     let is_related =
         |note: &&TakeoverNote| note.organization.is_some_and(|id| cluster.state().organization(id).is_some());
     let newest = notes.iter().rfind(is_related).filter(|note| note.cluster != own);
@@ -70,7 +70,7 @@ async fn look(shipper: &Shipper, takeover: Option<Takeover>) -> Result<Option<Su
         Some(takeover) => {
             let later = newest.filter(|note| (takeover.at_ms..=cluster.now_ms()).contains(&note.takeover.at_ms));
             if later.is_none() {
-                write_note(shipper, &archive, &notes, takeover).await?;
+                write_note(shipper, &repository, &notes, takeover).await?;
             }
             later
         }
@@ -81,21 +81,21 @@ async fn look(shipper: &Shipper, takeover: Option<Takeover>) -> Result<Option<Su
 
 async fn write_note(
     shipper: &Shipper,
-    archive: &Archive,
+    repository: &Repository,
     earlier: &[TakeoverNote],
     takeover: Takeover,
 ) -> Result<(), Error> {
     let status = shipper.cluster.status();
     let cluster = names::cluster(status.cluster_id);
     let mut replaces: BTreeSet<String> =
-        archive.snapshots().await?.keys().map(|id| names::cluster_of(id).to_owned()).collect();
+        repository.snapshots().await?.keys().map(|id| names::cluster_of(id).to_owned()).collect();
     // The histories of these may have been pruned.
     replaces.extend(earlier.iter().flat_map(|note| note.replaces.iter().chain([&note.cluster])).cloned());
     replaces.remove(&cluster);
     let nodes = status.members.into_iter().map(|member| member.public_url.into()).collect();
     let organization = shipper.cluster.state().organizations().map(|organization| organization.id).min();
     let number = earlier.last().map_or(1, |note| note.number + 1);
-    archive.put_takeover(&TakeoverNote { number, cluster, takeover, nodes, replaces, organization }).await
+    repository.put_takeover(&TakeoverNote { number, cluster, takeover, nodes, replaces, organization }).await
 }
 
 /// Stands by at once, and closes the cluster's sales as soon as it has a majority.

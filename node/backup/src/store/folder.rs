@@ -110,10 +110,10 @@ fn put(root: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
     File::open(folder)?.sync_all()
 }
 
-/// Whether the folder has anything but an archive and what file systems put there themselves.
+/// Whether the folder has anything but a repository and what file systems put there themselves.
 fn has_other_files(root: &Path) -> io::Result<bool> {
-    use names::{HEADER, LOG, PARTS, PICTURES, PROBES, SECRETS, SNAPSHOTS};
-    let expected = [HEADER, LOG, PARTS, PICTURES, PROBES, SECRETS, SNAPSHOTS, UNFINISHED, "lost+found"];
+    use names::{FILES, HEADER, LOG, PARTS, PROBES, SECRETS, SNAPSHOTS};
+    let expected = [HEADER, LOG, PARTS, FILES, PROBES, SECRETS, SNAPSHOTS, UNFINISHED, "lost+found"];
     let is_other = |name: &str| !expected.contains(&name) && !name.starts_with(['.', '#', '@']);
     Ok(fs::read_dir(root)?.flatten().any(|entry| is_other(&entry.file_name().to_string_lossy())))
 }

@@ -19,7 +19,7 @@ const NAMES_MAX: usize = 4_000_000;
 const WRITE_TIMEOUT: Duration = Duration::from_secs(5);
 const WRITE_BYTES_PER_S_MIN: u64 = 32 << 10;
 const READ_TIMEOUT: Duration = Duration::from_mins(3);
-/// For one page of a listing, a deletion, or the archive's header.
+/// For one page of a listing, a deletion, or the repository's header.
 pub(crate) const SHORT_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub struct Store {

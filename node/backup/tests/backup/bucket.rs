@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Write as _;
 use std::sync::{Arc, Mutex};
 
-use backup::{Archive, RecoveryKey, Store};
+use backup::{RecoveryKey, Repository, Store};
 use booking::backups::{BackupTarget, Bucket};
 use raft::Tasks;
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
@@ -91,7 +91,7 @@ async fn setting_up_signs_its_headers_and_notices_a_versioned_bucket() {
     for is_versioned in [false, true] {
         service.lock().unwrap().is_versioned = is_versioned;
         assert_eq!(
-            Box::pin(Archive::create(store(), key.clone())).await.unwrap().keeps_deleted_objects(),
+            Box::pin(Repository::create(store(), key.clone())).await.unwrap().keeps_deleted_objects(),
             is_versioned
         );
     }
@@ -101,7 +101,7 @@ async fn setting_up_signs_its_headers_and_notices_a_versioned_bucket() {
 async fn a_restore_waits_out_throttling_but_not_a_wrong_key() {
     let (tasks, key) = (Tasks::default(), RecoveryKey::generate().unwrap());
     let (service, store) = start(&tasks).await;
-    Box::pin(Archive::create(store(), key.clone())).await.unwrap();
+    Box::pin(Repository::create(store(), key.clone())).await.unwrap();
     let (sender, lines) = std::sync::mpsc::channel();
     let patient = store().waiting_out_failures(move |line| sender.send(line.to_owned()).unwrap());
     service.lock().unwrap().failures.extend([
@@ -109,9 +109,9 @@ async fn a_restore_waits_out_throttling_but_not_a_wrong_key() {
         ("503 Slow Down", vec![]),
         ("400 Bad Request", b"<Error><Code>RequestRateLimitExceeded</Code></Error>".to_vec()),
     ]);
-    let archive = Archive::open(patient, key).await.unwrap();
+    let repository = Repository::open(patient, key).await.unwrap();
     service.lock().unwrap().failures.push_back(("403 Forbidden", vec![]));
-    assert!(archive.histories().await.unwrap_err().to_string().contains("check the access key"));
+    assert!(repository.histories().await.unwrap_err().to_string().contains("check the access key"));
     let lines: Vec<String> = lines.try_iter().collect();
     assert!(lines.len() == 3 && lines[0].contains("(429); waiting 1.0 s"), "{lines:?}");
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use backup::{Archive, Error, Intervals};
+use backup::{Error, Intervals, Repository};
 use booking::Command;
 use booking::limits::DAY_MS;
 use raft::network::MemNetwork;
@@ -118,7 +118,7 @@ async fn whatever_is_deleted_the_present_becomes_restorable_again_and_the_loss_i
 
     std::fs::remove_file(site.folder().join("usher-backup.json")).unwrap();
     wait_for("it is unusable", async || node.progress().filter(|now| now.is_unusable)).await;
-    Archive::create(store(&site.folder()), site.key.clone()).await.unwrap();
+    Repository::create(store(&site.folder()), site.key.clone()).await.unwrap();
     node.wait_until_shipped().await;
 }
 

@@ -1,4 +1,4 @@
-//! Nodes with shippers on an in-memory network, and an archive in a temporary folder.
+//! Nodes with shippers on an in-memory network, and a repository in a temporary folder.
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backup::restore::{Rebuilt, rebuild};
-use backup::{Archive, ClusterSecrets, Depth, Error, Intervals, Keys, Period, Progress, RecoveryKey, Report};
+use backup::{ClusterSecrets, Depth, Error, Intervals, Keys, Period, Progress, RecoveryKey, Report, Repository};
 use backup::{Shipper, ShipperStatus, Store};
 use booking::backups::{BackupSettings, BackupTarget};
 use booking::command::{BackupChange, ChangeBackup, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue};
@@ -52,11 +52,11 @@ pub(crate) fn files_in(folder: &Path) -> Vec<PathBuf> {
     all
 }
 
-/// An archive, and the time that all clusters which write to it share.
+/// A repository, and the time that all clusters which write to it share.
 pub(crate) struct Site {
     pub(crate) home: TempDir,
     pub(crate) key: RecoveryKey,
-    pub(crate) archive: Archive,
+    pub(crate) repository: Repository,
     pub(crate) clock: Arc<ManualClock>,
     _ticking: Tasks,
 }
@@ -68,8 +68,8 @@ pub(crate) fn store(folder: &Path) -> Store {
 impl Site {
     pub(crate) async fn new() -> Self {
         let (home, key) = (tempfile::tempdir().unwrap(), RecoveryKey::generate().unwrap());
-        std::fs::create_dir(home.path().join("archive")).unwrap();
-        let archive = Archive::create(store(&home.path().join("archive")), key.clone()).await.unwrap();
+        std::fs::create_dir(home.path().join("repository")).unwrap();
+        let repository = Repository::create(store(&home.path().join("repository")), key.clone()).await.unwrap();
         let (clock, ticking) = (Arc::new(ManualClock::new(MIDNIGHT_MS)), Tasks::default());
         let running = clock.clone();
         ticking.spawn(async move {
@@ -79,11 +79,11 @@ impl Site {
                 running.advance(5);
             }
         });
-        Self { home, key, archive, clock, _ticking: ticking }
+        Self { home, key, repository, clock, _ticking: ticking }
     }
 
     pub(crate) fn folder(&self) -> PathBuf {
-        self.home.path().join("archive")
+        self.home.path().join("repository")
     }
 
     pub(crate) fn files(&self, kind: &str) -> Vec<PathBuf> {
@@ -146,8 +146,8 @@ impl Site {
     }
 
     pub(crate) async fn rebuild(&self, to_ms: Option<u64>) -> Result<Rebuilt, Error> {
-        let history = self.archive.choose_history(None, to_ms).await?;
-        Box::pin(rebuild(&self.archive, &history, to_ms, self.home.path(), &|_| {})).await
+        let history = self.repository.choose_history(None, to_ms).await?;
+        Box::pin(rebuild(&self.repository, &history, to_ms, self.home.path(), &|_| {})).await
     }
 
     pub(crate) async fn orders_at(&self, to_ms: Option<u64>) -> usize {
@@ -155,9 +155,9 @@ impl Site {
     }
 
     pub(crate) async fn verify(&self) -> Report {
-        let history = self.archive.choose_history(None, None).await.unwrap();
+        let history = self.repository.choose_history(None, None).await.unwrap();
         let always = Period { from_ms: 0, to_ms: u64::MAX };
-        Box::pin(backup::verify(&self.archive, &history, always, Depth::Everything, self.home.path(), &|_| {}))
+        Box::pin(backup::verify(&self.repository, &history, always, Depth::Everything, self.home.path(), &|_| {}))
             .await
             .unwrap()
     }

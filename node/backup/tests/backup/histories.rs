@@ -62,11 +62,11 @@ async fn a_restored_cluster_has_its_own_history_and_the_old_one_is_pruned_in_tim
     assert_eq!((site.orders_at(None).await, site.orders_at(Some(late_ms)).await), (3, 5));
     assert_eq!(site.verify().await.problems, [""; 0]);
 
-    let own = site.archive.choose_history(None, None).await.unwrap().id;
+    let own = site.repository.choose_history(None, None).await.unwrap().id;
     for (histories, keep_days) in [(2, 2), (1, 1)] {
         new.next_day(&site).await;
-        backup::prune(&site.archive, &own, keep_days, new.cluster.now_ms(), &[]).await.unwrap();
-        assert_eq!(site.archive.histories().await.unwrap().len(), histories);
+        backup::prune(&site.repository, &own, keep_days, new.cluster.now_ms(), &[]).await.unwrap();
+        assert_eq!(site.repository.histories().await.unwrap().len(), histories);
     }
     let is_kept = |file: &std::path::PathBuf| file.to_str().unwrap().contains(&own);
     assert!(["log", "parts", "secrets"].iter().flat_map(|kind| site.files(kind)).all(|file| is_kept(&file)));
@@ -78,7 +78,7 @@ async fn a_trial_that_writes_beside_the_real_cluster_is_never_chosen_by_itself()
     let real = site.shipping_node().await;
     let at_ms = real.sell(0..2).await;
     real.wait_until_shipped().await;
-    let real_history = site.archive.choose_history(None, None).await.unwrap().id;
+    let real_history = site.repository.choose_history(None, None).await.unwrap().id;
     let trial = restore(&site, at_ms).await;
     open_sales(&trial).await;
     for (node, seats) in [(&real, 2..4), (&trial, 4..6)] {
@@ -87,7 +87,7 @@ async fn a_trial_that_writes_beside_the_real_cluster_is_never_chosen_by_itself()
     }
     let refusal = site.rebuild(None).await.err().unwrap().to_string();
     assert!(refusal.contains("--history") && refusal.contains(&real_history), "{refusal}");
-    site.archive.choose_history(Some(&real_history), None).await.unwrap();
+    site.repository.choose_history(Some(&real_history), None).await.unwrap();
     assert_eq!(site.orders_at(Some(at_ms)).await, 2);
 }
 
@@ -114,7 +114,7 @@ async fn a_cluster_whose_disks_were_rolled_back_begins_a_new_history() {
         node.wait_until_shipped().await;
         node.stop().await;
     }
-    assert_eq!(site.archive.histories().await.unwrap().len(), 3);
+    assert_eq!(site.repository.histories().await.unwrap().len(), 3);
     for (at_ms, orders) in sold_at_ms.into_iter().zip([6, 1, 10]) {
         assert_eq!(site.orders_at(Some(at_ms)).await, orders);
     }

@@ -1,6 +1,6 @@
 //! The recovery key, and setting up a target.
 
-use backup::{Archive, Error, RecoveryKey};
+use backup::{Error, RecoveryKey, Repository};
 
 use crate::harness::{SECRET, Site, files_in, store};
 
@@ -23,25 +23,25 @@ async fn another_key_opens_nothing_and_cannot_take_a_backup_over() {
     node.wait_until_shipped().await;
     node.stop().await;
     let other = RecoveryKey::generate().unwrap();
-    assert!(matches!(Archive::open(store(&site.folder()), other.clone()).await, Err(Error::WrongKey(_))));
-    assert!(matches!(Archive::create(store(&site.folder()), other.clone()).await, Err(Error::WrongKey(_))));
+    assert!(matches!(Repository::open(store(&site.folder()), other.clone()).await, Err(Error::WrongKey(_))));
+    assert!(matches!(Repository::create(store(&site.folder()), other.clone()).await, Err(Error::WrongKey(_))));
     for file in files_in(&site.folder()) {
         let text = String::from_utf8_lossy(&std::fs::read(&file).unwrap()).into_owned();
         assert!(["lovelace", SECRET, "USHRSNAP"].iter().all(|word| !text.contains(word)), "{}", file.display());
     }
 
     std::fs::remove_file(site.folder().join("usher-backup.json")).unwrap();
-    assert!(matches!(Archive::create(store(&site.folder()), other).await, Err(Error::WrongKey(_))));
-    Archive::create(store(&site.folder()), site.key.clone()).await.unwrap();
-    let history = site.archive.choose_history(None, None).await.unwrap();
-    assert_eq!(site.archive.cluster_secrets(&history, u64::MAX).await.unwrap().newest, SECRET);
+    assert!(matches!(Repository::create(store(&site.folder()), other).await, Err(Error::WrongKey(_))));
+    Repository::create(store(&site.folder()), site.key.clone()).await.unwrap();
+    let history = site.repository.choose_history(None, None).await.unwrap();
+    assert_eq!(site.repository.cluster_secrets(&history, u64::MAX).await.unwrap().newest, SECRET);
 }
 
 #[tokio::test]
 async fn unsuitable_folders_and_newer_formats_are_refused() {
     let site = Site::new().await;
     let refusal = async |folder: &std::path::Path| {
-        Archive::create(store(folder), site.key.clone()).await.err().unwrap().to_string()
+        Repository::create(store(folder), site.key.clone()).await.err().unwrap().to_string()
     };
     assert!(refusal(&site.home.path().join("missing")).await.contains("No such file"));
     assert!(refusal(site.home.path()).await.contains("choose an empty folder"));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backup::Intervals;
-use backup::restore::{WaitingMessages, commands, copy_pictures, later_orders};
+use backup::restore::{WaitingMessages, commands, copy_files, later_orders};
 use booking::Command;
 use booking::backups::restore::SET_ASIDE;
 use booking::command::{AddImage, MarkRestored, ReportMessage};
@@ -55,9 +55,9 @@ async fn any_moment_is_restored_with_its_pictures_and_later_sales_are_listed() {
     );
     assert_eq!(reports(WaitingMessages::Unsent).count(), 0);
 
-    let history = site.archive.choose_history(None, None).await.unwrap();
+    let history = site.repository.choose_history(None, None).await.unwrap();
     let files = Files::open(Arc::new(MemDisk::new())).unwrap();
-    assert_eq!(copy_pictures(&site.archive, &history, last, &files, &|_| {}).await.unwrap(), 0);
+    assert_eq!(copy_files(&site.repository, &history, last, &files, &|_| {}).await.unwrap(), 0);
     assert_eq!(files.get(&hash).unwrap().unwrap(), b"a poster");
     assert!(site.rebuild(Some(history.from_ms - 1)).await.err().unwrap().to_string().contains("does not reach back"));
     let report = site.verify().await;
@@ -142,10 +142,10 @@ async fn pruning_keeps_every_moment_of_the_last_days_whatever_the_clock_says() {
     }
     node.wait_until_shipped().await;
     node.stop().await;
-    let (history, now_ms) = (site.archive.choose_history(None, None).await.unwrap(), node.cluster.now_ms());
+    let (history, now_ms) = (site.repository.choose_history(None, None).await.unwrap(), node.cluster.now_ms());
     let segments = site.files("log").len();
     for now_ms in [now_ms, now_ms + 400 * DAY_MS] {
-        backup::prune(&site.archive, &history.id, 2, now_ms, &[]).await.unwrap();
+        backup::prune(&site.repository, &history.id, 2, now_ms, &[]).await.unwrap();
         assert_eq!([site.files("snapshots").len(), site.files("parts").len(), site.files("pictures").len()], [3, 3, 0]);
         assert_eq!(site.orders_at(Some(sold_at_ms[4])).await, 5);
     }

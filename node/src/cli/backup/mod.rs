@@ -1,7 +1,7 @@
-//! `usher backup`: the continuous backup. The commands in this file are REST calls. Those in `archive` and `restore`
+//! `usher backup`: the continuous backup. The commands in this file are REST calls. Those in `repository` and `restore`
 //! read the backup themselves, and need no cluster.
 
-mod archive;
+mod repository;
 mod restore;
 
 use std::path::PathBuf;
@@ -14,8 +14,8 @@ use tokio::time::{Instant, sleep};
 
 use super::Globals;
 use crate::config::read_private_file;
-use archive::{ArchiveArgs, VerifyArgs};
-pub(crate) use archive::{parse_time, progress_printer};
+use repository::{RepositoryArgs, VerifyArgs};
+pub(crate) use repository::{parse_time, progress_printer};
 use restore::RestoreArgs;
 pub(crate) use restore::{BEFORE_OPENING_SALES, Restoration};
 
@@ -50,7 +50,7 @@ pub(crate) enum BackupCommand {
     /// Stop backing up. What has been shipped stays where it is.
     Off,
     /// List the periods that can be restored.
-    List(ArchiveArgs),
+    List(RepositoryArgs),
     /// Replay the backup, and check that no seat ever had two owners and that the books balance. On a node, also
     /// check that it ends where the cluster does.
     Verify(VerifyArgs),
@@ -59,7 +59,7 @@ pub(crate) enum BackupCommand {
     /// Write the cluster secret from the backup to the file that a node's configuration names.
     Secret {
         #[command(flatten)]
-        archive: ArchiveArgs,
+        repository: RepositoryArgs,
         /// The node's configuration.
         #[arg(long, value_name = "FILE")]
         config: PathBuf,
@@ -171,10 +171,10 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             }
             output.result(&json!({ "queued": count }), || format!("{count} messages are queued."));
         }
-        BackupCommand::List(args) => Box::pin(archive::list(&args, output)).await?,
-        BackupCommand::Verify(args) => Box::pin(archive::verify(&args, globals)).await?,
+        BackupCommand::List(args) => Box::pin(repository::list(&args, output)).await?,
+        BackupCommand::Verify(args) => Box::pin(repository::verify(&args, globals)).await?,
         BackupCommand::Restore(args) => Box::pin(restore::restore(&args, output)).await?,
-        BackupCommand::Secret { archive, config } => Box::pin(restore::secret(&archive, &config, output)).await?,
+        BackupCommand::Secret { repository, config } => Box::pin(restore::secret(&repository, &config, output)).await?,
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use anyhow::Context as _;
 use backup::restore::{self, LaterOrder, Rebuilt, WaitingMessages};
-use backup::{Archive, ClusterSecrets, History, OnProgress};
+use backup::{ClusterSecrets, History, OnProgress, Repository};
 use booking::State;
 use booking::command::MarkRestored;
 use clap::Args;
@@ -18,7 +18,7 @@ use rustix::fs::Mode;
 use serde_json::{Value, json};
 use storage::{Disk, Files};
 
-use super::archive::{ArchiveArgs, parse_time, progress_printer};
+use super::repository::{RepositoryArgs, parse_time, progress_printer};
 use crate::cli::{offline, read_config};
 use crate::config::{Config, read_secrets};
 
@@ -33,7 +33,7 @@ pub(crate) const BEFORE_OPENING_SALES: &str = "Sales are closed after the restor
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
     #[command(flatten)]
-    archive: ArchiveArgs,
+    repository: RepositoryArgs,
     /// The node's configuration.
     #[arg(long, value_name = "FILE", required_unless_present = "dry_run")]
     config: Option<PathBuf>,
@@ -49,10 +49,10 @@ pub(super) async fn restore(args: &RestoreArgs, output: Output) -> anyhow::Resul
     // Owner-only permissions: the data contains personal data.
     rustix::process::umask(Mode::RWXG | Mode::RWXO);
     let config = args.config.as_deref().filter(|_| !args.dry_run).map(read_config).transpose()?;
-    let (archive, history) = args.archive.open_history(args.to).await?;
+    let (repository, history) = args.repository.open_history(args.to).await?;
     let node = config.as_ref().map(|config| offline::open_empty(config).map(|disk| (config, disk))).transpose()?;
     let scratch = config.as_ref().map_or_else(std::env::temp_dir, |config| config.node.data_dir.clone());
-    let restoration = Restoration::prepare(archive, history, args.to, &scratch).await?;
+    let restoration = Restoration::prepare(repository, history, args.to, &scratch).await?;
     let (as_of, orders, mut warnings) = (restoration.as_of(), restoration.later_orders(), restoration.warnings.clone());
     let (history, index, mut cluster) = (restoration.history.id.clone(), restoration.state.index(), None);
     if let Some((config, disk)) = node {
@@ -69,7 +69,7 @@ pub(super) async fn restore(args: &RestoreArgs, output: Output) -> anyhow::Resul
 
 /// The data of one moment, rebuilt in memory and not written yet.
 pub(crate) struct Restoration {
-    archive: Archive,
+    repository: Repository,
     history: History,
     state: DetachedState,
     is_earlier: bool,
@@ -81,17 +81,18 @@ pub(crate) struct Restoration {
 impl Restoration {
     /// `scratch` needs room for a snapshot.
     pub(crate) async fn prepare(
-        archive: Archive,
+        repository: Repository,
         history: History,
         to_ms: Option<u64>,
         scratch: &Path,
     ) -> anyhow::Result<Self> {
         let progress = progress_printer();
-        let Rebuilt { state, mut warnings } = restore::rebuild(&archive, &history, to_ms, scratch, &progress).await?;
+        let Rebuilt { state, mut warnings } =
+            restore::rebuild(&repository, &history, to_ms, scratch, &progress).await?;
         let is_earlier = to_ms.is_some_and(|to_ms| to_ms < history.until_ms);
         let later =
-            if is_earlier { latest(&archive, &history, scratch, &progress, &mut warnings).await? } else { None };
-        Ok(Self { archive, history, state, is_earlier, later, warnings })
+            if is_earlier { latest(&repository, &history, scratch, &progress, &mut warnings).await? } else { None };
+        Ok(Self { repository, history, state, is_earlier, later, warnings })
     }
 
     pub(crate) fn as_of(&self) -> String {
@@ -109,7 +110,7 @@ impl Restoration {
     }
 
     pub(crate) async fn secrets(&self) -> anyhow::Result<ClusterSecrets> {
-        Ok(self.archive.cluster_secrets(&self.history, self.state.index()).await?)
+        Ok(self.repository.cluster_secrets(&self.history, self.state.index()).await?)
     }
 
     /// Creates a one-node cluster with closed sales in the node's empty data folder. Returns further warnings.
@@ -121,9 +122,9 @@ impl Restoration {
 
     /// Returns the new cluster's id.
     async fn write_to(self, config: &Config, disk: &Arc<dyn Disk>, warnings: &mut Vec<String>) -> anyhow::Result<u128> {
-        let Self { archive, history, state, is_earlier, later, .. } = self;
+        let Self { repository, history, state, is_earlier, later, .. } = self;
         let files = Files::open(disk.clone())?;
-        let missing = restore::copy_pictures(&archive, &history, state.state(), &files, &progress_printer()).await?;
+        let missing = restore::copy_files(&repository, &history, state.state(), &files, &progress_printer()).await?;
         warnings
             .extend((missing > 0).then(|| format!("{missing} picture files are missing: upload those pictures again")));
         let unknown = if is_earlier { WaitingMessages::Unknown } else { WaitingMessages::Unsent };
@@ -141,13 +142,13 @@ impl Restoration {
 
 /// The last moment of the history, to compare with. Damage there must not stop the restore of an earlier one.
 async fn latest(
-    archive: &Archive,
+    repository: &Repository,
     history: &History,
     scratch: &Path,
     progress: OnProgress<'_>,
     warnings: &mut Vec<String>,
 ) -> anyhow::Result<Option<Rebuilt>> {
-    match restore::rebuild(archive, history, None, scratch, progress).await {
+    match restore::rebuild(repository, history, None, scratch, progress).await {
         Err(backup::Error::Damaged(_)) => {
             warnings.push("the later sales cannot be listed, because the rest of the backup is damaged".to_owned());
             Ok(None)
@@ -192,10 +193,10 @@ fn describe(config: Option<&Config>, as_of: &str, orders: &[Value], warnings: &[
     lines.join("\n")
 }
 
-pub(super) async fn secret(args: &ArchiveArgs, config: &Path, output: Output) -> anyhow::Result<()> {
+pub(super) async fn secret(args: &RepositoryArgs, config: &Path, output: Output) -> anyhow::Result<()> {
     let config = read_config(config)?;
-    let (archive, history) = args.open_history(None).await?;
-    let warnings = install_secrets(&config, &archive.cluster_secrets(&history, u64::MAX).await?)?;
+    let (repository, history) = args.open_history(None).await?;
+    let warnings = install_secrets(&config, &repository.cluster_secrets(&history, u64::MAX).await?)?;
     let file = config.cluster.secret_file.display().to_string();
     output.result(&json!({ "file": file, "warnings": warnings }), || {
         let warnings = warnings.iter().map(|warning| format!("WARNING: {warning}"));

@@ -1,4 +1,4 @@
-//! Reads and writes the objects of an archive, encrypted under its recovery key.
+//! Reads and writes the objects of a repository, encrypted under its recovery key.
 
 use std::collections::BTreeMap;
 use std::fs::{File, OpenOptions};
@@ -11,12 +11,12 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::blocking::{self, ScratchFile};
-use crate::names::{self, Picture, Segment, Snapshot};
+use crate::names::{self, Segment, ShippedFile, Snapshot};
 use crate::segment::SegmentContent;
 use crate::store::{Listing, SHORT_TIMEOUT, Store};
 use crate::{Error, OnProgress, RecoveryKey};
 
-/// The format of the archive, and the first byte of every encrypted object.
+/// The format of the repository, and the first byte of every encrypted object.
 pub(crate) const FORMAT: u8 = 1;
 /// Small enough to be sent again cheaply on a slow line, so that multipart uploads are not needed.
 const PART_BYTES: u64 = 4 << 20;
@@ -38,7 +38,7 @@ pub(crate) struct Manifest {
     pub(crate) bytes: u64,
     /// In hexadecimal.
     pub(crate) digest: String,
-    /// The tags of the pictures that the state references.
+    /// The tags of the files that the state references.
     pub(crate) pictures: Vec<String>,
 }
 
@@ -55,26 +55,26 @@ pub struct FormerSecret {
     pub until_ms: u64,
 }
 
-pub struct Archive {
+pub struct Repository {
     pub(crate) store: Store,
     pub(crate) key: RecoveryKey,
 }
 
-impl Archive {
-    /// Opens an existing archive. Fails if it was made with another key.
+impl Repository {
+    /// Opens an existing repository. Fails if it was made with another key.
     pub async fn open(store: Store, key: RecoveryKey) -> Result<Self, Error> {
-        let archive = Self { store, key };
-        archive.check().await?;
-        Ok(archive)
+        let repository = Self { store, key };
+        repository.check().await?;
+        Ok(repository)
     }
 
-    /// Opens the archive, or creates it if there is none, and tries everything that shipping and pruning do. An archive
+    /// Opens the repository, or creates it if there is none, and tries everything that shipping and pruning do. A repository
     /// without a snapshot is taken over, because a set-up that failed half-way leaves one with a key that nobody has.
     pub async fn create(store: Store, key: RecoveryKey) -> Result<Self, Error> {
-        let archive = Self { store, key };
-        archive.put_header_if_missing().await?;
-        archive.probe().await?;
-        Ok(archive)
+        let repository = Self { store, key };
+        repository.put_header_if_missing().await?;
+        repository.probe().await?;
+        Ok(repository)
     }
 
     pub(crate) async fn put_header_if_missing(&self) -> Result<(), Error> {
@@ -91,18 +91,18 @@ impl Archive {
 
     /// Fails where [`Self::create`] would, but leaves no object behind.
     pub async fn try_target(store: Store, key: RecoveryKey) -> Result<(), Error> {
-        let archive = Self { store, key };
-        archive.needs_header().await?;
-        archive.probe().await
+        let repository = Self { store, key };
+        repository.needs_header().await?;
+        repository.probe().await
     }
 
     /// Fails if the target has snapshots under another key.
     async fn needs_header(&self) -> Result<bool, Error> {
         match self.check().await {
-            Err(error @ (Error::NoArchive(_) | Error::WrongKey(_))) => {
+            Err(error @ (Error::NoRepository(_) | Error::WrongKey(_))) => {
                 if let Some(name) = self.store.list(Listing::of(format!("{}/", names::SNAPSHOTS))).await?.first() {
                     // If only the header is lost, the right key still opens the rest.
-                    let is_ours = matches!(error, Error::NoArchive(_)) && self.get(name).await.is_ok();
+                    let is_ours = matches!(error, Error::NoRepository(_)) && self.get(name).await.is_ok();
                     is_ours.then_some(()).ok_or_else(|| Error::WrongKey(self.store.location.clone()))?;
                 }
                 Ok(true)
@@ -126,11 +126,11 @@ impl Archive {
         self.key.tag("key id", b"")
     }
 
-    /// Checks that the archive is there, in a known format and under this key.
+    /// Checks that the repository is there, in a known format and under this key.
     pub(crate) async fn check(&self) -> Result<(), Error> {
         let location = || self.store.location.clone();
         let bytes = self.store.get_within(names::HEADER, SHORT_TIMEOUT).await?;
-        let header: Header = from_json(names::HEADER, &bytes.ok_or_else(|| Error::NoArchive(location()))?)?;
+        let header: Header = from_json(names::HEADER, &bytes.ok_or_else(|| Error::NoRepository(location()))?)?;
         if header.format != u32::from(FORMAT) {
             return Err(Error::NewerFormat(header.format));
         }
@@ -182,7 +182,7 @@ impl Archive {
             parts: 0,
             bytes: 0,
             digest: digest_text(&state),
-            pictures: state.state().files().map(|hash| self.picture_tag(&hash)).collect(),
+            pictures: state.state().files().map(|hash| self.file_tag(&hash)).collect(),
         };
         let scratch = ScratchFile::new(scratch)?;
         // The open file stays readable once its name is gone, so nothing is left behind whatever happens next.
@@ -249,22 +249,22 @@ impl Archive {
         content.ok_or_else(|| Error::Damaged(format!("{name} cannot be read")))
     }
 
-    pub(crate) fn picture_tag(&self, hash: &FileHash) -> String {
+    pub(crate) fn file_tag(&self, hash: &FileHash) -> String {
         self.key.tag("picture", hash)
     }
 
-    /// The pictures of a history, by their tags.
-    pub(crate) async fn pictures(&self, history: &str) -> Result<BTreeMap<String, Picture>, Error> {
-        let names = self.store.list(names::all(names::PICTURES, history)).await?;
-        Ok(names.iter().filter_map(|name| Picture::parse(name)).map(|picture| (picture.tag.clone(), picture)).collect())
+    /// The files of a history, by their tags.
+    pub(crate) async fn files(&self, history: &str) -> Result<BTreeMap<String, ShippedFile>, Error> {
+        let names = self.store.list(names::all(names::FILES, history)).await?;
+        Ok(names.iter().filter_map(|name| ShippedFile::parse(name)).map(|file| (file.tag.clone(), file)).collect())
     }
 
-    pub(crate) async fn put_picture(&self, history: &str, picture: &Picture, bytes: Vec<u8>) -> Result<(), Error> {
-        self.put(&picture.name(history), bytes).await
+    pub(crate) async fn put_file(&self, history: &str, file: &ShippedFile, bytes: Vec<u8>) -> Result<(), Error> {
+        self.put(&file.name(history), bytes).await
     }
 
-    pub(crate) async fn picture(&self, history: &str, picture: &Picture) -> Result<Vec<u8>, Error> {
-        self.get(&picture.name(history)).await
+    pub(crate) async fn file(&self, history: &str, file: &ShippedFile) -> Result<Vec<u8>, Error> {
+        self.get(&file.name(history)).await
     }
 
     /// The cluster secrets at a log index; `None` if none have been shipped.

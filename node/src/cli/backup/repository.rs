@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use backup::{Archive, Depth, History, Period, Report, Store};
+use backup::{Depth, History, Period, Report, Repository, Store};
 use clap::Args;
 use client::{NegativeResult, Output, table, text, timestamp};
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ const CLUSTER_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A backup, and the key that opens it.
 #[derive(Debug, Args)]
-pub(crate) struct ArchiveArgs {
+pub(crate) struct RepositoryArgs {
     #[command(flatten)]
     target: TargetArgs,
     /// The file with the key that `usher backup setup` printed.
@@ -31,25 +31,25 @@ pub(crate) struct ArchiveArgs {
     history: Option<String>,
 }
 
-impl ArchiveArgs {
-    async fn open(&self) -> anyhow::Result<Archive> {
+impl RepositoryArgs {
+    async fn open(&self) -> anyhow::Result<Repository> {
         let key = read_private_file("--recovery-key-file", &self.recovery_key_file).map_err(anyhow::Error::msg)?;
         let target = self.target.target().to_target().map_err(anyhow::Error::msg)?;
         let store = Store::new(&target, &self.target.secret_access_key()?.unwrap_or_default())?;
-        Ok(Archive::open(store.waiting_out_failures(progress_printer()), key.parse()?).await?)
+        Ok(Repository::open(store.waiting_out_failures(progress_printer()), key.parse()?).await?)
     }
 
-    pub(super) async fn open_history(&self, at_ms: Option<u64>) -> anyhow::Result<(Archive, History)> {
-        let archive = self.open().await?;
-        let history = archive.choose_history(self.history.as_deref(), at_ms).await?;
-        Ok((archive, history))
+    pub(super) async fn open_history(&self, at_ms: Option<u64>) -> anyhow::Result<(Repository, History)> {
+        let repository = self.open().await?;
+        let history = repository.choose_history(self.history.as_deref(), at_ms).await?;
+        Ok((repository, history))
     }
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct VerifyArgs {
     #[command(flatten)]
-    archive: ArchiveArgs,
+    repository: RepositoryArgs,
     /// The start of the period to check, such as that of an on-sale. By default the oldest moment in the backup.
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     from: Option<u64>,
@@ -74,7 +74,7 @@ pub(crate) fn progress_printer() -> impl Fn(&str) + Send + Sync {
     }
 }
 
-pub(super) async fn list(args: &ArchiveArgs, output: Output) -> anyhow::Result<()> {
+pub(super) async fn list(args: &RepositoryArgs, output: Output) -> anyhow::Result<()> {
     let mut histories = args.open().await?.histories().await?;
     histories.retain(|history| args.history.as_ref().is_none_or(|named| *named == history.id));
     let rows: Vec<[String; 3]> = histories
@@ -123,16 +123,16 @@ pub(super) async fn verify(args: &VerifyArgs, globals: &Globals) -> anyhow::Resu
     }
     // The cluster is asked first, because it goes on shipping.
     let cluster = if args.to.is_none() { cluster_status(globals).await } else { None };
-    let (archive, history) = args.archive.open_history(args.to).await?;
+    let (repository, history) = args.repository.open_history(args.to).await?;
     if args.from.is_some_and(|from_ms| from_ms < history.from_ms || from_ms > history.until_ms) {
         let (from, to) = (timestamp(history.from_ms), timestamp(history.until_ms));
         return Err(NegativeResult(format!("--from is outside this history, which is from {from} to {to}")).into());
     }
     let (scratch, progress) = (std::env::temp_dir(), progress_printer());
     let mut report =
-        Box::pin(backup::verify(&archive, &history, period, Depth::Everything, &scratch, &progress)).await?;
+        Box::pin(backup::verify(&repository, &history, period, Depth::Everything, &scratch, &progress)).await?;
     let cluster = cluster.filter(|cluster| text(cluster, "history") == history.id);
-    let repair = report_damage(globals, &report, cluster.as_ref(), archive.location()).await;
+    let repair = report_damage(globals, &report, cluster.as_ref(), repository.location()).await;
     let end = match cluster.as_ref().map(|cluster| missing_end(&report, cluster)) {
         Some(Some(problem)) => {
             report.add_problem(problem);
@@ -151,7 +151,7 @@ pub(super) async fn verify(args: &VerifyArgs, globals: &Globals) -> anyhow::Resu
         "snapshots": report.snapshots, "commands": report.commands, "orders_paid": report.orders_paid,
         "problems": report.problems, "compared_with_cluster": cluster.is_some(),
     });
-    let others = if archive.histories().await?.len() > 1 {
+    let others = if repository.histories().await?.len() > 1 {
         "\nThe backup also has other histories, such as the time before a restore: see `usher backup list` and --history."
     } else {
         ""
