@@ -22,6 +22,7 @@ use fixture::{Fixture, SHOP, arena, empty_hold, place_hold, sell};
 use measure::measure;
 
 #[path = "../tests/rules/fixture.rs"]
+#[expect(dead_code, reason = "the tests need more of it")]
 mod fixture;
 mod measure;
 

@@ -20,6 +20,7 @@ use booking::{Actor, Command, best_available, invariants};
 use fixture::{Fixture, SHOP, arena, place_hold, sell};
 
 #[path = "../tests/rules/fixture.rs"]
+#[expect(dead_code, reason = "the tests need more of it")]
 mod fixture;
 
 const PLAN: PlanId = PlanId(1);

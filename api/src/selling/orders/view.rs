@@ -320,7 +320,7 @@ fn exchange_payments<'a>(app: &'a App, state: &State, order: &'a Order, viewer: 
             (json.id, json.method) = (Some(online.id), provider_name(app, top_up));
             json.reference = online.intent().map(|intent| intent.to_owned().into());
         } else if !exchange.is_at_desk {
-            (json.method, json.reference) = ("gift", Some(Cow::Borrowed(&tender.reference)));
+            (json.method, json.reference) = ("gift", Some(Cow::Borrowed(&*tender.reference)));
         }
         json
     });

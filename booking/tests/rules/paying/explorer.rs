@@ -484,8 +484,7 @@ fn explore(start: SearchState) {
             }
         }
     }
-    println!("{} points, {moves} moves, {stale_count} reports spared: {ends:?}", seen.len());
-    assert!(stale_count > 1_000, "nothing is ever old: {stale_count}");
+    assert!(stale_count > 1_000, "only {stale_count} reports were old, in {moves} moves");
     // Every payment state was reached, including a capture for an order that had failed or was cancelled.
     let reached: BTreeSet<OnlineState> = ends.keys().map(|(_, online)| *online).collect();
     assert_eq!(reached.len(), 7, "{ends:?}");

@@ -26,12 +26,12 @@ impl Generator {
         let mut own = state.showtimes().map(|showtime| showtime.id).filter(|id| id.0 > 1_000);
         let own = own.next_back().unwrap_or(ShowtimeId(1_000 + self.last_id));
         // A crowded run uses only the fixed showtimes, which are never deleted.
-        let id = if !self.focus.is_some() && self.rng.one_in(5) { own } else { self.showtime() };
+        let id = if self.focus.is_none() && self.rng.one_in(5) { own } else { self.showtime() };
         let organization = self.organization();
-        if !self.focus.is_some() && self.rng.one_in(12) {
+        if self.focus.is_none() && self.rng.one_in(12) {
             return Command::DeleteShowtime(DeleteShowtime { organization, id: own });
         }
-        if !self.focus.is_some() && self.rng.one_in(12) {
+        if self.focus.is_none() && self.rng.one_in(12) {
             // Never pick the two plans that all showtimes start with, unless there is no other.
             let mut generated = state.plans().map(|plan| plan.id).filter(|plan| plan.0 > 2);
             let id = generated.next_back().unwrap_or(PlanId(1));
