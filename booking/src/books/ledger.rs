@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
+use crate::books::daily_totals::DailyTotals;
 use crate::books::tenders::{Method, Tender};
 use crate::books::{gift_changes, gift_tax, gifts, tills};
 use crate::command::Actor;
@@ -237,6 +238,7 @@ pub(crate) type Ledger = Table<Posting, LedgerIndex>;
 pub(crate) struct LedgerIndex {
     /// The number of postings in each quarter of an hour.
     counts: ChunkMap<(OrganizationId, u64), u32>,
+    pub(super) daily: DailyTotals,
     by_order: ChunkMap<(OrderId, PostingId), ()>,
     by_gift: ChunkMap<(GiftId, PostingId), ()>,
     by_till: ChunkMap<(TillId, PostingId), ()>,
@@ -262,6 +264,7 @@ impl Index<Posting> for LedgerIndex {
         if let Some(till) = posting.till {
             self.by_till.set((till, *id), (), is_present);
         }
+        self.daily.set(*id, posting, is_present);
         self.counts.adjust_count((id.organization, id.at_ms / QUARTER_HOUR_MS), is_present);
         for gift in posting.tenders.iter().filter_map(|tender| tender.gift) {
             self.by_gift.set((gift, *id), (), is_present);

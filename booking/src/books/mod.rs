@@ -1,6 +1,6 @@
 //! Bookkeeping: each organization's ledger, and the operations at the desk that post to it.
 //!
-//! - `ledger`: postings, which never change.
+//! - `ledger`, `daily_totals`: postings, which never change; their sums for opening balances.
 //! - `order_postings`: the postings that follow from a change to an order, and the backfill of older orders.
 //! - `tenders`: payment methods and cash rounding.
 //! - `settlement`: paying out refunds and taking payments for invoices at the desk.
@@ -28,6 +28,7 @@ pub(crate) mod balance;
 pub(crate) mod chargebacks;
 pub mod corrections;
 pub mod countries;
+mod daily_totals;
 pub mod double_entry;
 pub mod gift_changes;
 mod gift_tax;

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::bank::credits::CreditStatus;
+use crate::books::daily_totals::Totals;
 use crate::books::double_entry::{Account, EntryLine};
 use crate::books::items::TaxSum;
 use crate::books::ledger::{Posting, PostingKind};
@@ -20,6 +21,7 @@ use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::Actor;
 use crate::ids::{CreditId, EventId, OrganizationId, ShowtimeId};
 use crate::money::Currency;
+use crate::orders::order_ids_around;
 use crate::state::State;
 use crate::{Added, rules_version};
 
@@ -152,11 +154,9 @@ impl MonthFigures {
         ]
     }
 
-    fn add_earlier(&mut self, posting: &Posting) {
-        self.provider_opening += posting.by_method(Method::Online);
-        for (balance, change) in self.balances(posting) {
-            balance.opening += change;
-        }
+    fn set_opening(&mut self, Totals { balances, online, .. }: Totals) {
+        (self.provider_opening, self.receivables.opening) = (online, balances.invoices);
+        (self.gifts.opening, self.refunds.opening) = (balances.gifts, balances.refunds);
     }
 
     fn add(&mut self, posting: &Posting, lines: &[EntryLine<'_>]) {
@@ -249,49 +249,32 @@ impl MonthReport {
 }
 
 impl State {
-    /// Calculates a month from the ledger as it is now. Takes time linear in the number of postings, so call this on a
-    /// clone of the state rather than under the lock.
+    /// Calculates a month from the ledger as it is now. Takes time linear in the number of its postings and of the
+    /// orders then open, so call this on a clone of the state rather than under the lock.
     pub fn month_report(&self, organization: OrganizationId, period: MonthPeriod) -> MonthReport {
         let (mut checks, mut names) = (self.month_checks(organization, &period), MonthNames::default());
         let mut sections: BTreeMap<Currency, MonthFigures> = BTreeMap::new();
-        let mut deferred_at_end: BTreeMap<Currency, i64> = BTreeMap::new();
         let mut payments: BTreeMap<Currency, Payments> = BTreeMap::new();
         let has_details = self.follows(rules_version::RECONCILIATION);
-        let closed_until_ms = self.closed_until_ms(organization);
-        for (id, posting) in self.postings(organization, 0..period.ends_at_ms, u64::MAX) {
-            let (figures, lines) = (sections.entry(posting.currency).or_default(), self.entry_lines(id, posting));
-            let is_within = id.at_ms >= period.starts_at_ms;
-            if is_within {
-                figures.add(posting, &lines);
-                // Neither of these moves any money.
-                let is_set_off = has_details && matches!(posting.kind, PostingKind::ChargebackSetOff(..));
-                if !is_set_off && lines.iter().all(|line| line.account != Account::Imported) {
-                    payments.entry(posting.currency).or_default().add(posting);
-                }
-                checks.entries += 1;
-                checks.unbalanced += u32::from(lines.iter().map(|line| line.amount).sum::<i64>() != 0);
-                checks.corrections += u32::from(posting.correction.is_some());
-                self.note_names(posting, &mut names);
-            } else {
-                figures.add_earlier(posting);
-                checks.earlier_entries += u64::from(id.at_ms >= closed_until_ms);
-            }
-            let order = posting.kind.order().and_then(|id| self.order(id));
-            if order.is_some_and(|order| self.is_opening_balance(order)) {
-                continue;
-            }
-            for item in lines.iter().filter_map(|line| line.item).filter(|item| !item.is_fee) {
-                let part = order.and_then(|order| order.parts.get(usize::from(item.part)));
-                let showtime = part.and_then(|part| self.showtime(part.showtime));
-                let starts_at_ms = showtime.map_or(0, |showtime| earned_at_ms(showtime));
-                if !is_within && starts_at_ms >= period.starts_at_ms {
-                    figures.deferred.opening += item.gross - item.tax;
-                }
-                if starts_at_ms >= period.ends_at_ms {
-                    *deferred_at_end.entry(posting.currency).or_default() += item.gross - item.tax;
-                }
-            }
+        checks.earlier_entries =
+            self.count_postings(organization, self.closed_until_ms(organization)..period.starts_at_ms);
+        for (currency, totals) in self.totals_before(organization, period.starts_at_ms, u64::MAX) {
+            sections.entry(currency).or_default().set_opening(totals);
         }
+        for (id, posting) in self.postings(organization, period.time_ms(), u64::MAX) {
+            let lines = self.entry_lines(id, posting);
+            sections.entry(posting.currency).or_default().add(posting, &lines);
+            // Neither of these moves any money.
+            let is_set_off = has_details && matches!(posting.kind, PostingKind::ChargebackSetOff(..));
+            if !is_set_off && lines.iter().all(|line| line.account != Account::Imported) {
+                payments.entry(posting.currency).or_default().add(posting);
+            }
+            checks.entries += 1;
+            checks.unbalanced += u32::from(lines.iter().map(|line| line.amount).sum::<i64>() != 0);
+            checks.corrections += u32::from(posting.correction.is_some());
+            self.note_names(posting, &mut names);
+        }
+        let deferred = self.deferred_revenue(organization, &period);
         self.add_closings_and_payouts(organization, &period, &mut sections);
         checks.reconciliation =
             Added(has_details.then(|| reconciliation::compare(self, organization, &period, &mut sections)));
@@ -301,11 +284,39 @@ impl State {
             figures.set_payments(payments.remove(currency).unwrap_or_default());
             // A performance may have moved since the month before was closed. The difference counts in this month.
             let carried = previous.and_then(|previous| previous.report.sections.get(currency));
-            let opening = carried.map_or(figures.deferred.opening, |carried| carried.deferred.closing());
-            let (added, closing) = (net(&figures.tickets), deferred_at_end.get(currency).copied().unwrap_or(0));
+            let [opening, closing] = deferred.get(currency).copied().unwrap_or_default();
+            let (opening, added) =
+                (carried.map_or(opening, |carried| carried.deferred.closing()), net(&figures.tickets));
             figures.deferred = RollForward { opening, added, released: opening + added - closing };
         }
         MonthReport { period, sections, checks, names }
+    }
+
+    /// The net price of the tickets that were sold but not played, at the start and at the end of a month.
+    fn deferred_revenue(&self, organization: OrganizationId, period: &MonthPeriod) -> BTreeMap<Currency, [i64; 2]> {
+        // If the time was set back, an order may have been posted earlier than it was placed.
+        let placed = order_ids_around(&(0..period.ends_at_ms.max(self.time_set_back_from_ms())));
+        let showtimes = self.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX);
+        let unplayed = showtimes.filter(|showtime| earned_at_ms(showtime) >= period.starts_at_ms);
+        let ids = unplayed.flat_map(|showtime| self.order_ids_of_showtime(showtime.id, placed.clone()));
+        let ids: BTreeSet<_> = ids.chain(self.misdated_orders(organization)).collect();
+        let mut sums: BTreeMap<Currency, [i64; 2]> = BTreeMap::new();
+        for order in ids.into_iter().filter_map(|id| self.order(id)).filter(|order| !self.is_opening_balance(order)) {
+            for (id, posting) in self.postings_of(order.id).take_while(|(id, _)| id.at_ms < period.ends_at_ms) {
+                let sums = sums.entry(posting.currency).or_default();
+                for item in
+                    self.entry_lines(id, posting).iter().filter_map(|line| line.item).filter(|item| !item.is_fee)
+                {
+                    let showtime =
+                        order.parts.get(usize::from(item.part)).and_then(|part| self.showtime(part.showtime));
+                    let deferred_ms = id.at_ms + 1..=showtime.map_or(0, |showtime| earned_at_ms(showtime));
+                    for (sum, at_ms) in sums.iter_mut().zip([period.starts_at_ms, period.ends_at_ms]) {
+                        *sum += if deferred_ms.contains(&at_ms) { item.gross - item.tax } else { 0 };
+                    }
+                }
+            }
+        }
+        sums
     }
 
     fn note_names(&self, posting: &Posting, names: &mut MonthNames) {

@@ -2,7 +2,7 @@
 //! index gives the same result on every node, at any later time. The one exception is a filter on the showtimes' start
 //! times. Names, time zones and file formats are left to the callers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::books::gift_tax::pro_rata;
@@ -11,7 +11,7 @@ use crate::books::ledger::{Posting, PostingId, PostingKind};
 use crate::books::tenders::{DeskPayment, Method, Tender};
 use crate::books::tills::Flow;
 use crate::command::Actor;
-use crate::ids::{EventId, OrganizationId, ShowtimeId, VoucherId};
+use crate::ids::{EventId, OrderId, OrganizationId, ShowtimeId, VoucherId};
 use crate::money::Currency;
 use crate::orders::{Order, OrderPart, Payment};
 use crate::payments::remote::Remainder;
@@ -159,7 +159,7 @@ pub struct Balances {
 }
 
 impl Balances {
-    fn add(&mut self, posting: &Posting) {
+    pub(super) fn add(&mut self, posting: &Posting) {
         self.refunds += posting.owed;
         self.gifts -= posting.by_method(Method::Gift);
         self.invoices += posting.by_method(Method::Invoice);
@@ -307,28 +307,46 @@ impl DeskPayment {
 }
 
 impl State {
-    /// Calculates a report, with one section per currency. Takes time linear in the number of postings, so call this on
-    /// a clone of the state rather than under the lock.
+    /// The postings that a report has to read, in any order: those of its period, or of its showtimes if they are
+    /// fewer.
+    fn postings_for<'a>(
+        &'a self,
+        query: &'a ReportSpec<'_>,
+    ) -> Box<dyn Iterator<Item = (PostingId, &'a Posting)> + 'a> {
+        let ReportSpec { organization, index, time_ms, showtimes, .. } = query;
+        if let Some(is_included) = showtimes {
+            let in_period = self.count_postings(*organization, time_ms.clone()) as usize;
+            let all = self.showtimes_by_start(Some(*organization), (0, ShowtimeId(0)), u64::MAX);
+            let mut ids =
+                all.filter(|one| is_included(one.id)).flat_map(|one| self.order_ids_of_showtime(one.id, OrderId::ALL));
+            let orders: BTreeSet<OrderId> = ids.by_ref().take(in_period / 2).collect();
+            if ids.next().is_none() {
+                let postings = orders.into_iter().flat_map(|order| self.postings_of(order));
+                return Box::new(postings.filter(|(id, _)| id.index <= *index && time_ms.contains(&id.at_ms)));
+            }
+        }
+        Box::new(self.postings(*organization, time_ms.clone(), *index))
+    }
+
+    /// Calculates a report, with one section per currency. Takes time linear in the number of its postings, so call
+    /// this on a clone of the state rather than under the lock.
     pub fn report(&self, query: &ReportSpec<'_>) -> BTreeMap<Currency, Section> {
         let ReportSpec { organization, index, time_ms, showtimes, .. } = query;
         let mut sections: BTreeMap<Currency, Section> = BTreeMap::new();
-        // The closing balances depend on all earlier postings.
-        let start_ms = if showtimes.is_none() { 0 } else { time_ms.start };
-        for (id, posting) in self.postings(*organization, start_ms..time_ms.end, *index) {
-            let is_within = time_ms.contains(&id.at_ms);
+        if showtimes.is_none() {
+            for (currency, totals) in self.totals_before(*organization, time_ms.end, *index) {
+                sections.entry(currency).or_default().payments.get_or_insert_default().owed = totals.balances;
+            }
+        }
+        for (id, posting) in self.postings_for(query) {
             if showtimes.is_none() {
-                let payments = sections.entry(posting.currency).or_default().payments.get_or_insert_default();
-                payments.owed.add(posting);
-                if is_within {
-                    payments.add(posting);
-                }
-                if is_within && query.group_by == GroupBy::Tax {
-                    sections.entry(posting.currency).or_default().add_gift_taxes(self, posting);
+                let section = sections.entry(posting.currency).or_default();
+                section.payments.get_or_insert_default().add(posting);
+                if query.group_by == GroupBy::Tax {
+                    section.add_gift_taxes(self, posting);
                 }
             }
-            let Some(order) = posting.kind.order().filter(|_| is_within).and_then(|id| self.order(id)) else {
-                continue;
-            };
+            let Some(order) = posting.kind.order().and_then(|id| self.order(id)) else { continue };
             let is_included = |part: &OrderPart| showtimes.is_none_or(|is_included| is_included(part.showtime));
             if !order.parts.iter().any(is_included) {
                 continue;

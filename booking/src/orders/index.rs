@@ -2,7 +2,7 @@
 //! module of `admission`. When an order changes, each part compares the old and new entries and is only written if they
 //! differ.
 
-use std::ops::{Bound, RangeInclusive};
+use std::ops::{Bound, Range, RangeInclusive};
 use std::sync::Arc;
 
 use crate::admission::Attendances;
@@ -31,6 +31,8 @@ owner!(Orders { all: Order });
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct OrderIndex {
     by_organization: ChunkMap<(OrganizationId, OrderId), ()>,
+    /// The orders that [`order_ids_around`] misses, because the time was set while their request was under way.
+    misdated: ChunkMap<(OrganizationId, OrderId), ()>,
     by_reference: ChunkMap<(BookingReference, OrderId), ()>,
     /// References that several orders have, because they were placed before the rules checked references.
     pub(super) duplicate_references: ChunkMap<BookingReference, ()>,
@@ -70,6 +72,7 @@ impl Index<Order> for OrderIndex {
 impl OrderIndex {
     fn update(&mut self, before: Option<&Order>, after: Option<&Order>) {
         self.by_organization.replace_entries(organization_entries(before), organization_entries(after));
+        self.misdated.replace_entries(misdated_entries(before), misdated_entries(after));
         // Computing a reference costs a hash, and hardly any change affects it.
         if before.map(|order| *order.reference_attempt) != after.map(|order| *order.reference_attempt) {
             for (order, present) in [(before, false), (after, true)] {
@@ -105,6 +108,24 @@ impl OrderIndex {
 
 fn organization_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, OrderId), ())> + Clone {
     order.filter(|order| order.top_up.is_none()).map(|order| ((order.organization, order.id), ())).into_iter()
+}
+
+/// The usual limit of the difference between the time in an order's id, which is minted when the request arrives, and
+/// the time at which it is placed.
+const ID_SKEW_MAX_MS: u64 = 3_600_000;
+/// The largest time that fits in an id.
+const ID_MS_MAX: u64 = (1 << 48) - 1;
+
+/// Includes the ids of all orders placed in a period, except for [`State::misdated_orders`].
+pub fn order_ids_around(placed_ms: &Range<u64>) -> RangeInclusive<OrderId> {
+    let first = OrderId::mint(placed_ms.start.saturating_sub(ID_SKEW_MAX_MS).min(ID_MS_MAX), 0);
+    first..=OrderId::mint(placed_ms.end.saturating_add(ID_SKEW_MAX_MS).min(ID_MS_MAX), u128::MAX)
+}
+
+fn misdated_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, OrderId), ())> + Clone {
+    organization_entries(
+        order.filter(|order| crate::ids::time_of(order.id.0).abs_diff(order.placed_at_ms) >= ID_SKEW_MAX_MS),
+    )
 }
 
 fn top_up_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrderId, u64, OrderId), ())> + Clone {
@@ -204,8 +225,22 @@ impl State {
         showtime: ShowtimeId,
         ids: RangeInclusive<OrderId>,
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
+        self.order_ids_of_showtime(showtime, ids).filter_map(|id| self.orders.all.get(&id))
+    }
+
+    pub(crate) fn order_ids_of_showtime(
+        &self,
+        showtime: ShowtimeId,
+        ids: RangeInclusive<OrderId>,
+    ) -> impl DoubleEndedIterator<Item = OrderId> {
         let range = (showtime, *ids.start())..=(showtime, *ids.end());
-        self.orders.all.index().by_showtime.range(range).filter_map(|((_, id), ())| self.orders.all.get(id))
+        self.orders.all.index().by_showtime.range(range).map(|((_, id), ())| *id)
+    }
+
+    /// The orders whose id does not tell when they were placed.
+    pub fn misdated_orders(&self, organization: OrganizationId) -> impl Iterator<Item = OrderId> {
+        let range = (organization, OrderId(0))..=(organization, OrderId(u128::MAX));
+        self.orders.all.index().misdated.range(range).map(|((_, id), ())| *id)
     }
 
     /// The orders of one of a customer's records, oldest first.

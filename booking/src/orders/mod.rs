@@ -53,8 +53,8 @@ mod waiver;
 
 pub use answers::OrderQuestion;
 pub use booking_reference::{BookingReference, ParseReferenceError, TicketNumber};
-pub use index::DeadlineCursor;
 pub(crate) use index::Orders;
+pub use index::{DeadlineCursor, order_ids_around};
 pub(crate) use mutations::{add_step, backfill_customer, change, insert, remove};
 pub use placing::Quote;
 pub use tickets::{Ticket, TicketPlace, TicketState};

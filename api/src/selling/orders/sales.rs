@@ -1,12 +1,13 @@
 //! `GET /api/v1/sales`: orders, tickets and takings for each day of a period.
 
 use std::collections::BTreeMap;
+use std::ops::{Range, RangeInclusive};
 
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId};
 use booking::money::Currency;
-use booking::orders::Order;
+use booking::orders::{Order, order_ids_around};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -55,7 +56,7 @@ struct DayJson {
 struct Day {
     date: Date,
     /// The day's start and end in Unix ms. A day has 23 or 25 hours when the clocks change.
-    span_ms: std::ops::Range<i64>,
+    span_ms: Range<i64>,
     orders: usize,
     tickets: usize,
     takings: BTreeMap<Currency, i64>,
@@ -100,16 +101,16 @@ impl SalesQuery {
         }
     }
 
-    /// Counts one chunk of orders starting at `from`, so that writes do not wait long for the state. Returns the ID to
+    /// Counts the first chunk of these orders, so that writes do not wait long for the state. Returns the ID to
     /// continue from.
     fn count_chunk(
         &self,
         state: &State,
         organization: OrganizationId,
-        from: OrderId,
+        ids: RangeInclusive<OrderId>,
         days: &mut [Day],
     ) -> Option<OrderId> {
-        let mut orders = state.orders_of(organization, from..=*OrderId::ALL.end());
+        let mut orders = state.orders_of(organization, ids);
         for order in orders.by_ref().take(CHUNK_LEN) {
             self.count(state, order, days);
         }
@@ -137,10 +138,20 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let query: SalesQuery = request.query()?;
     let mut days = query.days()?;
     ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let index = app.cluster.state().index();
-    let mut next = Some(*OrderId::ALL.start());
+    let span = days.first().zip(days.last()).map(|(first, last)| [first.span_ms.start, last.span_ms.end]);
+    let [from_ms, until_ms] = span.unwrap_or_default().map(|at_ms| at_ms.max(0).cast_unsigned());
+    let ids = order_ids_around(&(from_ms..until_ms));
+    let index = {
+        let state = app.cluster.state();
+        for order in state.misdated_orders(organization).filter(|id| !ids.contains(id)).filter_map(|id| state.order(id))
+        {
+            query.count(&state, order, &mut days);
+        }
+        state.index()
+    };
+    let mut next = Some(*ids.start());
     while let Some(from) = next {
-        next = query.count_chunk(&app.cluster.state(), organization, from, &mut days);
+        next = query.count_chunk(&app.cluster.state(), organization, from..=*ids.end(), &mut days);
         tokio::task::yield_now().await;
     }
     let sales = SalesJson { time_zone: query.zone().to_owned(), days: days.into_iter().map(Day::view).collect() };

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use booking::ids::{CustomerId, EventId, OrderId, OrganizationId, ShowtimeId};
-use booking::orders::{BookingReference, Order, OrderState, Payment};
+use booking::orders::{BookingReference, Order, OrderState, Payment, order_ids_around};
 use search::names::NameQuery;
 
 use super::view::state_name;
@@ -19,11 +19,6 @@ use crate::json::{people, places};
 const SCAN_MAX: usize = 5_000;
 /// Orders read from the state per chunk. Bounds how long the state is held.
 const CHUNK_LEN: usize = 250;
-/// The largest difference between the time in an order's ID, which is minted when the request arrives, and the time the
-/// order is placed. A search by time scans IDs this far beyond both ends of its range.
-const ID_SKEW_MAX_MS: u64 = 3_600_000;
-/// The largest timestamp that fits in an ID.
-const ID_MS_MAX: u64 = (1 << 48) - 1;
 
 /// The query parameters that the list of orders supports.
 pub(super) const FILTERS: [&str; 13] = [
@@ -189,9 +184,8 @@ impl OrderFilter {
         after: Option<OrderId>,
         limit: usize,
     ) -> OrderPage {
-        let earliest = OrderId::mint(self.placed_ms.0.saturating_sub(ID_SKEW_MAX_MS).min(ID_MS_MAX), 0);
-        let latest = OrderId::mint(self.placed_ms.1.saturating_add(ID_SKEW_MAX_MS).min(ID_MS_MAX), u128::MAX);
-        let mut rest = after.map_or(earliest..=latest, |id| self.range_after(id, &(earliest..=latest)));
+        let ids = order_ids_around(&(self.placed_ms.0..self.placed_ms.1));
+        let mut rest = after.map_or_else(|| ids.clone(), |id| self.range_after(id, &ids));
         let mut page = OrderPage { orders: Vec::new(), next: None, index: app.cluster.state().index() };
         for _ in 0..SCAN_MAX / CHUNK_LEN {
             let chunk = self.next_chunk(app, organization, &rest);

@@ -491,10 +491,16 @@ fn the_books_balance_and_no_report_ever_changes() {
                 evening.assert_balanced();
                 let by = evening.rng.choose(&GROUPINGS);
                 reports.push((evening.office.fixture.index, by, evening.office.report(by)));
+                // The daily totals are divided by log index too.
+                evening.office.fixture.index += 1_500;
             }
         }
         for (index, by, report) in reports {
             assert_eq!(evening.office.report_at(index, ALL_TIME, by), report, "seed {seed}: {by:?} at {index}");
+            let until_ms = crate::fixture::MIDNIGHT_MS
+                + (evening.office.fixture.now_ms - crate::fixture::MIDNIGHT_MS) * (index % 7) / 6;
+            let payments = evening.office.report_at(index, 0..until_ms, by).payments.unwrap_or_default();
+            assert_eq!(payments.owed, payments.change, "seed {seed}: until {until_ms} at {index}");
         }
         for till in &evening.closed {
             assert_eq!(evening.office.fixture.state.till(till.id), Some(till), "seed {seed}");
