@@ -16,7 +16,7 @@ use crate::local::LocalCluster;
 const SHOWTIMES: usize = 100;
 const ARENA: &[u8] = include_bytes!("../../../../deploy/plans/arena.json");
 const CATEGORIES: [&str; 4] = ["Lower tier", "Upper tier", "Side", "Standing"];
-const TIMEOUT: Duration = Duration::from_mins(1);
+const TIMEOUT: Duration = Duration::from_mins(10);
 /// Long enough for the nodes to write their on-disk cache of the state.
 const FLUSH_WAIT: Duration = Duration::from_secs(20);
 
@@ -53,7 +53,7 @@ pub(super) async fn run(target: &Target, cluster: &mut LocalCluster, output: Out
 }
 
 /// Restarts the last node. Returns the time from its start until it is ready and has applied `index`.
-async fn restart(cluster: &mut LocalCluster, index: u64, kill: bool) -> anyhow::Result<Duration> {
+pub(super) async fn restart(cluster: &mut LocalCluster, index: u64, kill: bool) -> anyhow::Result<Duration> {
     let node = cluster.nodes.last_mut().context("no node")?;
     if kill {
         node.kill();

@@ -2,6 +2,7 @@
 //! REST API like any other client, so it measures what a client would get.
 
 mod attack;
+mod history;
 mod leader;
 mod live;
 mod load;
@@ -15,6 +16,7 @@ mod random;
 mod setup;
 mod tokens;
 mod verify;
+mod years;
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -25,7 +27,9 @@ use clap::Args;
 use client::{Address, NegativeResult, Output, StopSignals, new_idempotency_key, table};
 use serde_json::{Value, json};
 
+use crate::local::clock::LaggingClock;
 use crate::local::{self, LocalCluster, Provider};
+use history::HistorySize;
 use load::{Placement, RunResult};
 pub(crate) use random::Random;
 use setup::Target;
@@ -91,6 +95,13 @@ pub struct BenchArgs {
     #[arg(long, value_name = "BUYERS", value_parser = clap::value_parser!(u32).range(100..=2_000),
         conflicts_with_all = ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue"])]
     attack: Option<u32>,
+    /// Sell tickets for this many years, and compare memory, start-up and holds with those of the empty cluster.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=30), conflicts_with_all =
+        ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue", "attack"])]
+    years: Option<u64>,
+    /// For --years: the orders of each year. Performances and customers are in proportion.
+    #[arg(long, default_value_t = 500_000, requires = "years", value_parser = clap::value_parser!(u64).range(1..=5_000_000))]
+    orders_per_year: u64,
     /// For --attack: the queue asks for proofs of work, and all of them are solved on this machine.
     #[arg(long, requires = "attack")]
     proofs: bool,
@@ -113,6 +124,16 @@ pub struct BenchArgs {
     /// For --live: changes a second.
     #[arg(long, default_value_t = 1_000)]
     changes: u64,
+}
+
+impl BenchArgs {
+    fn history(&self) -> Option<HistorySize> {
+        self.years.map(|years| HistorySize { years, orders_per_year: self.orders_per_year })
+    }
+
+    const fn timing(&self) -> load::Timing {
+        load::Timing { warmup: Duration::from_secs(self.warmup), measured: Duration::from_secs(self.seconds) }
+    }
 }
 
 /// The cluster under test, with the processes and the folder to clean up afterwards.
@@ -179,6 +200,11 @@ impl Bench {
             provider = Some(prepared);
         }
         let mut local_cluster = LocalCluster::prepare(&folder, &ports, &config)?;
+        if let Some(size) = args.history() {
+            let clock = LaggingClock::in_folder(&folder);
+            clock.rewind(size.days())?;
+            local_cluster.nodes.iter_mut().for_each(|node| node.clock_lag_file = clock.lag_file());
+        }
         local_cluster.start(START_TIMEOUT).await?;
         let key = local_cluster.init("Bench").await?.key;
         local_cluster.join_others(&key, START_TIMEOUT).await?;
@@ -211,6 +237,9 @@ impl Bench {
         }
         if let (Some(rounds), Some(local_cluster)) = (args.kill_leader, &mut self.local_cluster) {
             return leader::run(&self.target, local_cluster, rounds, output).await;
+        }
+        if let (Some(size), Some(local_cluster)) = (args.history(), &mut self.local_cluster) {
+            return Box::pin(years::run(&mut self.target, local_cluster, size, args.timing(), output)).await;
         }
         if let Some(seconds) = args.overload {
             let load = overload::Load {
@@ -250,11 +279,7 @@ impl Bench {
             let placements: &[Placement] =
                 if connections == 1 { &[Placement::Leader, Placement::Follower] } else { &[Placement::Spread] };
             for &placement in placements {
-                let timing = load::Timing {
-                    warmup: Duration::from_secs(args.warmup),
-                    measured: Duration::from_secs(args.seconds),
-                };
-                let result = load::run(&self.target, connections, placement, timing).await?;
+                let result = load::run(&self.target, connections, placement, args.timing()).await?;
                 output.print_line(format!(
                     "{connections} connections, {}: {:.0} holds/s",
                     placement.name(),

@@ -49,6 +49,10 @@ pub(super) fn place_id(seat: u32) -> String {
 
 /// A plan in the open seating plan format, with 200 straight rows of 100 seats.
 pub(super) fn plan() -> Value {
+    plan_with_rows(ROWS)
+}
+
+pub(super) fn plan_with_rows(rows: u32) -> Value {
     let seat = |row: u32, i: u32| {
         json!({
             "seat_guid": place_id(row * SEATS_PER_ROW + i), "seat_number": (i + 1).to_string(), "category": "All",
@@ -62,11 +66,11 @@ pub(super) fn plan() -> Value {
         })
     };
     json!({
-        "name": "Bench", "size": {"width": SEATS_PER_ROW * 20, "height": ROWS * 25 + 100},
+        "name": "Bench", "size": {"width": SEATS_PER_ROW * 20, "height": rows * 25 + 100},
         "categories": [{"name": "All", "color": "#1878CC"}],
         "zones": [{
             "name": "House", "zone_id": "H", "position": {"x": 0, "y": 100}, "areas": [],
-            "rows": (0..ROWS).map(row).collect::<Vec<_>>(),
+            "rows": (0..rows).map(row).collect::<Vec<_>>(),
         }],
     })
 }
@@ -78,22 +82,34 @@ pub(super) async fn create_showtimes(
     categories: &[&str],
     showtimes: usize,
 ) -> Result<Vec<String>, RestError> {
+    let plan = create_plan(rest, plan).await?;
+    create_event(rest, &plan, categories, std::iter::repeat_n("2099-01-01T19:00:00Z".to_owned(), showtimes)).await
+}
+
+pub(super) async fn create_plan(rest: &mut RestClient, plan: &[u8]) -> Result<String, RestError> {
     let venue = json!({
         "name": "Bench", "address": "Test 1", "city": "Vienna", "country": "AT", "zone": "Europe/Vienna",
     });
     let venue = text(&rest.post("/api/v1/venues", &venue).await?, "id");
-    let plan =
-        text(&rest.post_bytes(&format!("/api/v1/venues/{venue}/plans"), plan, &new_idempotency_key()).await?, "id");
+    Ok(text(&rest.post_bytes(&format!("/api/v1/venues/{venue}/plans"), plan, &new_idempotency_key()).await?, "id"))
+}
+
+/// Returns the ids of the event's showtimes, which are on sale.
+pub(super) async fn create_event(
+    rest: &mut RestClient,
+    plan: &str,
+    categories: &[&str],
+    starts: impl Iterator<Item = String>,
+) -> Result<Vec<String>, RestError> {
     let event = text(&rest.post("/api/v1/events", &json!({"title": "Bench"})).await?, "id");
     let money = |amount: i64| json!({"amount": amount, "currency": "EUR"});
-    let body = json!({
-        "plan": plan, "starts_at": "2099-01-01T19:00:00Z", "zone": "Europe/Vienna", "hold_ttl_seconds": HOLD_TTL_S,
-        "price_tiers": [
-            {"id": "all", "name": "All", "price": money(4500), "fees": money(150), "categories": categories},
-        ],
-    });
-    let mut ids = Vec::with_capacity(showtimes);
-    for _ in 0..showtimes {
+    let tier = json!({"id": "all", "name": "All", "price": money(4500), "fees": money(150), "categories": categories});
+    let mut ids = Vec::new();
+    for starts_at in starts {
+        let body = json!({
+            "plan": plan, "starts_at": starts_at, "zone": "Europe/Vienna", "hold_ttl_seconds": HOLD_TTL_S,
+            "price_tiers": [tier],
+        });
         let showtime = text(&rest.post(&format!("/api/v1/events/{event}/showtimes"), &body).await?, "id");
         rest.patch(&format!("/api/v1/showtimes/{showtime}"), &json!({"state": "on_sale"})).await?;
         ids.push(showtime);

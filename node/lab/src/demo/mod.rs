@@ -3,7 +3,6 @@
 //! that starts in the past.
 
 mod clerk;
-mod clock;
 mod content;
 mod monitoring;
 mod posters;
@@ -21,11 +20,13 @@ use client::{NegativeResult, Output, StopSignals, new_idempotency_key};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use crate::local::clock::LaggingClock;
 use crate::local::{self, LocalCluster, Ports, Provider};
-use clock::DemoClock;
 use monitoring::Monitoring;
 use sales::PROMO_CODE;
 
+/// How long ago the demo's first tickets were sold.
+const HISTORY_DAYS: u64 = 28;
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// The time that nodes get to hand over leadership and flush their state before they are killed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(10);
@@ -169,9 +170,9 @@ async fn set_up(
     output.print_line(format!("starting {} nodes in {} …", args.nodes, cluster.folder().display()));
     let nodes: Vec<String> = cluster.nodes.iter().map(|n| n.address().to_string()).collect();
     provider.start(&nodes, START_TIMEOUT).await?;
-    let clock = DemoClock::in_folder(cluster.folder());
+    let clock = LaggingClock::in_folder(cluster.folder());
     if saved.is_none() {
-        clock.rewind()?;
+        clock.rewind(HISTORY_DAYS)?;
     }
     for node in &mut cluster.nodes {
         node.clock_lag_file = clock.lag_file();

@@ -5,7 +5,7 @@ use anyhow::Context as _;
 use client::{RestClient, text};
 use serde_json::{Value, json};
 
-use super::clock::HISTORY_DAYS;
+use super::HISTORY_DAYS;
 
 /// Takes 10% off in every organization.
 pub(super) const PROMO_CODE: &str = "WELCOME10";

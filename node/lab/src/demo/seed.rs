@@ -7,10 +7,11 @@ use anyhow::Context as _;
 use client::{Address, RestClient, items, text};
 use serde_json::{Value, json};
 
-use super::clock::{DemoClock, HISTORY_DAYS};
+use super::HISTORY_DAYS;
 use super::content::{self, DemoEvent, DemoOrganization, DemoTier, DemoVenue};
 use super::sales::{PROMO_CODE, SalesPlan};
 use super::{OtherOrganization, posters};
+use crate::local::clock::LaggingClock;
 
 /// Prices are rounded down to a multiple of half a euro.
 const PRICE_STEP_CENTS: i64 = 50;
@@ -36,7 +37,7 @@ pub(super) async fn seed(
     address: &Address,
     key: &str,
     now_s: u64,
-    clock: &DemoClock,
+    clock: &LaggingClock,
 ) -> anyhow::Result<Vec<OtherOrganization>> {
     let (mut others, mut seeders) = (Vec::new(), Vec::new());
     let programme = content::programme()?;

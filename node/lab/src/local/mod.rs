@@ -2,6 +2,7 @@
 //! node runs this same binary with its own configuration file, and the cluster is formed through the ordinary REST API.
 //! Nodes that die are not restarted automatically.
 
+pub(crate) mod clock;
 mod node;
 mod process;
 mod provider;

@@ -1,4 +1,4 @@
-//! Starts a new demo some weeks in the past and moves it to the present, so that its sales have different dates.
+//! Starts a new cluster in the past and moves it to the present, so that its sales have different dates.
 //!
 //! The nodes' clocks lag by the time in a file. After each change to it, cluster time is set as an operator would.
 
@@ -9,32 +9,30 @@ use anyhow::Context as _;
 use client::RestClient;
 use serde_json::{Value, json};
 
-/// How long ago the demo's first tickets were sold.
-pub(super) const HISTORY_DAYS: u64 = 28;
 const DAY_MS: u64 = 86_400_000;
 const TIME_PATH: &str = "/api/v1/cluster/time";
 
-pub(super) struct DemoClock {
+pub(crate) struct LaggingClock {
     file: PathBuf,
 }
 
-impl DemoClock {
-    pub(super) fn in_folder(folder: &Path) -> Self {
+impl LaggingClock {
+    pub(crate) fn in_folder(folder: &Path) -> Self {
         Self { file: folder.join("clock-lag") }
     }
 
-    /// The file for the nodes to read, unless the demo has reached the present.
-    pub(super) fn lag_file(&self) -> Option<PathBuf> {
+    /// The file for the nodes to read, unless the cluster has reached the present.
+    pub(crate) fn lag_file(&self) -> Option<PathBuf> {
         self.file.exists().then(|| self.file.clone())
     }
 
     /// Goes back to the first day. Only for a cluster that has not been initialized.
-    pub(super) fn rewind(&self) -> anyhow::Result<()> {
-        self.write_lag(HISTORY_DAYS * DAY_MS)
+    pub(crate) fn rewind(&self, days: u64) -> anyhow::Result<()> {
+        self.write_lag(days * DAY_MS)
     }
 
     /// Moves the cluster forward to `days_ago`. A resumed demo may be past that day already, and then stays there.
-    pub(super) async fn advance(&self, operator: &mut RestClient, days_ago: u64) -> anyhow::Result<()> {
+    pub(crate) async fn advance(&self, operator: &mut RestClient, days_ago: u64) -> anyhow::Result<()> {
         if days_ago * DAY_MS < self.read_lag_ms() {
             self.write_lag(days_ago * DAY_MS)?;
         }

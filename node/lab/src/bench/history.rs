@@ -1,0 +1,125 @@
+//! Builds years of sales through the API. The cluster begins in the past, and its time is set forward week by week.
+
+use std::cell::{Cell, RefCell};
+
+use client::{Output, RestClient, RestError, now_ms, text, timestamp};
+use futures_util::future::try_join_all;
+use serde_json::json;
+
+use super::setup::{self, Target};
+use crate::local::clock::LaggingClock;
+
+const WEEKS_PER_YEAR: u64 = 52;
+/// Tickets are sold this long before the performance, so a fifth of a year's orders are for future dates.
+const LEAD_WEEKS: u64 = 10;
+const ORDERS_PER_SHOWTIME: u64 = 167;
+const ORDERS_PER_CUSTOMER: u64 = 10;
+const PLAN_ROWS: u32 = 4;
+const CONNECTIONS: usize = 64;
+const DAY_MS: u64 = 86_400_000;
+
+#[derive(Clone, Copy)]
+pub(super) struct HistorySize {
+    pub(super) years: u64,
+    pub(super) orders_per_year: u64,
+}
+
+impl HistorySize {
+    const fn weeks(self) -> u64 {
+        self.years * WEEKS_PER_YEAR + LEAD_WEEKS
+    }
+
+    pub(super) const fn days(self) -> u64 {
+        self.weeks() * 7
+    }
+
+    const fn orders_per_week(self) -> u64 {
+        self.orders_per_year.div_ceil(WEEKS_PER_YEAR)
+    }
+
+    pub(super) const fn orders(self) -> u64 {
+        self.weeks() * self.orders_per_week()
+    }
+
+    pub(super) const fn showtimes(self) -> u64 {
+        self.weeks() * self.orders_per_week().div_ceil(ORDERS_PER_SHOWTIME)
+    }
+
+    pub(super) const fn customers(self) -> u64 {
+        self.orders().div_ceil(ORDERS_PER_CUSTOMER)
+    }
+}
+
+/// One order of a week, to be looked up later.
+#[derive(Default)]
+pub(super) struct Sample {
+    pub(super) order: String,
+    pub(super) customer: String,
+    pub(super) surname: String,
+    pub(super) showtime: String,
+    /// Such as `2026-12`.
+    pub(super) month: String,
+}
+
+/// A different pronounceable word for each number below a million.
+fn surname(customer: u64) -> String {
+    const SYLLABLES: [&str; 10] = ["ba", "den", "fi", "gor", "ku", "lam", "mo", "ner", "si", "tav"];
+    (0..6).filter_map(|digit| SYLLABLES.get((customer / 10_u64.pow(digit) % 10) as usize).copied()).collect()
+}
+
+pub(super) async fn build(
+    target: &Target,
+    clock: &LaggingClock,
+    size: HistorySize,
+    output: Output,
+) -> anyhow::Result<Vec<Sample>> {
+    let (mut rest, mut samples) = (target.rest().await?, Vec::new());
+    let plan = setup::create_plan(&mut rest, setup::plan_with_rows(PLAN_ROWS).to_string().as_bytes()).await?;
+    for week in 0..size.weeks() {
+        let days_ago = size.days() - week * 7;
+        let today_ms = now_ms() - days_ago * DAY_MS;
+        let starts =
+            (0..size.showtimes() / size.weeks()).map(|nth| today_ms + (LEAD_WEEKS * 7 + 1) * DAY_MS + nth * 900_000);
+        let showtimes = setup::create_event(&mut rest, &plan, &["All"], starts.map(timestamp)).await?;
+        let sample = sell_week(target, rest.seen_index(), &showtimes, size, week).await?;
+        samples.push(Sample { month: timestamp(today_ms).chars().take(7).collect(), ..sample });
+        clock.advance(&mut rest, days_ago - 7).await?;
+        if (week + 1) % 4 == 0 {
+            output.print_line(format!("{} of {} orders", (week + 1) * size.orders_per_week(), size.orders()));
+        }
+    }
+    Ok(samples)
+}
+
+async fn sell_week(
+    target: &Target,
+    index: u64,
+    showtimes: &[String],
+    size: HistorySize,
+    week: u64,
+) -> Result<Sample, RestError> {
+    let (next, sample) = (&Cell::new(0), &RefCell::new(Sample::default()));
+    let sellers = target.nodes.iter().cycle().take(CONNECTIONS).map(|node| async move {
+        let mut rest = RestClient::new(node.clone(), Some(&target.key));
+        rest.wait_for_index(index);
+        while next.get() < size.orders_per_week() {
+            let nth = next.replace(next.get() + 1);
+            let showtime = showtimes.get(nth as usize % showtimes.len()).cloned().unwrap_or_default();
+            let seat = 2 * (nth as usize / showtimes.len()) as u32;
+            let places = json!({"places": [setup::place_id(seat), setup::place_id(seat + 1)]});
+            // Replies to keys are kept for a day of real time, which would here be the replies of all years.
+            let hold = rest.post_without_key(&format!("/api/v1/showtimes/{showtime}/holds"), &places).await?;
+            let surname = surname((week * size.orders_per_week() + nth) % size.customers());
+            let order = json!({
+                "holds": [text(&hold, "id")], "payment": {"method": "box_office", "kind": "cash"},
+                "buyer": {"name": format!("Alex {surname}"), "email": format!("{surname}@example.org")},
+            });
+            let order = rest.post_without_key("/api/v1/orders", &order).await?;
+            let (order, customer) = (text(&order, "id"), text(&order, "customer"));
+            sample.replace(Sample { order, customer, surname, showtime, month: String::new() });
+        }
+        Ok::<_, RestError>(())
+    });
+    try_join_all(sellers).await?;
+    Ok(sample.take())
+}
