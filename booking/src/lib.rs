@@ -33,6 +33,7 @@
 //! - `example/`: example data for trying the product, and its removal
 //! - `privacy`: erasing a buyer's data, on request or some months after their last show
 //! - `audit/`: the audit log
+//! - `archive/`: old records that are kept in files instead of memory
 //! - `backups/`: the settings of the continuous backup, and the rules that apply after a restore
 //! - `certificates`: the TLS certificates that the cluster obtains by ACME
 //! - `mailings/`: reminders, thank-you e-mails and staff announcements to ticket holders
@@ -52,6 +53,7 @@
 pub mod accounts;
 pub mod admission;
 pub mod alerts;
+pub mod archive;
 pub mod audit;
 pub mod backups;
 pub mod bank;
@@ -115,5 +117,6 @@ pub use reply::{Reply, ReplyType};
 pub use rules_version::{FIRST_RULES_VERSION, RULES_VERSION};
 pub use state::{Position, State};
 pub use store::added::Added;
+pub use store::files::FileSet;
 pub use store::loader::{LoadError, Loader};
 pub use store::record::{Record, RecordKey};

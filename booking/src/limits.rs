@@ -40,7 +40,10 @@ pub const LEGAL_NOTICE_CHARS_MAX: usize = 5_000;
 pub const CATALOGUE_MAX: usize = 10_000;
 /// Characters in the HTML of an e-mail template. Mail clients truncate longer e-mails.
 pub const TEMPLATE_HTML_CHARS_MAX: usize = 100_000;
+/// Showtimes of an organization that have not begun.
 pub const SHOWTIMES_MAX: usize = 20_000;
+/// With the past ones. Forty slots a day reach this in 68 years.
+pub const ALL_SHOWTIMES_MAX: usize = 1_000_000;
 pub const IMAGES_MAX: usize = 10_000;
 /// Files per image, one for each width.
 pub const FILES_PER_IMAGE_MAX: usize = 8;
@@ -484,7 +487,7 @@ pub const STATEMENT_COLUMNS_MAX: usize = 256;
 pub const PAYER_KEPT_MS: u64 = 180 * DAY_MS;
 /// How long a change event stays in the feed.
 pub const CHANGE_EVENT_KEPT_MS: u64 = 31 * DAY_MS;
-/// Change events of all organizations together. Beyond this the oldest are evicted early.
+/// Change events in memory, of all organizations together. Beyond this the oldest are evicted early.
 pub const CHANGE_EVENTS_MAX: usize = 3_000_000;
 pub const WEBHOOKS_MAX: usize = 10;
 pub const WEBHOOK_URL_CHARS_MAX: usize = 2_000;
@@ -542,3 +545,5 @@ pub const CERTIFICATES_MAX: usize = 4;
 pub const CERTIFICATE_TEXT_CHARS_MAX: usize = 1_000;
 pub const CERTIFICATE_CHAIN_BYTES_MAX: usize = 32 << 10;
 pub const CERTIFICATE_KEY_BYTES_MAX: usize = 4 << 10;
+/// Records in one archive segment, which one command removes from memory.
+pub const SEGMENT_RECORDS_MAX: usize = 1_000;

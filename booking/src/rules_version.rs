@@ -94,3 +94,5 @@ pub const FAILED_REFUND_PAYOUTS: u32 = 10;
 pub const CUSTOMERS: u32 = 10;
 /// Exchanges, returns for resale, and a choice for the buyers of a showtime that is called off.
 pub const EXCHANGES: u32 = 10;
+/// Old records move to the archive, and past showtimes do not count against the quota.
+pub const ARCHIVE: u32 = 10;

@@ -222,6 +222,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="UsherWebhookBroken"}', value: 1}
 
+  - name: a file of the archive cannot be fetched
+    interval: 1m
+    input_series:
+      - {series: 'usher_archive_missing_files{job="usher", instance="a"}', values: 0x2 1x15}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="UsherArchiveIncomplete", instance="a"}', value: 1}
+
   - name: a disk fills up
     interval: 1m
     input_series:

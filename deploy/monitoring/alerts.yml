@@ -186,6 +186,14 @@ groups:
 
   - name: usher-machines
     rules:
+      - alert: UsherArchiveIncomplete
+        expr: usher_archive_missing_files > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks {{ $value }} files of the archive"
+          description: Start any node that is down, and check for free disk space.
+
       - alert: UsherDiskLow
         expr: usher_disk_free_bytes / usher_disk_size_bytes < 0.1
         for: 10m

@@ -26,7 +26,6 @@ use crate::peers::setup::SetupRequest;
 use crate::peers::{Change, ControlRequest, ControlResponse, PROTOCOL};
 use crate::recovery::{self, RecoveryReport};
 use crate::replica::StateGuard;
-use crate::snapshot;
 use crate::start::{self, Restored};
 use crate::status::{Member, Metrics, Role, Status};
 use crate::timeline::{self, EntryTimes, ProposalTiming};
@@ -42,7 +41,9 @@ const SETUP_REQUESTS_MAX: usize = 16;
 /// Creates a single-node cluster from a backup, on a disk that does not belong to a cluster. The state gets a new epoch
 /// and the cluster a new id. Blocks, and must run offline, before [`Cluster::start`].
 pub fn restore(disk: &Arc<dyn Disk>, file: &Path, advertise: &str, public_url: &str) -> Result<Restored, Error> {
-    DetachedState::load(file)?.restore(Vec::new(), disk, advertise, public_url)
+    let state = DetachedState::load(file)?;
+    crate::unpack_archive(file, disk)?;
+    state.restore(Vec::new(), disk, advertise, public_url)
 }
 
 /// Writes the committed state of one node to a backup, for a cluster that has lost its majority. Blocks, and must run
@@ -362,6 +363,7 @@ impl Cluster {
             feed_lag: node.replica.feed.lag() as u64,
             snapshots_made: get(&c.snapshots_made),
             snapshots_received: get(&c.snapshots_received),
+            segments_missing: get(&c.segments_missing),
             callers_refused: get(&c.callers_refused),
             copied: get(&c.cache.index),
             torn_bytes: node.core.get().and_then(Core::log).map_or(0, |log| log.torn_bytes()),
@@ -400,17 +402,6 @@ impl Cluster {
     /// Transfers leadership to a voter, by default the most up-to-date one, and returns the new leader.
     pub async fn transfer_leader(&self, to: Option<u64>) -> Result<u64, Error> {
         self.0.change_membership(Change::Transfer { to }).await
-    }
-
-    /// Writes a backup of the state at the applied index, and returns that index. The file gets its final name only
-    /// when it is complete. [`restore`] creates a cluster from it.
-    pub async fn backup(&self, file: &Path) -> Result<u64, Error> {
-        let (applied_state, file) = (self.0.replica.current(), file.to_owned());
-        let index = applied_state.index();
-        let written =
-            run_blocking(&self.0.deps.executor, "backup", move || snapshot::write_backup(&applied_state, &file)).await;
-        written.ok_or_else(|| Error::Io("cannot start a thread for the backup".to_owned()))??;
-        Ok(index)
     }
 
     /// Stores a file of at most [`crate::FILE_BYTES_MAX`] bytes on a majority of the voters, or fails with

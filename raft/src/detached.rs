@@ -30,9 +30,9 @@ impl DetachedState {
         Ok(Self(loaded))
     }
 
-    /// Writes a backup file, with pauses that leave the processor to sales. Blocks.
+    /// Writes a backup file without the archive, with pauses that leave the processor to sales. Blocks.
     pub fn write(&self, file: &Path) -> io::Result<()> {
-        snapshot::write_backup_with(&self.0, file, || std::thread::sleep(snapshot::PAUSE))
+        snapshot::finish_backup(snapshot::begin_backup(&self.0, file, || std::thread::sleep(snapshot::PAUSE))?)
     }
 
     pub fn state(&self) -> &State {

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -25,12 +26,14 @@ const TRANSFER_TIMEOUT: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// How long to wait before retrying files that could not be fetched.
 const FETCH_RETRY_DELAY: Duration = Duration::from_secs(5);
-/// An unreferenced file is kept for this long after it was stored or the node started, because a command that
-/// references it may be in flight.
+/// A file is kept for this long after it was stored or last referenced, or the node started, because a command that
+/// references it may be in flight, or a backup may still be reading it.
 const UNREFERENCED_GRACE: Duration = Duration::from_hours(1);
+/// The pause after each file that is read only to check it.
+const SCRUB_PAUSE: Duration = Duration::from_millis(50);
 
 impl Node {
-    fn files(&self) -> Result<Files, Error> {
+    pub(crate) fn files(&self) -> Result<Files, Error> {
         Ok(self.core()?.files.clone())
     }
 
@@ -49,6 +52,13 @@ impl Node {
         let found = run_blocking(&self.deps.executor, "file-get", move || files.get(&hash)).await;
         let found = found.ok_or_else(|| Error::Io("cannot start a thread to read a file".to_owned()))?;
         found.map(|bytes| bytes.map(Bytes::from)).map_err(|error| Error::Io(error.to_string()))
+    }
+
+    pub(crate) async fn local_files(&self) -> Result<BTreeSet<FileHash>, Error> {
+        let files = self.files()?;
+        let listed = run_blocking(&self.deps.executor, "file-list", move || files.list()).await;
+        let listed = listed.ok_or_else(|| Error::Io("cannot start a thread to list files".to_owned()))?;
+        Ok(listed.map_err(|error| Error::Io(error.to_string()))?.into_iter().collect())
     }
 
     /// Sends a file to all members, and returns once a majority of the voters has stored it.
@@ -104,23 +114,34 @@ impl Node {
     /// Reads a referenced file from this node's disk, or fetches it from another node. Returns `None` if the file is
     /// not referenced or no reachable node has it.
     pub(crate) async fn file(self: &Arc<Self>, hash: FileHash) -> Result<Option<Bytes>, Error> {
-        if !self.replica.read().references_file(&hash) {
-            return Ok(None);
+        let is_referenced = self.replica.read().references_file(&hash);
+        if is_referenced { self.read_file(hash).await } else { Ok(None) }
+    }
+
+    /// Reads a file, and replaces this node's copy if that is missing, damaged or unreadable.
+    pub(crate) async fn read_file(self: &Arc<Self>, hash: FileHash) -> Result<Option<Bytes>, Error> {
+        let local = self.read_local_file(hash).await;
+        if let Ok(Some(_)) = local {
+            return local;
         }
-        match self.read_local_file(hash).await? {
-            Some(bytes) => Ok(Some(bytes)),
-            None => Ok(self.fetch(hash).await?.map(|(bytes, _)| bytes)),
-        }
+        let fetched = self.fetch(hash).await?;
+        self.lacks_file.fetch_or(fetched.as_ref().is_none_or(|(_, stored)| !stored), Ordering::Relaxed);
+        fetched.map_or(local, |(bytes, _)| Ok(Some(bytes)))
     }
 
     /// Fetches a file from any node that has it, and tries to store it locally. Returns the bytes and whether they were
     /// stored, or `None` if no node sent the file.
     async fn fetch(self: &Arc<Self>, hash: FileHash) -> Result<Option<(Bytes, bool)>, Error> {
         let me = self.own_ids().node_id;
-        for member in self.members().into_iter().filter(|member| member.id != me) {
+        let mut others: Vec<_> = self.members().into_iter().filter(|member| member.id != me).collect();
+        // A dead node costs a timeout, which must not be paid again for each of thousands of files.
+        let last_source = self.file_source.load(Ordering::Relaxed);
+        others.sort_by_key(|member| member.id != last_source);
+        for member in others {
             let fetching = file_stream::fetch(self, member.id, hash);
             match tokio::time::timeout(TRANSFER_TIMEOUT, fetching).await {
                 Ok(Ok(Some(bytes))) => {
+                    self.file_source.store(member.id, Ordering::Relaxed);
                     let stored = self.store_local_file(bytes.clone()).await;
                     if let Err(error) = &stored {
                         tracing::warn!(%error, "cannot store a file from another node");
@@ -140,13 +161,14 @@ impl Node {
 pub(crate) async fn run_file_sync(node: Arc<Node>) {
     let started = Instant::now();
     let (mut seen, mut next_check) = (None, started);
+    let mut kept = BTreeSet::new();
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;
         let referenced = node.replica.read().files_digest();
-        if seen == Some(referenced) && Instant::now() < next_check {
+        if !node.lacks_file.swap(false, Ordering::Relaxed) && seen == Some(referenced) && Instant::now() < next_check {
             continue;
         }
-        match reconcile(&node, started).await {
+        match reconcile(&node, started, &mut kept).await {
             Ok(0) => {
                 // Nothing is missing. Check again occasionally, to delete unreferenced files after their grace period.
                 (seen, next_check) = (Some(referenced), Instant::now() + UNREFERENCED_GRACE / 4);
@@ -164,25 +186,39 @@ pub(crate) async fn run_file_sync(node: Arc<Node>) {
     }
 }
 
-/// Fetches missing files and deletes unreferenced ones. Returns how many are still missing.
-async fn reconcile(node: &Arc<Node>, started: Instant) -> Result<usize, Error> {
-    let referenced: BTreeSet<FileHash> = node.replica.read().files().collect();
-    let files = node.files()?;
-    let listed = run_blocking(&node.deps.executor, "file-list", move || files.list()).await;
-    let listed = listed.ok_or_else(|| Error::Io("cannot start a thread to list files".to_owned()))?;
-    let local: BTreeSet<FileHash> = listed.map_err(|error| Error::Io(error.to_string()))?.into_iter().collect();
-    let mut missing = 0;
+/// The background task that reads every file, which repairs the damaged ones.
+pub(crate) async fn run_scrub(node: Arc<Node>) {
+    loop {
+        tokio::time::sleep(node.options.scrub_every).await;
+        let referenced: Vec<FileHash> = node.replica.read().files().collect();
+        for hash in referenced {
+            if let Err(error) = node.file(hash).await {
+                tracing::warn!(%error, "cannot check a stored file");
+            }
+            tokio::time::sleep(SCRUB_PAUSE).await;
+        }
+    }
+}
+
+/// Fetches missing files and deletes unreferenced ones. Updates `referenced`, and returns how many are still missing.
+async fn reconcile(node: &Arc<Node>, started: Instant, referenced: &mut BTreeSet<FileHash>) -> Result<usize, Error> {
+    let before = std::mem::replace(referenced, node.replica.read().files().collect());
+    lock(&node.recent_files).extend(before.difference(referenced).map(|hash| (*hash, Instant::now())));
+    let local = node.local_files().await?;
+    let (mut missing, mut segments_missing) = (0, 0);
     for hash in referenced.difference(&local) {
         if node.fetch(*hash).await?.is_none_or(|(_, stored)| !stored) {
             missing += 1;
+            segments_missing += u64::from(node.replica.read().archive_files().contains(hash));
         }
     }
+    node.counters.segments_missing.store(segments_missing, Ordering::Relaxed);
     let unreferenced: Vec<FileHash> = {
         let now = Instant::now();
         let mut fresh = lock(&node.recent_files);
         fresh.retain(|_, stored_at| now - *stored_at < UNREFERENCED_GRACE);
         let grace_over = now - started >= UNREFERENCED_GRACE;
-        local.difference(&referenced).filter(|hash| grace_over && !fresh.contains_key(*hash)).copied().collect()
+        local.difference(referenced).filter(|hash| grace_over && !fresh.contains_key(*hash)).copied().collect()
     };
     if !unreferenced.is_empty() {
         let (files, count) = (node.files()?, unreferenced.len());

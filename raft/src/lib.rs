@@ -11,6 +11,8 @@
 //! - `reads`: linearizable reads
 //! - `state_machine`, `replica`, `feed`: applying entries, the applied state, and broadcasting its changes
 //! - `files`: replication of the files that the state references
+//! - `archive`: moving old records into such files, and reading them
+//! - `backup_file`: a snapshot together with the archive
 //! - `log_store`, `snapshot`: openraft's storage interfaces on top of `storage`
 //! - `write_behind`, `touched`: the sled cache of the state, and the keys that it still has to write
 //! - `peers`, `network`: the protocol between nodes, and its transport
@@ -24,6 +26,8 @@
 //!
 //! All tests are in `raft/tests`. A `#[cfg(test)]` module in `src` would never run.
 
+mod archive;
+mod backup_file;
 mod blocking;
 mod clock;
 mod cluster;
@@ -69,6 +73,7 @@ mod watched;
 mod wire;
 mod write_behind;
 
+pub use backup_file::{count_missing_segments, unpack_archive};
 pub use blocking::{BlockingExecutor, Job, ThreadExecutor};
 pub use clock::{Clock, ManualClock, SystemClock, clock_offset_ms};
 pub use cluster::{Cluster, recover, restore};

@@ -14,7 +14,7 @@ use storage::Log;
 use crate::node::{Core, Leadership, Node, increment};
 use crate::peers::{ControlRequest, ControlResponse as Answer, share_secret};
 use crate::types::{Payload, Raft};
-use crate::{codec, files, rules, timekeeper};
+use crate::{archive, codec, files, rules, timekeeper};
 
 /// Above this snapshot size, the amount of log between two snapshots grows in proportion. With the default options,
 /// that amount then equals the size of the last snapshot.
@@ -40,6 +40,8 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
     tasks.spawn(rules::raise(Arc::clone(node)));
     tasks.spawn(timekeeper::run(Arc::clone(node)));
     tasks.spawn(files::run_file_sync(Arc::clone(node)));
+    tasks.spawn(files::run_scrub(Arc::clone(node)));
+    tasks.spawn(archive::run(Arc::clone(node)));
     tasks.spawn(close_dead_streams(Arc::clone(node)));
     tasks.spawn(compact(Arc::clone(node), raft.clone()));
     if !node.secrets.is_shared() {

@@ -100,6 +100,7 @@ pub(crate) struct Counters {
     pub(crate) leader_changes: AtomicU64,
     pub(crate) snapshots_made: AtomicU64,
     pub(crate) snapshots_received: AtomicU64,
+    pub(crate) segments_missing: AtomicU64,
     pub(crate) callers_refused: AtomicU64,
     pub(crate) cache: Arc<CacheProgress>,
     pub(crate) sync_us: Arc<Histogram>,
@@ -161,6 +162,10 @@ pub(crate) struct Node {
     pub(crate) file_streams: Mutex<BTreeMap<u64, Arc<tokio::sync::Mutex<Option<FileStream>>>>>,
     /// Recently stored files, which a command in flight may still reference.
     pub(crate) recent_files: Mutex<BTreeMap<FileHash, Instant>>,
+    /// Whether a file has been found missing or damaged since the files were last reconciled.
+    pub(crate) lacks_file: AtomicBool,
+    /// The node that last sent a file when asked.
+    pub(crate) file_source: AtomicU64,
     /// The other nodes' replication progress, and whether this node has passed its own rollback check.
     pub(crate) rollback_check: RollbackCheck,
     pub(crate) refusals: Refusals,
@@ -206,6 +211,8 @@ impl Node {
             links: Mutex::default(),
             file_streams: Mutex::default(),
             recent_files: Mutex::default(),
+            file_source: AtomicU64::default(),
+            lacks_file: AtomicBool::default(),
             rollback_check: RollbackCheck::default(),
             refusals: Refusals::default(),
             was_member: AtomicBool::new(false),

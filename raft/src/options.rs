@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
+use booking::archive::ArchivePolicy;
 use storage::Disk;
 
 use crate::blocking::BlockingExecutor;
@@ -109,6 +110,11 @@ pub struct Options {
     /// A snapshot is also taken once the oldest entry since the last snapshot has this age, unless all those entries
     /// are ticks.
     pub snapshot_every: Duration,
+    pub archive: ArchivePolicy,
+    /// How often the leader looks for records to archive.
+    pub archive_every: Duration,
+    /// How often the node reads all its pictures and archive segments, to find damage while other copies are good.
+    pub scrub_every: Duration,
     /// Bytes of log kept below a snapshot, for followers that have fallen behind.
     pub keep_log_bytes: u64,
     /// The size in bytes at which the log starts a new segment file.
@@ -148,6 +154,9 @@ impl Options {
             timings: Timings::default(),
             snapshot_log_bytes: 64 << 20,
             snapshot_every: Duration::from_hours(24),
+            archive: ArchivePolicy::default(),
+            archive_every: Duration::from_secs(5),
+            scrub_every: Duration::from_hours(6),
             keep_log_bytes: 64 << 20,
             log_file_bytes: 64 << 20,
             request_deadline: Duration::from_secs(5),

@@ -9,14 +9,14 @@ use std::path::Path;
 use std::sync::Arc;
 
 use booking::Command;
-use storage::{Disk, Identity, Log, LogOptions};
+use storage::{Disk, Files, Identity, Log, LogOptions};
 
 use crate::error::Error;
 use crate::replica::{AppliedState, Replica};
 use crate::rules::UnsupportedRules;
 use crate::start::{CACHE_FOLDER, disk_error, load_newest, open_contents, open_disk};
 use crate::types::{LogId, Payload, StoredMembership, from_storage};
-use crate::{codec, snapshot};
+use crate::{backup_file, codec};
 
 /// Bytes of the log that are read at a time.
 const READ_BYTES: u64 = 8 << 20;
@@ -33,6 +33,8 @@ pub struct RecoveryReport {
     pub unconfirmed: u64,
     /// The reason if the log could not be read. The backup then contains the newer of the snapshot and the sled cache.
     pub damaged: Option<String>,
+    /// Archive segments that this node lacks, and so does the backup.
+    pub segments_missing: usize,
 }
 
 pub(crate) fn recover(
@@ -65,8 +67,15 @@ pub(crate) fn recover(
     if applied_state.applied.is_none() {
         return Err(Error::Io("there is nothing here to recover".to_owned()));
     }
-    snapshot::write_backup(&applied_state, file)?;
-    Ok(RecoveryReport { index: applied_state.index(), at_ms: applied_state.state.now_ms(), unconfirmed, damaged })
+    let files = Files::open(Arc::clone(disk)).map_err(|error| disk_error(&error))?;
+    let segments_missing = backup_file::write(&applied_state, &files, file)?;
+    Ok(RecoveryReport {
+        index: applied_state.index(),
+        at_ms: applied_state.state.now_ms(),
+        unconfirmed,
+        damaged,
+        segments_missing,
+    })
 }
 
 /// The last index that this node knew to be committed, from the log's saved commit index or the applied state.

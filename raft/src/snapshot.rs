@@ -15,6 +15,9 @@ use crate::codec;
 use crate::replica::AppliedState;
 use crate::types::{Snapshot, SnapshotMeta, from_storage, to_storage};
 
+/// Precedes an archive segment in a backup. A record begins with the length of its key, which is never 0.
+pub(crate) const SEGMENT_MARKER: &[u8] = &[0];
+
 /// A complete snapshot file.
 #[derive(Clone)]
 pub(crate) struct SnapshotFile(pub(crate) Arc<SnapshotReader>);
@@ -129,7 +132,7 @@ fn load_records(reader: &SnapshotReader) -> io::Result<AppliedState> {
     let mut failure = None;
     reader
         .for_each(|bytes| {
-            if failure.is_none() {
+            if failure.is_none() && !bytes.starts_with(SEGMENT_MARKER) {
                 failure = match codec::decode_record(bytes) {
                     Ok((key, record)) => loader.put(key, record).err().map(io::Error::other),
                     Err(error) => Some(io::Error::other(error)),
@@ -145,14 +148,17 @@ fn load_records(reader: &SnapshotReader) -> io::Result<AppliedState> {
     Ok(AppliedState { state, applied: meta.last_log_id, membership: meta.last_membership })
 }
 
-/// Writes a backup to a file. Blocks.
-pub(crate) fn write_backup(applied_state: &AppliedState, file: &Path) -> io::Result<()> {
-    write_backup_with(applied_state, file, || {})
+/// Writes the records of a backup to a file. Blocks.
+pub(crate) fn begin_backup(
+    applied_state: &AppliedState,
+    file: &Path,
+    pause: impl FnMut(),
+) -> io::Result<SnapshotWriter> {
+    let mut writer = storage::snapshots::create_file(file, header(applied_state, true)?).map_err(io_error)?;
+    write_records(applied_state, &mut writer, pause).map(|()| writer)
 }
 
-pub(crate) fn write_backup_with(applied_state: &AppliedState, file: &Path, pause: impl FnMut()) -> io::Result<()> {
-    let mut writer = storage::snapshots::create_file(file, header(applied_state, true)?).map_err(io_error)?;
-    write_records(applied_state, &mut writer, pause)?;
+pub(crate) fn finish_backup(mut writer: SnapshotWriter) -> io::Result<()> {
     // Applied entries are committed, so a backup need not wait for the log.
     let finished = writer.finish(|_| true).map_err(io_error)?;
     if finished { Ok(()) } else { Err(io_error("cannot finish the backup")) }

@@ -121,6 +121,8 @@ pub struct Metrics {
     pub feed_lag: u64,
     pub snapshots_made: u64,
     pub snapshots_received: u64,
+    /// Archive segments that this node lacks and could not fetch.
+    pub segments_missing: u64,
     /// Connections to the peer port that failed to authenticate or were not admitted.
     pub callers_refused: u64,
     /// The index that the sled cache reflects.

@@ -54,14 +54,14 @@ impl Files {
         Ok(Self { disk, next: Arc::default() })
     }
 
-    /// Stores a file durably. An existing file is verified, and rewritten if it is damaged. Fails if the file exceeds
-    /// [`FILE_BYTES_MAX`] or would leave less than [`FREE_BYTES_MIN`] of disk space.
+    /// Stores a file durably. An existing file is verified, and rewritten if it is damaged or unreadable. Fails if the
+    /// file exceeds [`FILE_BYTES_MAX`] or would leave less than [`FREE_BYTES_MIN`] of disk space.
     pub fn put(&self, bytes: &[u8]) -> Result<FileHash, Error> {
         if bytes.len() > FILE_BYTES_MAX {
             return Err(io::Error::new(io::ErrorKind::FileTooLarge, "the file is too large").into());
         }
         let hash = file_hash(bytes);
-        if self.get(&hash)?.is_some() {
+        if let Ok(Some(_)) = self.get(&hash) {
             // An earlier write may have been interrupted between the rename and the folder sync.
             self.disk.sync_folder(FOLDER)?;
             return Ok(hash);

@@ -7,6 +7,7 @@
 //! - `snapshots`: writing, reading and receiving snapshot files
 //! - `state`: the sled cache of the state, which is fully verified when it is opened
 //! - `files`: content-addressed files outside the log
+//! - `archive`: the format of the files that hold archived records
 //! - `start`: checks at start-up that the log, the snapshot and the cache agree
 //! - `identity`: which node and cluster a disk belongs to
 //! - `disk`, `memory_disk`: the file operations that we need, real and simulated
@@ -28,6 +29,7 @@
 //! 7. The sled cache only speeds up starting, and is moved aside if there is any doubt about it (`state`).
 //! 8. Start-up compares the log, the snapshot and the cache with one another (`start.rs`).
 
+pub mod archive;
 pub mod disk;
 mod error;
 mod fields;

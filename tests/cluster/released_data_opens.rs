@@ -2,7 +2,9 @@
 //! as before, and sales continue.
 
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT};
+use tests::http::Call;
 use tests::released::ReleaseFixture;
+use tests::waiting::until;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_data_folder() {
@@ -22,7 +24,29 @@ async fn the_data_folder() {
         released.assert_ledger_matches_orders(&cluster, 1).await;
         released.assert_orders_are_found_by_reference(&cluster, 1).await;
         released.assert_orders_gain_customers(&cluster, 1).await;
+        assert_archive_gives_the_same_answers(&released, &cluster).await;
     }
+}
+
+async fn assert_archive_gives_the_same_answers(released: &ReleaseFixture, cluster: &Cluster) {
+    let read = async |path, field| {
+        let page = cluster.call(1, &Call::get(path).bearer(&released.key)).await.unwrap().expect(200);
+        page["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|item| item[field].as_str().unwrap().to_owned())
+            .collect::<Vec<_>>()
+    };
+    let (audit, changes) = ("/api/v1/audit?limit=100", "/api/v1/changes?limit=500");
+    let (hashes, ids) = (read(audit, "hash").await, read(changes, "id").await);
+    let bytes = cluster.metric(1, "usher_archive_bytes").await;
+    released.set_clock_days(2);
+    super::a_cold_start_with_wrong_clocks::set_time(cluster).await;
+    let has_grown = async || (cluster.metric(1, "usher_archive_bytes").await > bytes).then_some(());
+    until("records are archived", WAIT_TIMEOUT, has_grown).await;
+    assert_eq!(read(audit, "hash").await, hashes);
+    assert!(read(changes, "id").await.starts_with(&ids));
 }
 
 /// An upgrade may happen long after the data was written. Orders must still be readable, even though other records have

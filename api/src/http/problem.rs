@@ -140,7 +140,7 @@ kinds! {
     NoMajority 503 "no-majority" "No majority":
         "Too few nodes were able to store the file." "Repeat the request after `Retry-After` seconds with the same idempotency key.";
     NodeBehind 503 "node-behind" "Node behind":
-        "This node has not reached the requested log index yet." "Repeat the request after `Retry-After` seconds, or through another node.";
+        "This node has not reached the requested log index yet, or lacks a file." "Repeat the request after `Retry-After` seconds, or through another node.";
     OutcomeUnknown 504 "outcome-unknown" "Outcome unknown":
         "The request may or may not have taken effect." "Repeat it with the same idempotency key: it will take effect only once.";
     DiskFull 507 "disk-full" "Disk full":
@@ -402,6 +402,7 @@ impl From<raft::Error> for Problem {
             }
             raft::Error::Unknown => Kind::OutcomeUnknown.problem(),
             raft::Error::Behind => Kind::NodeBehind.problem(),
+            raft::Error::SegmentMissing => Kind::NodeBehind.detail(error.to_string()),
             raft::Error::Busy { writes_per_s } => {
                 Kind::RateLimited.detail("the cluster is overloaded and did not process the request").limited(
                     RateLimitStatus { limit: "cluster", requests: writes_per_s, within_s: 1, remaining: 0, reset_s: 1 },

@@ -14,7 +14,7 @@ use axum::response::Response;
 use booking::audit::{AuditEntry, AuditLog};
 use booking::command::ReportAction;
 use booking::ids::{ClientId, KeyId, OrganizationId, UserId};
-use booking::{Actor, Command, Request, State};
+use booking::{Actor, Command, Record, Request, State};
 use futures_util::stream;
 use serde::Serialize;
 use tokio::sync::Notify;
@@ -203,34 +203,55 @@ impl AuditFilter {
             && self.actor.as_deref().is_none_or(|id| id == entry.actor.to_string())
     }
 
-    fn find(&self, app: &App, before: Option<u64>, limit: usize) -> AuditPage {
+    /// The next entries from number `last` backwards. They are copied and filtered afterwards, because the node cannot
+    /// apply writes while the state is locked.
+    async fn batch(&self, app: &App, last: u64) -> Result<Vec<Arc<AuditEntry>>, Problem> {
+        let segment = {
+            let state = app.cluster.state();
+            let Some(mut segment) = state.audit_segment(self.log, last) else {
+                return Ok(state.audit_entries_until(self.log, last).rev().take(BATCH_SIZE).cloned().collect());
+            };
+            while *segment.time_ms.start() >= self.time_range_ms.1 || *segment.time_ms.end() < self.time_range_ms.0 {
+                let Some(earlier) = state.audit_segment(self.log, segment.first as u64 - 1) else {
+                    return Ok(Vec::new());
+                };
+                segment = earlier;
+            }
+            segment.clone()
+        };
+        let records = app.cluster.read_segment(&segment).await?.into_iter().rev();
+        let entries =
+            records.filter_map(|(_, record)| if let Record::AuditEntry(entry) = record { Some(entry) } else { None });
+        Ok(entries.filter(|entry| entry.id.number <= last).collect())
+    }
+
+    async fn find(&self, app: &App, before: Option<u64>, limit: usize) -> Result<AuditPage, Problem> {
         let mut last = before.map_or(u64::MAX, |number| number.saturating_sub(1));
         let mut page = AuditPage { entries: Vec::new(), next: None, index: app.cluster.state().index() };
         // Where cluster time was set back, an earlier entry can have a later date.
         let is_in_order = app.cluster.state().time_set_back_from_ms() < self.time_range_ms.0;
-        for _ in 0..SCANNED_MAX / BATCH_SIZE {
-            // Copy a batch and filter it afterwards, because the node cannot apply writes while the state is locked.
-            let batch: Vec<Arc<AuditEntry>> =
-                app.cluster.state().audit_entries_until(self.log, last).rev().take(BATCH_SIZE).cloned().collect();
-            let is_last_batch = batch.len() < BATCH_SIZE;
+        let mut scanned = 0;
+        while scanned < SCANNED_MAX {
+            let batch = self.batch(app, last).await?;
+            if batch.is_empty() {
+                return Ok(AuditPage { next: None, ..page });
+            }
+            scanned += batch.len();
             for entry in batch {
                 if page.entries.len() >= limit {
-                    return page;
+                    return Ok(page);
                 }
                 page.next = Some(entry.id.number);
                 last = entry.id.number.saturating_sub(1);
                 if entry.at_ms < self.time_range_ms.0 && is_in_order {
-                    return AuditPage { next: None, ..page };
+                    return Ok(AuditPage { next: None, ..page });
                 }
                 if self.matches(&entry) {
                     page.entries.push(entry);
                 }
             }
-            if is_last_batch {
-                return AuditPage { next: None, ..page };
-            }
         }
-        page
+        Ok(page)
     }
 }
 
@@ -274,7 +295,7 @@ async fn page_response(app: &App, log: AuditLog, query: &ListQuery) -> Result<Ap
     let filter = AuditFilter::new(log, query)?;
     let (limit, before) = (query.limit()?, query.after::<u64>()?);
     ensure_consistency(app, query.consistency.unwrap_or(Consistency::Local)).await?;
-    let matched = filter.find(app, before, limit);
+    let matched = filter.find(app, before, limit).await?;
     let items = entries_json(app, &matched.entries);
     Ok(ApiResponse::ok(&Page { items, next_cursor: matched.next.map(|number| number.to_string()) })?
         .at_index(matched.index))
@@ -338,10 +359,14 @@ async fn csv_response(app: App, log: AuditLog, query: &ListQuery) -> Result<Resp
     let filter = AuditFilter::new(log, query)?;
     ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let index = app.cluster.applied();
-    let head = stream::iter([Ok::<_, Infallible>(Bytes::from_static(COLUMNS.as_bytes()))]);
+    let head = stream::iter([Ok(Bytes::from_static(COLUMNS.as_bytes()))]);
     // Streamed in batches. The third item of the tuple is the next cursor, or `None` at the end.
     let lines = stream::unfold((app, filter, Some(None)), |(app, filter, before)| async move {
-        let matched = filter.find(&app, before?, BATCH_SIZE);
+        let matched = match filter.find(&app, before?, BATCH_SIZE).await {
+            Ok(matched) => matched,
+            // The error breaks the download off, so that nobody takes a part of the log for all of it.
+            Err(problem) => return Some((Err(std::io::Error::other(problem.message())), (app, filter, None))),
+        };
         let lines: String = entries_json(&app, &matched.entries).iter().map(csv_line).collect();
         Some((Ok(lines.into()), (app, filter, matched.next.map(Some))))
     });

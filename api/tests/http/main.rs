@@ -6,6 +6,7 @@
 mod accounts;
 mod alerts;
 mod answers;
+mod archive;
 mod audit;
 mod bank_credits;
 mod bank_doubts;

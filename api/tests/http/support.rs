@@ -72,6 +72,8 @@ async fn cluster_at(clock: Arc<dyn Clock>, rules_version: u32) -> Cluster {
     let listen = "127.0.0.1:0".parse().unwrap();
     let mut options = Options::new(listen, "127.0.0.1:1", "http://localhost", "/data".into(), secret);
     options.rules_version = rules_version;
+    // Tests count log entries, so they call `archive_now` if they want the archive.
+    options.archive_every = Duration::from_hours(24);
     let parts = Dependencies {
         disk: Arc::new(MemDisk::new()),
         use_cache: false,

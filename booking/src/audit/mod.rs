@@ -13,6 +13,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
+use crate::archive::{self, ArchiveSegment, Stream};
 use crate::command::{Actor, Command, ReportAction, Request};
 use crate::ids::{OrganizationId, VenueId};
 use crate::rejection::{Rejection, Violation};
@@ -102,6 +103,10 @@ pub struct AuditEntry {
 }
 
 impl AuditEntry {
+    pub(crate) fn changed_venue(&self) -> Option<VenueId> {
+        if self.action == Action::VenueChanged { self.object.parse().ok() } else { None }
+    }
+
     /// The SHA-256 that the next entry stores as `previous`. The hashed text has one line each for: previous hash,
     /// organization, number, time in ms, actor, action, object, count, address, request id and name. Only the name can
     /// contain a line break, and it comes last, so the text is unambiguous.
@@ -171,11 +176,25 @@ pub(crate) fn write(
             changes: Added((!changes.is_empty()).then(|| changes.clone().into())),
         };
         state.audit.entries.insert(&mut cx.journal, id, Arc::new(audit_entry));
-        let first = state.audit_entries(log).next().map_or(number, |first| first.id.number);
-        if number - first >= limits::AUDIT_ENTRIES_MAX {
-            state.audit.entries.remove(&mut cx.journal, AuditEntryId { log, number: first });
+        if state.oldest_of(log).is_some_and(|(oldest, _)| number - oldest >= limits::AUDIT_ENTRIES_MAX) {
+            remove_oldest(state, cx, log);
         }
     }
+}
+
+/// Removes a log's oldest archive segment, or its oldest entry if it has no segment.
+fn remove_oldest(state: &mut State, cx: &mut Context, log: AuditLog) {
+    let segment = state.segments_after(Stream::Audit(log), 0).next().map(|segment| segment.id);
+    let entry = state.audit_entries(log).next().map(|entry| entry.id);
+    if let Some(id) = segment {
+        archive::remove(state, cx, id);
+    } else if let Some(id) = entry {
+        state.audit.entries.remove(&mut cx.journal, id);
+    }
+}
+
+pub(crate) fn remove_archived(state: &mut State, cx: &mut Context, id: AuditEntryId) {
+    state.audit.entries.remove(&mut cx.journal, id);
 }
 
 #[derive(Debug, Clone, Default)]
@@ -195,8 +214,7 @@ impl Index<AuditEntry> for AuditIndex {
     type Entry = Option<(VenueId, AuditEntryId)>;
 
     fn entry(id: AuditEntryId, audit_entry: &Arc<AuditEntry>) -> Self::Entry {
-        let changed = Some(audit_entry).filter(|audit_entry| audit_entry.action == Action::VenueChanged)?;
-        Some((changed.object.parse().ok()?, id))
+        Some((audit_entry.changed_venue()?, id))
     }
 
     /// Audit entries may be loaded in any order, so an insertion keeps the newer id. They are purged oldest first, so
@@ -225,20 +243,34 @@ pub(crate) fn report(c: &ReportAction) -> Result<(), Rejection> {
 pub(crate) fn purge(state: &mut State, cx: &mut Context, until_ms: u64) {
     for _ in 0..limits::AUDIT_ENTRIES_EVICTED_MAX {
         let Some(id) = state.audit_entry_before(until_ms) else { break };
-        state.audit.entries.remove(&mut cx.journal, id);
+        remove_oldest(state, cx, id.log);
     }
 }
 
 impl State {
-    /// The entries of an audit log, oldest first. They are numbered without a gap.
+    /// The entries of an audit log that are in memory, oldest first. They are numbered without a gap.
     pub fn audit_entries(&self, log: impl Into<AuditLog>) -> impl DoubleEndedIterator<Item = &Arc<AuditEntry>> {
         self.audit_entries_until(log.into(), u64::MAX)
     }
 
-    /// The entries of an audit log up to and including number `last`, oldest first.
+    /// Like [`State::audit_entries`], up to and including number `last`.
     pub fn audit_entries_until(&self, log: AuditLog, last: u64) -> impl DoubleEndedIterator<Item = &Arc<AuditEntry>> {
         let range = AuditEntryId { log, number: 0 }..=AuditEntryId { log, number: last };
         self.audit.entries.range(range).map(|(_, audit_entry)| audit_entry)
+    }
+
+    /// The archive segment that has an entry.
+    pub fn audit_segment(&self, log: AuditLog, number: u64) -> Option<&Arc<ArchiveSegment>> {
+        let next = self.segments_after(Stream::Audit(log), number.checked_sub(1)?.into()).next();
+        next.filter(|segment| segment.first <= number.into())
+    }
+
+    /// The last number and the latest time of what [`remove_oldest`] would remove.
+    fn oldest_of(&self, log: AuditLog) -> Option<(u64, u64)> {
+        match self.segments_after(Stream::Audit(log), 0).next() {
+            Some(segment) => Some((segment.id.last as u64, *segment.time_ms.end())),
+            None => self.audit_entries(log).next().map(|entry| (entry.id.number, entry.at_ms)),
+        }
     }
 
     /// When a venue was last changed; `None` if it never was, or if that entry has been purged.
@@ -250,17 +282,19 @@ impl State {
             .get(&venue)
             .and_then(|id| self.audit.entries.get(id))
             .map(|audit_entry| audit_entry.at_ms)
+            .or_else(|| self.archived_venue_change_ms(venue))
     }
 
-    /// The oldest entry of the first log that has an entry older than `until_ms`; `None` if there is nothing to purge.
+    /// The next entry to purge because it is older than `until_ms`. An archive segment is purged with its last entry.
     pub fn audit_entry_before(&self, until_ms: u64) -> Option<AuditEntryId> {
         let mut from = AuditEntryId { log: AuditLog::Cluster, number: 0 };
         loop {
-            let (id, first) = self.audit.entries.range(from..).next()?;
-            if first.at_ms < until_ms {
-                return Some(*id);
+            let log = self.audit.entries.range(from..).next()?.0.log;
+            let (number, at_ms) = self.oldest_of(log)?;
+            if at_ms < until_ms {
+                return Some(AuditEntryId { log, number });
             }
-            from = AuditEntryId { log: id.log, number: u64::MAX };
+            from = AuditEntryId { log, number: u64::MAX };
         }
     }
 }

@@ -7,10 +7,12 @@ use crate::catalogue::Showtime;
 use crate::catalogue::changes::pending::PendingChange;
 use crate::ids::{EventId, OrganizationId, ShowtimeId};
 use crate::mailings::timetable::ShowtimeStart;
+use crate::rejection::Rejection;
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
 use crate::store::quota::QuotaCounter;
 use crate::store::table::{Index, Table};
+use crate::{limits, rules_version, text};
 
 pub(crate) type Showtimes = Table<Showtime, ShowtimeIndex>;
 
@@ -77,6 +79,21 @@ impl Index<Showtime> for ShowtimeIndex {
 }
 
 impl State {
+    pub(crate) fn check_room_for_showtimes(&self, organization: OrganizationId, more: usize) -> Result<(), Rejection> {
+        let ShowtimeIndex { quota, by_start, .. } = self.catalogue.showtimes.index();
+        let with_past_ones = quota.check_room::<Showtime>(organization, more);
+        if with_past_ones.is_ok() || !self.follows(rules_version::ARCHIVE) {
+            return with_past_ones;
+        }
+        let [now, end] = [self.now_ms(), u64::MAX].map(|at_ms| (Some(organization), at_ms, ShowtimeId(0)));
+        if by_start.range(now..end).take(limits::SHOWTIMES_MAX).count() + more > limits::SHOWTIMES_MAX {
+            return with_past_ones;
+        } else if quota.count(organization) + more > limits::ALL_SHOWTIMES_MAX {
+            return Err(text::too_many("past and future showtimes", limits::ALL_SHOWTIMES_MAX));
+        }
+        Ok(())
+    }
+
     /// The choice that ends first, with its deadline.
     pub(crate) fn next_choice(&self) -> Option<(u64, ShowtimeId)> {
         self.catalogue.showtimes.index().choices.first().map(|(key, ())| *key)

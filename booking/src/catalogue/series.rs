@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::catalogue::Showtime;
 use crate::catalogue::showtimes::{ValidatedShowtime, check_times, insert};
 use crate::command::CreateShowtimes;
 use crate::ids::ShowtimeId;
@@ -23,7 +22,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtimes) -
         }
         check_times(times)?;
     }
-    state.catalogue.showtimes.index().quota.check_room::<Showtime>(c.organization, c.times.len())?;
+    state.check_room_for_showtimes(c.organization, c.times.len())?;
     validated.store_plan(state, cx);
     for times in &c.times {
         insert(state, cx, times.id, c.organization, c.event, validated.with_times(times));

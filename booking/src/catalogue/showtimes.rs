@@ -226,7 +226,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateShowtime) ->
     if state.catalogue.showtimes.contains(&c.id) {
         return Err(Conflict::ShowtimeIdTaken.into());
     }
-    state.catalogue.showtimes.index().quota.check_room::<Showtime>(c.organization, 1)?;
+    state.check_room_for_showtimes(c.organization, 1)?;
     validated.store_plan(state, cx);
     Ok(insert(state, cx, c.id, c.organization, c.event, validated))
 }

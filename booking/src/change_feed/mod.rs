@@ -16,6 +16,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::admission::Scan;
+use crate::archive::{self, Stream};
 use crate::catalogue::{Event, Showtime};
 use crate::ids::{
     self, ChangeEventId, CustomerId, EntryId, EventId, OrderId, OrganizationId, PlanId, ShowtimeId, WebhookId,
@@ -50,6 +51,15 @@ impl FeedPosition {
     /// The position after all change events of a log entry.
     pub const fn end_of(index: u64) -> Self {
         Self { index, nth: (1 << NTH_BITS) - 1 }
+    }
+
+    /// The position as one number, for the archive.
+    pub fn offset(self) -> u128 {
+        u128::from(self.index) << u32::BITS | u128::from(self.nth)
+    }
+
+    pub const fn from_offset(offset: u128) -> Self {
+        Self { index: (offset >> u32::BITS) as u64, nth: offset as u32 }
     }
 }
 
@@ -216,8 +226,27 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, mut change_event: ChangeE
     state.change_feed.all.insert(&mut cx.journal, id, Arc::new(change_event));
 }
 
+/// An event that a webhook's delivery refers to stays in memory as well, until it expires.
+pub(crate) fn remove_archived(state: &mut State, cx: &mut Context, id: ChangeEventId) {
+    if deliveries::of_event(state, id).next().is_none() {
+        state.change_feed.all.remove(&mut cx.journal, id);
+    }
+}
+
+fn raise_horizon(state: &mut State, cx: &mut Context, organization: OrganizationId, to: FeedPosition) {
+    let horizon = Horizon(to.max(state.horizon(organization)));
+    state.change_feed.horizons.insert(&mut cx.journal, organization, Arc::new(horizon));
+}
+
 /// Purges a bounded number of change events that have expired or exceed [`limits::CHANGE_EVENTS_MAX`], oldest first.
 pub(crate) fn purge_expired(state: &mut State, cx: &mut Context) {
+    if let Some((at_ms, id)) = state.oldest_change_segment()
+        && at_ms + limits::CHANGE_EVENT_KEPT_MS <= cx.now_ms
+        && let Stream::Changes(organization) = id.stream
+    {
+        archive::remove(state, cx, id);
+        raise_horizon(state, cx, organization, FeedPosition::from_offset(id.last));
+    }
     for _ in 0..limits::PURGED_PER_PROPOSAL_MAX {
         let Some(id) = state.change_feed.all.iter().next().map(|(id, _)| *id) else { return };
         if id.at_ms() + limits::CHANGE_EVENT_KEPT_MS > cx.now_ms
@@ -231,8 +260,7 @@ pub(crate) fn purge_expired(state: &mut State, cx: &mut Context) {
             .filter(|change_event| change_event.kind != Kind::Test)
             .map(|change_event| change_event.organization)
         {
-            let horizon = Horizon(id.position().max(state.horizon(organization)));
-            state.change_feed.horizons.insert(&mut cx.journal, organization, Arc::new(horizon));
+            raise_horizon(state, cx, organization, id.position());
         }
     }
 }
@@ -242,7 +270,7 @@ impl State {
         self.change_feed.all.get(&id)
     }
 
-    /// An organization's change events after a position, oldest first.
+    /// An organization's change events in memory after a position, oldest first. Read its archive segments first.
     pub fn change_events(
         &self,
         organization: OrganizationId,

@@ -17,6 +17,7 @@ use crate::queues::QueuePosition;
 use crate::{Added, Reply, ReplyType};
 
 mod accounts;
+mod archive;
 mod backups;
 mod balance;
 mod bank;
@@ -54,6 +55,7 @@ pub use accounts::{
     AddPasskey, AskLink, BeginSession, DeleteUser, EndSessions, FollowLink, Invite, RemovePasskey, RemoveSecondFactor,
     ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole, SetSecondFactor, TransferOwnership, UpdateUser,
 };
+pub use archive::ArchiveRecords;
 pub use backups::{
     AddLostSale, BackupChange, ChangeBackup, ChangeLostSalesSearch, ChangeSuccession, DecideLostSale, LostSaleDecision,
     MarkRestored, OpenSales, SearchChange, SendSetAside, SuccessionChange,

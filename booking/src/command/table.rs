@@ -41,7 +41,7 @@ use crate::plan::Plan;
 use crate::queues::JoinOutcome;
 use crate::reply::{Erased, GrantStatus, ImportTotals, LinkOutcome, NewVouchers, Reserved, SendProgress, Ticked};
 use crate::rules_version::{
-    BACKUPS, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES,
+    ARCHIVE, BACKUPS, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES,
     FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES,
     PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME,
     SHOWTIME_CHANGES, WAITLISTS, WITHDRAWALS,
@@ -1053,5 +1053,10 @@ commands! {
         rule: refunds::choice::offer(state, cx, c)?,
         since: EXCHANGES, priority: New, weight: 1,
         audit: entry(c.organization, A::ChoiceOffered, c.showtime).named(state.showtime_title(c.showtime)),
+    }
+    177 ArchiveRecords(Box<ArchiveRecords>) -> () {
+        rule: crate::archive::moving::archive(state, cx, c)?,
+        since: ARCHIVE, priority: New, weight: ALONE,
+        audit: None,
     }
 }

@@ -11,6 +11,7 @@ use crate::ids::{ImageId, OrganizationId};
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
+use crate::store::files::FileSet;
 use crate::store::quota::QuotaCounter;
 use crate::store::table::{Index, Table, owner};
 use crate::{Added, limits, text};
@@ -143,9 +144,7 @@ pub(crate) struct ImageIndex {
     quota: QuotaCounter,
     /// Unused images, keyed by when they are purged, in ms.
     unused: ChunkMap<(u64, ImageId), ()>,
-    /// The number of images that use each file, keyed by its SHA-256.
-    files: ChunkMap<[u8; 32], u32>,
-    files_digest: u128,
+    files: FileSet,
 }
 
 impl Index<Image> for ImageIndex {
@@ -161,13 +160,7 @@ impl Index<Image> for ImageIndex {
             self.unused.set((at_ms, image.id), (), is_present);
         }
         for ImageFile { hash, .. } in &image.files {
-            let was_present = self.files.contains(hash);
-            self.files.adjust_count(*hash, is_present);
-            match (was_present, self.files.contains(hash)) {
-                (false, true) => self.files_digest = self.files_digest.wrapping_add(digest_term(hash)),
-                (true, false) => self.files_digest = self.files_digest.wrapping_sub(digest_term(hash)),
-                (true, true) | (false, false) => {}
-            }
+            self.files.set(hash, is_present);
         }
     }
 }
@@ -182,24 +175,7 @@ impl State {
         self.images.all.iter().map(|(_, image)| image)
     }
 
-    /// Whether any image has a file with this SHA-256.
-    pub fn references_file(&self, hash: &[u8; 32]) -> bool {
-        self.images.all.index().files.contains(hash)
+    pub fn image_files(&self) -> &FileSet {
+        &self.images.all.index().files
     }
-
-    /// The SHA-256 of every file of every image.
-    pub fn files(&self) -> impl Iterator<Item = [u8; 32]> {
-        self.images.all.index().files.iter().map(|(hash, _)| *hash)
-    }
-
-    /// A digest of the set of [`State::files`], for detecting cheaply that the set has changed.
-    pub fn files_digest(&self) -> u128 {
-        self.images.all.index().files_digest
-    }
-}
-
-/// The value that a file adds to `files_digest`. A SHA-256 is already uniformly distributed, so its first 16 bytes
-/// suffice.
-fn digest_term(hash: &[u8; 32]) -> u128 {
-    hash.first_chunk().map_or(0, |bytes| u128::from_le_bytes(*bytes))
 }

@@ -1,6 +1,7 @@
 //! Invariants of the audit logs: entries are numbered without gaps, ordered by time unless it was set back,
 //! and chained by their hashes.
 
+use crate::archive::Stream;
 use crate::audit::{AuditEntry, AuditLog};
 use crate::limits;
 use crate::state::State;
@@ -16,6 +17,12 @@ pub(super) fn check(state: &State) -> Vec<String> {
         }
     }
     for log in state.organizations().map(|organization| organization.id.into()).chain([AuditLog::Cluster]) {
+        let segments = || state.segments_after(Stream::Audit(log), 0);
+        let in_memory = state.audit_entries(log).next().map_or(0, |entry| entry.id.number.into());
+        let starts = segments().skip(1).map(|segment| segment.first).chain([in_memory]);
+        if segments().zip(starts).any(|(segment, next)| segment.id.last + 1 != next) {
+            broken.push(format!("the archive of {log:?} has a gap"));
+        }
         let count = state.audit_entries(log).count() as u64;
         if count > limits::AUDIT_ENTRIES_MAX {
             broken.push(format!("{count} audit entries in {log:?}"));

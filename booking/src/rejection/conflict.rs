@@ -250,4 +250,5 @@ reasons! {
     NotReturned => "this ticket is not waiting to be sold again",
     ChoiceNotPossible => "buyers can only be offered a choice while the showtime is cancelled or postponed and its \
         refunds have not begun, and they can only keep their tickets if it is postponed",
+    SegmentOutdated => "these records have expired or have already been archived",
 }

@@ -35,9 +35,9 @@ use crate::waitlist::extra_dates::ExtraDates;
 use crate::wallets::{self, Wallets};
 use crate::webhooks::Webhooks;
 use crate::{
-    accounts, alerts, audit, blocks, catalogue, contacts, customers, example, images, imports, inventory, issuer, keys,
-    limits, mailings, messages, orders, organizations, privacy, reservations, rules_version, sites, tasks, time,
-    vouchers,
+    accounts, alerts, archive, audit, blocks, catalogue, contacts, customers, example, images, imports, inventory,
+    issuer, keys, limits, mailings, messages, orders, organizations, privacy, reservations, rules_version, sites,
+    tasks, time, vouchers,
 };
 
 mod queries;
@@ -139,6 +139,7 @@ pub struct State {
     pub(crate) time: time::Time,
     pub(crate) backups: Backups,
     pub(crate) certificates: Certificates,
+    pub(crate) archive: archive::Archive,
 }
 
 impl State {

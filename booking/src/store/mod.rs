@@ -7,12 +7,14 @@
 //! - `digest`: the hash over all records, by which replicas are compared
 //! - `chunks`, `buckets`, `shared`: copy-on-write maps and values
 //! - `quota`, `deadlines`: indexes that several tables use, for counts per organization and for expiry times
+//! - `files`: the files that records reference
 
 pub mod added;
 pub mod buckets;
 pub mod chunks;
 pub(crate) mod deadlines;
 pub mod digest;
+pub(crate) mod files;
 pub(crate) mod loader;
 pub(crate) mod quota;
 pub mod record;

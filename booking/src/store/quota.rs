@@ -55,8 +55,12 @@ impl QuotaCounter {
         organization: OrganizationId,
         additional: usize,
     ) -> Result<(), Rejection> {
-        let room = V::MAX.saturating_sub(self.0.get(&organization).map_or(0, |count| *count as usize));
+        let room = V::MAX.saturating_sub(self.count(organization));
         if additional > room { Err(text::too_many(V::NAME, V::MAX)) } else { Ok(()) }
+    }
+
+    pub(crate) fn count(&self, organization: OrganizationId) -> usize {
+        self.0.get(&organization).map_or(0, |count| *count as usize)
     }
 
     /// Increments or decrements an organization's count.

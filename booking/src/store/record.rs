@@ -20,10 +20,10 @@ use crate::store::digest::Digest;
 use crate::store::loader::{LoadError, Loading};
 use crate::store::table::{Owner, Stored};
 use crate::{
-    accounts, alerts, audit, backups, bank, blocks, books, catalogue, certificates, change_feed, contacts, customers,
-    example, holds, idempotency, images, imports, inventory, issuer, keys, mailings, merchants, messages, orders,
-    organizations, plan, prices, privacy, queues, reservations, sites, tasks, time, vouchers, waitlist, wallets,
-    webhooks,
+    accounts, alerts, archive, audit, backups, bank, blocks, books, catalogue, certificates, change_feed, contacts,
+    customers, example, holds, idempotency, images, imports, inventory, issuer, keys, mailings, merchants, messages,
+    orders, organizations, plan, prices, privacy, queues, reservations, sites, tasks, time, vouchers, waitlist,
+    wallets, webhooks,
 };
 
 macro_rules! records {
@@ -287,4 +287,6 @@ records! {
     LostSalesSearch(only: ()) => backups: backups::lost_sales::search::LostSalesSearch,
     Customer(id: CustomerId) => customers: customers::Customer,
     CustomerSettings(id: OrganizationId) => customers: customers::settings::CustomerSettings,
+    /// An archive segment, without its records.
+    ArchiveSegment(id: archive::SegmentId) => archive: archive::ArchiveSegment,
 }

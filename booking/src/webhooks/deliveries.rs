@@ -121,14 +121,17 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, id: ChangeEventId, change
 
 /// Removes the deliveries of a change event that is being purged.
 pub(crate) fn remove_for_event(state: &mut State, cx: &mut Context, change_event: ChangeEventId) {
-    let ids =
-        DeliveryId { change_event, webhook: WebhookId(0) }..=DeliveryId { change_event, webhook: WebhookId(u128::MAX) };
-    for id in state.webhooks.deliveries.range(ids).map(|(id, _)| *id).collect::<Vec<_>>() {
+    for id in of_event(state, change_event).collect::<Vec<_>>() {
         let removed = state.webhooks.deliveries.remove(&mut cx.journal, id);
         if let Some(removed) = removed.filter(|removed| removed.state == DeliveryState::Waiting) {
             announce_next(state, cx, id.webhook, removed.subject);
         }
     }
+}
+
+pub(crate) fn of_event(state: &State, change_event: ChangeEventId) -> impl Iterator<Item = DeliveryId> {
+    let [first, last] = [0, u128::MAX].map(|id| DeliveryId { change_event, webhook: WebhookId(id) });
+    state.webhooks.deliveries.range(first..=last).map(|(id, _)| *id)
 }
 
 fn announce_next(state: &State, cx: &mut Context, webhook: WebhookId, subject: u128) {

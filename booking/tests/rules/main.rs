@@ -5,6 +5,7 @@
 mod accounts;
 mod added_fields;
 mod alerts;
+mod archive;
 mod audit;
 mod best_seats;
 mod blocks;

@@ -68,8 +68,9 @@ impl Repository {
         Ok(repository)
     }
 
-    /// Opens the repository, or creates it if there is none, and tries everything that shipping and pruning do. A repository
-    /// without a snapshot is taken over, because a set-up that failed half-way leaves one with a key that nobody has.
+    /// Opens the repository, or creates it if there is none, and tries everything that shipping and pruning do. A
+    /// repository without a snapshot is taken over, because a set-up that failed half-way leaves one with a key that
+    /// nobody has.
     pub async fn create(store: Store, key: RecoveryKey) -> Result<Self, Error> {
         let repository = Self { store, key };
         repository.put_header_if_missing().await?;

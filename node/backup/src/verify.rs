@@ -153,16 +153,24 @@ async fn check_files(
     report: &mut Report,
 ) -> Result<(), Error> {
     let shipped = repository.files(&history.id).await?;
+    // Each file comes with the problem to report if it is missing.
+    let mut wanted: Vec<_> = state
+        .archive_files()
+        .hashes()
+        .map(|hash| (hash, Some("a file of the archive is missing".to_owned())))
+        .collect();
     for image in state.images() {
         let is_due = image.created_at_ms.max(history.from_ms) + PICTURE_DELAY_MAX_MS < history.until_ms;
-        for file in &image.files {
-            let found = match shipped.get(&repository.file_tag(&file.hash)) {
-                Some(picture) if depth == Depth::Everything => repository.file(&history.id, picture).await.map(drop),
-                None if is_due => Err(Error::Damaged(format!("a file of the picture {} is missing", image.id))),
-                Some(_) | None => Ok(()),
-            };
-            report.unless_damaged(found)?;
-        }
+        let problem = is_due.then(|| format!("a file of the picture {} is missing", image.id));
+        wanted.extend(image.files.iter().map(|file| (file.hash, problem.clone())));
+    }
+    for (hash, problem) in wanted {
+        let found = match (shipped.get(&repository.file_tag(&hash)), problem) {
+            (Some(file), _) if depth == Depth::Everything => repository.file(&history.id, file).await.map(drop),
+            (None, Some(problem)) => Err(Error::Damaged(problem)),
+            _ => Ok(()),
+        };
+        report.unless_damaged(found)?;
     }
     Ok(())
 }

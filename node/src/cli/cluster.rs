@@ -319,9 +319,12 @@ async fn backup(file: &Path, globals: &Globals) -> anyhow::Result<()> {
     let snapshot = storage::snapshots::open_file(partial_path)
         .with_context(|| format!("{} is incomplete", partial_path.display()))?;
     let index = snapshot.header().last.index;
+    let missing = raft::count_missing_segments(&snapshot)?;
     std::fs::rename(partial_path, file)?;
-    globals.output().result(&json!({"file": name.to_string(), "bytes": bytes, "index": index}), || {
-        format!("{name}: {bytes} bytes, all data up to index {index}, verified")
+    let value = json!({"file": name.to_string(), "bytes": bytes, "index": index, "segments_missing": missing});
+    globals.output().result(&value, || match offline::missing_segments_warning(missing) {
+        Some(warning) => format!("{name}: {bytes} bytes, up to index {index}. {warning}"),
+        None => format!("{name}: {bytes} bytes, all data up to index {index}, verified"),
     });
     Ok(())
 }

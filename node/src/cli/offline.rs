@@ -1,5 +1,6 @@
 //! Commands that work on the data folder of a stopped node: `cluster restore` and `cluster recover`.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -78,7 +79,8 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
     if !args.other_secret {
         check_secret(&config, backup.state())?;
     }
-    let stored = Files::open(disk.clone())?.list()?;
+    raft::unpack_archive(&args.from, &disk)?;
+    let stored: BTreeSet<_> = Files::open(disk.clone())?.list()?.into_iter().collect();
     let missing_files = backup.state().files().filter(|hash| !stored.contains(hash)).count();
     let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: args.closed };
     let waiting = if args.send_waiting { WaitingMessages::Unsent } else { WaitingMessages::Unknown };
@@ -98,7 +100,9 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
              the node, then let the others join with empty data folders."
         )];
         if missing_files > 0 {
-            lines.push(format!("{missing_files} picture files are missing: copy the old files/ folder into {data}."));
+            lines.push(format!(
+                "{missing_files} picture or archive files are missing: copy the old files/ folder into {data}."
+            ));
         }
         if set_aside > 0 {
             lines.push(format!(
@@ -113,6 +117,11 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
         lines.join("\n")
     });
     Ok(())
+}
+
+pub(super) fn missing_segments_warning(count: usize) -> Option<String> {
+    (count > 0)
+        .then(|| format!("It lacks {count} files of the archive, with parts of the audit log or the change feed."))
 }
 
 /// Writes a node's data to a backup, and prints what may be missing from it.
@@ -132,12 +141,12 @@ pub(super) fn recover(file: &Path, config: &Path, with_unconfirmed: bool, global
         .into());
     }
     let (data, disk) = open(&config)?;
-    let raft::RecoveryReport { index, at_ms, unconfirmed, damaged } =
+    let raft::RecoveryReport { index, at_ms, unconfirmed, damaged, segments_missing } =
         raft::recover(&disk, Some(data), file, with_unconfirmed).with_context(|| data.display().to_string())?;
     let at = timestamp(at_ms);
     let value = json!({
         "file": name.to_string(), "index": index, "at": at, "unconfirmed": unconfirmed,
-        "with_unconfirmed": with_unconfirmed, "damaged": damaged,
+        "with_unconfirmed": with_unconfirmed, "damaged": damaged, "segments_missing": segments_missing,
     });
     globals.output().result(&value, || {
         let mut lines = vec![format!("{name}: all data up to index {index}, as it was at {at}")];
@@ -147,6 +156,7 @@ pub(super) fn recover(file: &Path, config: &Path, with_unconfirmed: bool, global
                 keeps beside it."
             ));
         }
+        lines.extend(missing_segments_warning(segments_missing));
         if unconfirmed > 0 && with_unconfirmed {
             lines.push(format!(
                 "It includes the last {unconfirmed} entries, which were synced here although the node never learned \

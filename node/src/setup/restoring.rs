@@ -138,5 +138,5 @@ async fn read_backup(
     // The temporary folder may be in memory, and too small for a snapshot.
     let data = &machine.config.node.data_dir;
     let scratch = if data.is_dir() { data.clone() } else { std::env::temp_dir() };
-    Restoration::prepare(repository, history, args.to, &scratch).await
+    Box::pin(Restoration::prepare(repository, history, args.to, &scratch)).await
 }

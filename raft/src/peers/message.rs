@@ -42,6 +42,10 @@ pub enum ControlRequest {
     Rules,
     /// An application-level query, opaque to this crate.
     App(Vec<u8>),
+    /// Asks how many archive segments the node lacks once it has applied this index. Only sent if there are any.
+    MissingSegments {
+        applied: u64,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -90,6 +94,7 @@ pub enum ControlResponse {
     NotLeader,
     /// The request failed with this error message.
     Refused(String),
+    MissingSegments(u64),
 }
 
 /// Queues the response to a forwarded request.

@@ -19,7 +19,7 @@ fn poster(n: u8) -> Bytes {
     (0..40_000_u32).map(|at| (at % 251) as u8 ^ n).collect::<Vec<u8>>().into()
 }
 
-fn path(hash: &FileHash) -> String {
+pub(crate) fn path(hash: &FileHash) -> String {
     format!("files/{}", hex::encode(hash))
 }
 
@@ -49,7 +49,7 @@ async fn add_image(h: &Harness, through: usize, n: u8) -> FileHash {
 }
 
 /// Waits until the file is on the disks of all running nodes.
-async fn wait_until_replicated(h: &Harness, hash: &FileHash) {
+pub(crate) async fn wait_until_replicated(h: &Harness, hash: &FileHash) {
     wait_for("the file on every disk", || h.running().all(|(i, _)| has_file(&h.disks[i], hash)).then_some(())).await;
 }
 

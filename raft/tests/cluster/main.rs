@@ -2,6 +2,8 @@
 //! time is real.
 
 #[cfg(test)]
+mod archive;
+#[cfg(test)]
 mod chaos;
 #[cfg(test)]
 mod faults;

@@ -17,6 +17,7 @@
 //! - `waitlist`: people who wait for released seats.
 //! - `accounts`: sessions and OAuth grants.
 //! - `credentials`: second factors, passkeys and API keys.
+//! - `archive`: damage to the files of the archive.
 //! - `provider`: the payment provider, which is outside the cluster, and its ledger.
 //! - `oracle`, `time`, `viewer`: the checks of results and states, of cluster time, and of feeds.
 //! - `trace`: the record of what happened.
@@ -35,6 +36,7 @@
 )]
 
 mod accounts;
+mod archive;
 mod buyers;
 mod cashier;
 mod clock;

@@ -100,6 +100,8 @@ pub(crate) struct Machines {
     pub(crate) provider: Arc<SimProvider>,
     /// Whether all machines lose power when a client next gets a result.
     cut_power_on_result: AtomicBool,
+    /// Whether nodes that start from now on archive within seconds.
+    pub(crate) archives_eagerly: AtomicBool,
 }
 
 impl Machines {
@@ -141,6 +143,7 @@ impl Machines {
             tasks: Tasks::default(),
             provider: SimProvider::new(Rng::new(seed, 6), trace.clone()),
             cut_power_on_result: AtomicBool::new(false),
+            archives_eagerly: AtomicBool::new(false),
         })
     }
 
@@ -250,6 +253,9 @@ impl Machines {
             };
             let mut options = Self::options(i, &process, &machine.clock);
             options.rules_version = machine.rules_version;
+            if self.archives_eagerly.load(Ordering::Relaxed) {
+                crate::archive::make_eager(&mut options);
+            }
             (process, options, parts)
         };
         self.trace.note(format_args!("n{i} starts"));
@@ -425,6 +431,10 @@ impl Machines {
     /// Gives a stopped machine an empty disk.
     pub(crate) fn wipe(&self, i: usize) {
         self.lock()[i].disk = MemDisk::new();
+    }
+
+    pub(crate) fn disk(&self, i: usize) -> MemDisk {
+        self.lock()[i].disk.clone()
     }
 
     pub(crate) fn inject_disk_fault(&self, i: usize, act: impl FnOnce(&MemDisk)) {

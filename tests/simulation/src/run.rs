@@ -23,7 +23,7 @@ use crate::random::Rng;
 use crate::staff::StaffClient;
 use crate::trace::{SIMULATED_MS_COUNTER, Trace, TraceReport};
 use crate::waitlist::WaitlistClient;
-use crate::{fixture, members};
+use crate::{archive, fixture, members};
 
 /// The number of machines. Those beyond `INITIAL_VOTERS` start outside the cluster and can join later.
 pub(crate) const MACHINES: usize = 5;
@@ -57,8 +57,8 @@ pub fn run(options: RunOptions) -> TraceReport {
     run_with(options, false)
 }
 
-/// Like `run`, but adds a queue, a cashier and changes of holds. Those are left out of `run` so that seeds known to
-/// find bugs keep doing so.
+/// Like `run`, but adds a queue, a cashier, changes of holds and the archive. Those are left out of `run` so that seeds
+/// known to find bugs keep doing so.
 pub fn run_extended(options: RunOptions) -> TraceReport {
     run_with(options, true)
 }
@@ -91,6 +91,7 @@ pub(crate) async fn until(within: Duration, mut condition: impl FnMut() -> bool)
 
 async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: bool) {
     let workload = Workload::new(machines);
+    machines.archives_eagerly.store(is_extended, Ordering::Relaxed);
     if tokio::time::timeout(FORMED_WITHIN, form_cluster(options, machines, &workload)).await.is_err() {
         machines.trace.violation("no cluster was founded in time".to_owned());
         return;
@@ -109,6 +110,11 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
     if is_extended {
         machines.tasks.spawn(QueueClient::new(&workload, Rng::new(options.seed, 5_000)).run());
         machines.tasks.spawn(Cashier::new(&workload, Rng::new(options.seed, 6_000)).run());
+        machines.tasks.spawn(archive::damage_files(
+            Arc::clone(machines),
+            Arc::clone(&workload),
+            Rng::new(options.seed, 7_000),
+        ));
         let id = CLIENTS + 1;
         machines.tasks.spawn(Client::new(&workload, id, Rng::new(options.seed, 1_000 + id)).changing_holds().run());
     }
@@ -122,6 +128,9 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
     workload.faults_ended.store(true, Ordering::Relaxed);
     let rules = if upgrades { NEW_RULES } else { OLD_RULES };
     recover(options, machines, &workload, rules).await;
+    if is_extended {
+        archive::verify(machines).await;
+    }
 }
 
 pub(crate) async fn form_cluster(options: RunOptions, machines: &Arc<Machines>, workload: &Workload) {
@@ -283,7 +292,7 @@ fn check_members(machines: &Machines, workload: &Workload) {
 }
 
 /// The machines whose nodes the leader counts as members.
-fn member_machines(machines: &Machines) -> Vec<usize> {
+pub(crate) fn member_machines(machines: &Machines) -> Vec<usize> {
     let members = members::members(machines).unwrap_or_default();
     members.iter().filter_map(|member| members::machine_of(machines, member)).collect()
 }

@@ -79,6 +79,7 @@ fn queues_hold_changes_and_the_books_hold_under_faults() {
         "transfers paid",
         "customers merged",
         "merges undone",
+        "archive files damaged",
         "leader changes",
     ];
     // Some of these are rare, so further seeds run until each has happened.

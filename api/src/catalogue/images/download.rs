@@ -132,7 +132,7 @@ pub(crate) async fn load_file(app: &App, hash: [u8; 32]) -> Result<Bytes, Proble
         return Ok(bytes);
     }
     // A follower may not have applied an upload that another node has already acknowledged.
-    app.must_find(|s| s.references_file(&hash).then_some(())).await?;
+    app.must_find(|s| s.image_files().contains(&hash).then_some(())).await?;
     let found = app.cluster.file(hash).await?;
     let bytes = found.ok_or_else(|| Kind::NodeBehind.detail("this node does not have the picture yet"))?;
     app.catalogue.image_cache.insert(hash, &bytes);

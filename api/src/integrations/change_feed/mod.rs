@@ -11,9 +11,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State as AxumState;
+use booking::archive::{ArchiveSegment, Stream};
 use booking::change_feed::{self, ChangeEvent, FeedPosition};
 use booking::ids::{ChangeEventId, OrganizationId};
-use booking::rules_version;
+use booking::{Record, RecordKey, rules_version};
+use raft::StateGuard;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 use utoipa::ToSchema;
@@ -142,40 +144,75 @@ struct FeedPage {
     next: Cursor,
     more: bool,
     index: u64,
+    scanned: usize,
+    weight: usize,
 }
 
-fn scan_feed(
-    app: &App,
+struct FeedScan<'a> {
     organization: OrganizationId,
-    after: Option<Cursor>,
-    kinds: &[change_feed::Kind],
+    kinds: &'a [change_feed::Kind],
     limit: usize,
-) -> Result<FeedPage, Problem> {
-    let state = app.cluster.state();
-    let (horizon, epoch, index) = (state.horizon(organization), Some(state.meta().epoch), state.index());
-    let after = after.unwrap_or(Cursor { point: horizon, epoch });
-    if after.epoch.is_some() && after.epoch != epoch {
-        return Err(Kind::ChangesGone.detail("the cluster has been restored from a backup since"));
-    }
-    if after.point.index > index {
-        return Err(Kind::ChangesGone.detail("the log has not reached this index: the cluster may have been restored"));
-    }
-    if after.point < horizon {
-        return Err(Kind::ChangesGone.detail(format!("changes up to log index {} are not kept", horizon.index)));
-    }
-    let mut page = FeedPage { changes: Vec::new(), next: Cursor { epoch, ..after }, more: true, index };
-    let mut weight = 0;
-    for (scanned, (id, change)) in state.change_events(organization, after.point).enumerate() {
-        if page.changes.len() == limit || weight >= WEIGHT_MAX || scanned == SCANNED_MAX {
-            return Ok(page);
+}
+
+impl FeedScan<'_> {
+    async fn read(&self, app: &App, after: Option<Cursor>) -> Result<FeedPage, Problem> {
+        let (mut page, mut archived) = {
+            let state = app.cluster.state();
+            let next = after.unwrap_or(Cursor { point: state.horizon(self.organization), epoch: None });
+            let mut page = FeedPage { changes: Vec::new(), next, more: true, index: 0, scanned: 0, weight: 0 };
+            let archived = self.continue_in_memory(&state, &mut page)?;
+            (page, archived)
+        };
+        while let Some(segment) = archived {
+            for record in app.cluster.read_segment(&segment).await? {
+                if let (RecordKey::ChangeEvent(id), Record::ChangeEvent(change)) = record
+                    && id.position() > page.next.point
+                    && !self.add(&mut page, id, &change)
+                {
+                    return Ok(page);
+                }
+            }
+            archived = self.continue_in_memory(&app.cluster.state(), &mut page)?;
         }
-        page.next.point = id.position();
-        if kinds.contains(&change.kind) {
-            weight += view::weight(&change.object);
+        Ok(page)
+    }
+
+    /// Fills the page, unless its next changes are in the archive: then it returns their segment.
+    fn continue_in_memory(
+        &self,
+        state: &StateGuard<'_>,
+        page: &mut FeedPage,
+    ) -> Result<Option<Arc<ArchiveSegment>>, Problem> {
+        let (horizon, epoch, after) = (state.horizon(self.organization), Some(state.meta().epoch), page.next);
+        if after.epoch.is_some() && after.epoch != epoch {
+            return Err(Kind::ChangesGone.detail("the cluster has been restored from a backup since"));
+        } else if after.point.index > state.index() {
+            let why = "the log has not reached this index: the cluster may have been restored";
+            return Err(Kind::ChangesGone.detail(why));
+        } else if after.point < horizon {
+            return Err(Kind::ChangesGone.detail(format!("changes up to log index {} are not kept", horizon.index)));
+        }
+        (page.next.epoch, page.index) = (epoch, state.index());
+        let segment = state.segments_after(Stream::Changes(self.organization), after.point.offset()).next().cloned();
+        let mut changes = state.change_events(self.organization, after.point);
+        if segment.is_none() && changes.all(|(id, change)| self.add(page, id, change)) {
+            (page.next.point, page.more) = (FeedPosition::end_of(page.index), false);
+        }
+        Ok(segment)
+    }
+
+    /// Returns false if the page is full.
+    fn add(&self, page: &mut FeedPage, id: ChangeEventId, change: &Arc<ChangeEvent>) -> bool {
+        if page.changes.len() == self.limit || page.weight >= WEIGHT_MAX || page.scanned == SCANNED_MAX {
+            return false;
+        }
+        (page.next.point, page.scanned) = (id.position(), page.scanned + 1);
+        if self.kinds.contains(&change.kind) {
+            page.weight += view::weight(&change.object);
             page.changes.push((id, change.clone()));
         }
+        true
     }
-    Ok(FeedPage { next: Cursor { point: FeedPosition::end_of(index), epoch }, more: false, ..page })
 }
 
 #[utoipa::path(get, path = "/api/v1/changes", tag = "Changes and webhooks", summary = "Read the change feed",
@@ -197,8 +234,9 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
         // The cursor may come from a node that is ahead of this one.
         app.cluster.linearizable().await?;
     }
+    let scan = FeedScan { organization, kinds: &kinds, limit };
     loop {
-        let FeedPage { changes, next, more, index } = scan_feed(&app, organization, after, &kinds, limit)?;
+        let FeedPage { changes, next, more, index, .. } = scan.read(&app, after).await?;
         let remaining = deadline.saturating_duration_since(Instant::now());
         if more || !changes.is_empty() || remaining.is_zero() || app.is_draining() {
             let items = changes.iter().map(|(id, change)| view::change_json(&app, *id, change)).collect();

@@ -39,6 +39,8 @@ pub struct NodeFacts {
     pub clock_ms: u64,
     /// The free space and the size of the data folder's disk.
     pub disk_bytes: Option<(u64, u64)>,
+    /// Archive segments that the node lacks and could not fetch.
+    pub segments_missing: u64,
     /// The certificate that needs attention first: its purpose, and when it expires, in ms.
     pub certificate: Option<(String, u64)>,
     pub certificate_lifetime_s: Option<u64>,
@@ -169,7 +171,9 @@ impl Observation {
             Kind::NodeDown => self.has_majority() && is_well_or(NodeState::Down),
             Kind::NodeNotReady => self.has_majority() && is_well_or(NodeState::NotReady),
             Kind::TwoNodes => self.has_majority() && self.voters().count() >= 2,
-            Kind::DiskNearlyFull | Kind::CertificateExpires => member.is_none_or(|node| node.facts.is_some()),
+            Kind::DiskNearlyFull | Kind::ArchiveIncomplete | Kind::CertificateExpires => {
+                member.is_none_or(|node| node.facts.is_some())
+            }
             // A disk that has gone from low to nearly full has not recovered.
             Kind::DiskLow => member.is_none_or(|node| {
                 node.facts
@@ -279,6 +283,9 @@ impl Observation {
                 Kind::ClockWrong,
                 format!("it is {} s {}", ms.unsigned_abs() / 1_000, if ms < 0 { "slow" } else { "fast" }),
             );
+        }
+        if let Some(count @ 1..) = facts.map(|facts| facts.segments_missing) {
+            add(Kind::ArchiveIncomplete, format!("missing files: {count}"));
         }
         if let Some((free, size)) = facts.and_then(|facts| facts.disk_bytes) {
             let detail = || format!("{} MiB of {} MiB are free", free >> 20, size >> 20);

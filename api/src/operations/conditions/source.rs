@@ -77,6 +77,7 @@ pub(crate) fn own_facts(app: &App) -> NodeFacts {
         disk_bytes: app.config.process.disk().map(|disk| (disk.free_bytes, disk.size_bytes)),
         certificate: first_due.as_ref().map(|used| (used.purpose.to_owned(), used.expires_at_s.saturating_mul(1_000))),
         certificate_lifetime_s: first_due.and_then(|used| used.lifetime_s),
+        segments_missing: app.cluster.metrics().segments_missing,
         backup: own_progress(app),
         alerts: published(app).alerts.clone(),
     }

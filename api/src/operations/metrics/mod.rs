@@ -186,6 +186,11 @@ fn write_raft(page: &mut Scrape, app: &App) {
     }
     page.gauge("usher_proposals_waiting", "Requests waiting at the leader.", m.waiting);
     page.gauge("usher_feed_lag", "Entries that the slowest reader of the feed still has to read.", m.feed_lag);
+    page.gauge(
+        "usher_archive_missing_files",
+        "Files of the archive that this node lacks and cannot fetch.",
+        m.segments_missing,
+    );
     page.gauge("usher_copied_index", "Index that the copy of the state on disk reflects.", m.copied);
     let sync_times = Value::histogram(m.sync_us_sum, m.sync_us.iter().copied());
     let help = "Time until a log entry is synced to disk.";
@@ -207,6 +212,7 @@ fn write_state(page: &mut Scrape, app: &App) {
         let state = app.cluster.state();
         (state.holds_len() as u64, state.orders_len() as u64, state.idempotency_records_len() as u64)
     };
+    page.gauge("usher_archive_bytes", "Size of the archive in bytes.", app.cluster.state().archive_bytes());
     page.gauge("usher_state_holds", "Holds in memory, including ended ones.", holds);
     page.gauge("usher_state_orders", "Orders.", orders);
     page.gauge("usher_state_answers", "Responses recorded for repeated requests.", idempotency_records);

@@ -34,6 +34,7 @@ use super::fixture::{AreaSpec, RowSpec, event_details, plan, showtime_details, v
 
 mod accounts;
 mod added_fields;
+mod archive;
 mod audit;
 mod backups;
 mod bank;
@@ -531,6 +532,7 @@ fn bytes_that_reach_the_disk_never_change() {
     for record in added_fields::records().into_iter().chain(roles::records()).chain(corrections::records()) {
         pinned.pin("Record", &record);
     }
+    archive::pin(&mut pinned);
     customers::pin(&mut pinned);
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {
         let idempotency = Idempotency { key: 1, fingerprint: 2, minted: true };

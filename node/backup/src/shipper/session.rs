@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use booking::Request;
 use booking::backups::Verification;
 use booking::command::{BackupChange, ChangeBackup};
+use booking::{FileSet, Request};
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::resume::Position;
@@ -27,6 +27,8 @@ struct Session<'a> {
     repository: &'a Repository,
     history: String,
     chain: Mutex<Chain>,
+    /// The digest of the archive's files when they were last shipped. Locked meanwhile, so that none is sent twice.
+    archive_shipped: tokio::sync::Mutex<Option<u128>>,
 }
 
 /// What the jobs tell each other.
@@ -47,7 +49,7 @@ impl Chain {
 pub(super) async fn run(shipper: &Shipper, repository: &Repository, position: Position, keep_days: u16) -> Infallible {
     let Position { history, shipped, chain: start, snapshot } = position;
     let chain = Mutex::new(Chain { start, shipped, snapshot, snapshot_bytes: 0, log_bytes_since: 0 });
-    let session = Session { shipper, repository, history, chain };
+    let session = Session { shipper, repository, history, chain, archive_shipped: None.into() };
     tokio::select! {
         never = Box::pin(session.ship_log(shipped)) => never,
         never = Box::pin(session.ship_snapshots()) => never,
@@ -93,6 +95,7 @@ impl Session<'_> {
             let state = self.shipper.cluster.state();
             (state.index(), state.digest(), state.now_ms(), state.time_offset_ms())
         };
+        self.ship_archive().await?;
         while *shipped < applied {
             let (cluster, first) = (self.shipper.cluster.clone(), *shipped + 1);
             let entries = blocking::run(move || cluster.read_applied(first, applied, SEGMENT_BYTES)).await??;
@@ -183,6 +186,9 @@ impl Session<'_> {
 
     async fn ship_snapshot(&self) -> Result<Snapshot, Error> {
         let (state, log_bytes) = (self.shipper.cluster.detach(), self.chain().log_bytes_since);
+        // A snapshot also replaces the files that have disappeared from the repository.
+        *self.archive_shipped.lock().await = None;
+        self.ship_archive().await?;
         let (snapshot, bytes) =
             Box::pin(self.repository.put_snapshot(&self.history, state, &self.shipper.scratch)).await?;
         tracing::info!(index = snapshot.index, bytes, "shipped a snapshot to the backup");
@@ -192,31 +198,42 @@ impl Session<'_> {
         Ok(snapshot)
     }
 
+    /// Comes before the log entries and snapshots that reference the files, so that every moment can be restored whole.
+    async fn ship_archive(&self) -> Result<(), Error> {
+        let mut shipped = self.archive_shipped.lock().await;
+        let files = self.shipper.cluster.state().archive_files().clone();
+        if *shipped != Some(files.digest()) && files != FileSet::default() {
+            Box::pin(self.ship_missing_files(&files)).await?;
+            *shipped = Some(files.digest());
+        }
+        Ok(())
+    }
+
     async fn ship_pictures(&self) -> Infallible {
         let Shipper { cluster, intervals, status, .. } = self.shipper;
         let mut complete_for = None;
         loop {
             // After each snapshot too, which replaces pictures that have disappeared from the repository.
-            let files_digest = cluster.state().files_digest();
-            let wanted = Some((files_digest, self.chain().snapshot));
-            if complete_for != wanted && status.record(Job::Pictures, self.ship_missing_pictures().await).is_some() {
+            let files = cluster.state().image_files().clone();
+            let wanted = Some((files.digest(), self.chain().snapshot));
+            if complete_for != wanted && status.record(Job::Pictures, self.ship_missing_files(&files).await).is_some() {
                 complete_for = wanted;
             }
             sleep(intervals.ship).await;
         }
     }
 
-    async fn ship_missing_pictures(&self) -> Result<(), Error> {
+    async fn ship_missing_files(&self, files: &FileSet) -> Result<(), Error> {
         let cluster = &self.shipper.cluster;
         let shipped = self.repository.files(&self.history).await?;
-        let referenced: BTreeSet<_> = cluster.state().files().collect();
+        let referenced: BTreeSet<_> = files.hashes().collect();
         for hash in referenced {
-            let picture = ShippedFile { tag: self.repository.file_tag(&hash), shipped_at_ms: cluster.now_ms() };
+            let file = ShippedFile { tag: self.repository.file_tag(&hash), shipped_at_ms: cluster.now_ms() };
             // A file that no node has is not a failure of shipping. Verification reports it.
-            if !shipped.contains_key(&picture.tag)
+            if !shipped.contains_key(&file.tag)
                 && let Some(bytes) = cluster.file(hash).await?
             {
-                self.repository.put_file(&self.history, &picture, bytes.into()).await?;
+                self.repository.put_file(&self.history, &file, bytes.into()).await?;
             }
         }
         Ok(())

@@ -1,5 +1,5 @@
-//! Notes in the repository that this cluster has taken over, and stops the cluster if another one has. Every node looks,
-//! because any of them can sell, and any can be the first to come back.
+//! Notes in the repository that this cluster has taken over, and stops the cluster if another one has. Every node
+//! looks, because any of them can sell, and any can be the first to come back.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;

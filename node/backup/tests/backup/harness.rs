@@ -100,6 +100,8 @@ impl Site {
         let address = SocketAddr::from(([127, 0, 0, 1], 7_000 + nth));
         let secret = Secret::new(SECRET.as_bytes()).unwrap();
         let mut options = Options::new(address, &address.to_string(), "http://node", "/nowhere".into(), secret);
+        // Tests count files, so they call `archive_now` if they want the archive.
+        options.archive_every = Duration::from_hours(24);
         (options.keep_log_bytes, options.snapshot_log_bytes) = (keep_log_bytes, keep_log_bytes);
         // Many tests run at once on a busy machine.
         (options.leaderless_max, options.request_deadline) = (WAIT_TIMEOUT, WAIT_TIMEOUT);

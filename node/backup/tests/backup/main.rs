@@ -1,4 +1,5 @@
-//! The repository in a folder, written by real nodes in this process. `tests/cluster/` has the command line, and a bucket.
+//! The repository in a folder, written by real nodes in this process. `tests/cluster/` has the command line, and a
+//! bucket.
 
 #![expect(clippy::unwrap_used, reason = "tests may panic")]
 

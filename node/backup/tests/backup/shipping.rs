@@ -152,3 +152,28 @@ async fn pruning_keeps_every_moment_of_the_last_days_whatever_the_clock_says() {
     assert!(site.files("log").len() < segments && site.rebuild(Some(sold_at_ms[2])).await.is_err());
     assert_eq!(site.verify().await.problems, [""; 0]);
 }
+
+#[tokio::test]
+async fn the_archive_is_shipped_once_and_restored_and_its_loss_is_found() {
+    let site = Site::new().await;
+    let node = site.shipping_node().await;
+    node.sell(0..3).await;
+    node.next_day(&site).await;
+    node.next_day(&site).await;
+    node.cluster.archive_now().await.unwrap();
+    node.wait_until_shipped().await;
+    let shipped = site.files("pictures");
+    assert!(shipped.len() >= 2 && shipped.len() == node.cluster.state().archive_segments().count());
+    node.next_day(&site).await;
+    node.stop().await;
+    assert_eq!(site.files("pictures"), shipped);
+
+    let (last, history) =
+        (site.rebuild(None).await.unwrap().state, site.repository.choose_history(None, None).await.unwrap());
+    let files = Files::open(Arc::new(MemDisk::new())).unwrap();
+    assert_eq!(copy_files(&site.repository, &history, last.state(), &files, &|_| {}).await.unwrap(), 0);
+    assert_eq!(files.list().unwrap().len(), shipped.len());
+    assert_eq!(site.verify().await.problems, [""; 0]);
+    std::fs::remove_file(&shipped[0]).unwrap();
+    assert!(site.verify().await.problems.concat().contains("a file of the archive is missing"));
+}

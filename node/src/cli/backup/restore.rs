@@ -52,7 +52,7 @@ pub(super) async fn restore(args: &RestoreArgs, output: Output) -> anyhow::Resul
     let (repository, history) = args.repository.open_history(args.to).await?;
     let node = config.as_ref().map(|config| offline::open_empty(config).map(|disk| (config, disk))).transpose()?;
     let scratch = config.as_ref().map_or_else(std::env::temp_dir, |config| config.node.data_dir.clone());
-    let restoration = Restoration::prepare(repository, history, args.to, &scratch).await?;
+    let restoration = Box::pin(Restoration::prepare(repository, history, args.to, &scratch)).await?;
     let (as_of, orders, mut warnings) = (restoration.as_of(), restoration.later_orders(), restoration.warnings.clone());
     let (history, index, mut cluster) = (restoration.history.id.clone(), restoration.state.index(), None);
     if let Some((config, disk)) = node {
@@ -126,7 +126,7 @@ impl Restoration {
         let files = Files::open(disk.clone())?;
         let missing = restore::copy_files(&repository, &history, state.state(), &files, &progress_printer()).await?;
         warnings
-            .extend((missing > 0).then(|| format!("{missing} picture files are missing: upload those pictures again")));
+            .extend((missing > 0).then(|| format!("{missing} picture or archive files are missing: copy an old files/ folder, or upload the pictures again")));
         let unknown = if is_earlier { WaitingMessages::Unknown } else { WaitingMessages::Unsent };
         let waiting = later.as_ref().map_or(unknown, |later| WaitingMessages::AsIn(later.state.state()));
         let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: true };
