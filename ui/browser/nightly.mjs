@@ -17,6 +17,9 @@ export const NIGHTLY = [
   'moving in: venue, event and dates',
   'widget: the list follows other buyers',
   'widget: a family puts two shows',
+  'staff pages: long content fits',
+  'whoever a ticket was transferred to transfers it again',
+  'tickets come by text message too',
 
   // These wait for a deadline in real time.
   'time runs out: what was typed stays',
@@ -52,4 +55,13 @@ export const NIGHTLY = [
   'an evening: tickets are reserved',
   'bank: a statement pays orders',
   'venues: a venue is added',
+  'month: mistakes are corrected',
+  'changes: a plan moves neither',
+  'weekly: time slots get a capacity',
+  'weekly: a drawn plan gets dates',
+  'a date that moved far is kept',
+  'a fee per order is told apart',
+  'basket: a show whose seats are released',
+  'tickets are paid by bank transfer, in two parts',
+  'today: staff and customers are told',
 ];
