@@ -141,3 +141,21 @@ async fn a_cancellation_can_offer_a_choice_by_link() {
     let credited = node.with_token(&token, "POST", &format!("{path}/refunds"), &json!({"to_gift_voucher": true})).await;
     assert_eq!(credited.expect(201)["refunds"][0]["credited"][0]["amount"]["amount"], 4_650);
 }
+
+#[tokio::test]
+async fn buyers_are_told_when_a_promised_refund_is_withdrawn() {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let (Shop { node, fixture }, _) = (&shop, paid_order(&shop).await);
+    let path = format!("/api/v1/showtimes/{}", fixture.showtime);
+    node.staff("PATCH", &path, &json!({"state": "postponed"})).await.expect(200);
+    let until = (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(48)).to_string();
+    for (default, is_told) in [("keep", false), ("refund", true)] {
+        node.staff("PUT", &format!("{path}/choice"), &json!({"until": until, "default": default})).await.expect(200);
+        for patch in [json!({"state": "on_sale"}), json!({"state": "on_sale", "starts_at": "2099-06-01T19:00:00Z"})] {
+            let body = json!({"showtimes": [{"id": fixture.showtime, "patch": patch}]});
+            let preview = node.staff("POST", "/api/v1/showtime-changes/preview", &body).await.expect(200);
+            let text = preview["email"]["text"].as_str().unwrap().replace('\n', " ");
+            assert_eq!(text.contains("no longer get a refund"), is_told, "{text}");
+        }
+    }
+}

@@ -366,22 +366,28 @@ impl State {
                 }
             }
             if undivided != Figures::default() {
-                let shares = self.payment_shares(order, posting, *index);
+                let shares = self.payment_shares(order, (id, posting), *index);
                 sections.entry(posting.currency).or_default().add_by_tender(&undivided, &shares);
             }
         }
         sections
     }
 
-    /// How much each method paid of an order's price or of an exchange's difference, as of a log index, largest first.
-    /// Never empty.
-    fn payment_shares(&self, order: &Order, of: &Posting, index: u64) -> Vec<(RowKey, i64)> {
-        let is_paid_exchange = matches!(of.kind, PostingKind::Exchange(..)) && !of.tenders.is_empty();
-        let kind = if is_paid_exchange { of.kind } else { PostingKind::Sale(order.id) };
+    /// How much each method paid of an exchange's difference, or else of the order until then, as of a log index,
+    /// largest first. Never empty.
+    fn payment_shares(&self, order: &Order, of: (PostingId, &Posting), index: u64) -> Vec<(RowKey, i64)> {
+        let is_paid_exchange = |one: &Posting| matches!(one.kind, PostingKind::Exchange(..)) && !one.tenders.is_empty();
+        let payments = self.postings_of(order.id).filter(|(id, one)| {
+            if is_paid_exchange(of.1) {
+                return *id == of.0;
+            }
+            one.kind == PostingKind::Sale(order.id) || (is_paid_exchange(one) && *id < of.0)
+        });
+        // A payment's only corrections are changes of its method.
+        let corrected =
+            payments.flat_map(|first| std::iter::successors(Some(first), |(id, _)| self.correction_of(*id)));
         let mut amounts: BTreeMap<Method, i64> = BTreeMap::new();
-        let mut next = self.postings_of(order.id).find(|(_, posting)| posting.kind == kind);
-        // A sale's only corrections are changes of its payment method.
-        while let Some((id, posting)) = next.filter(|(id, _)| id.index <= index) {
+        for (_, posting) in corrected.filter(|(id, _)| id.index <= index) {
             let tenders = posting.tenders.iter().map(|tender| (tender.method, tender.amount));
             // A transfer was posted when it arrived, so the sale only uses up what was owed.
             for (method, amount) in
@@ -389,7 +395,6 @@ impl State {
             {
                 *amounts.entry(method).or_default() += amount;
             }
-            next = self.correction_of(id);
         }
         let paid = amounts.into_iter().filter(|(_, amount)| *amount > 0);
         let mut shares: Vec<(RowKey, i64)> = paid.map(|(method, amount)| (RowKey::Method(method), amount)).collect();

@@ -212,6 +212,8 @@ pub struct Showtime {
     pub pending: Added<Box<changes::pending::PendingChange>, 10>,
     /// Only while it is called off.
     pub choice: Added<Box<BuyerChoice>, 10>,
+    /// Set if its last change of state ended a choice that promised a refund or credit, which buyers must be told.
+    pub choice_withdrawn: Added<(), 10>,
 }
 
 /// A change of a showtime's start time.

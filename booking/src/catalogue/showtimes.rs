@@ -15,7 +15,8 @@ use crate::messages::showtime::NotificationProgress;
 use crate::plan::Plan;
 use crate::prices::check::{check as check_prices, check_tiers_kept};
 use crate::prices::{Prices, PricesId};
-use crate::refunds::choice::BuyerChoice;
+use crate::refunds::choice::{BuyerChoice, ChoiceDefault};
+use crate::refunds::resale;
 use crate::refunds::showtime::RefundProgress;
 use crate::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::state::{Context, State};
@@ -209,6 +210,7 @@ pub(crate) fn insert(
         briefing: Added(None),
         pending: Added(None),
         choice: Added(None),
+        choice_withdrawn: Added(None),
         version: cx.at.index,
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
@@ -247,6 +249,9 @@ pub(crate) fn set_choice(state: &mut State, cx: &mut Context, id: ShowtimeId, ch
     state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| {
         (*showtime.choice, showtime.version) = (choice.map(Box::new), version);
     });
+    if choice.is_some() {
+        resale::end_all(state, cx, id);
+    }
     cx.changes.push(Change::ShowtimeChanged(id));
 }
 
@@ -333,7 +338,10 @@ pub(super) fn apply_update(
         // A new state overrules a change that was waiting.
         showtime.pending.take_if(|_| details.state != was);
         showtime.refunding.take_if(|_| details.state != was);
-        showtime.choice.take_if(|_| details.state != was);
+        if details.state != was {
+            *showtime.choice_withdrawn =
+                showtime.choice.take().filter(|ended| ended.default != ChoiceDefault::Keep).map(drop);
+        }
         showtime.version = cx.at.index;
         showtime.changed_at_ms = cx.now_ms;
     });

@@ -156,12 +156,12 @@ pub(super) fn price(
     let more: Vec<i64> = carried.zip(own_discounts).map(|(carried, own)| (carried.unwrap_or(0) - own).max(0)).collect();
     let mut parts = discounted(state, parts, &more, false);
 
-    let is_like_for_like = pairs
-        .iter()
-        .zip(&new)
-        .all(|(old, new)| old.is_some_and(|old| PlaceIds::of_ticket(state, order, old).kind() == new.kind()));
+    let keeps_price = pairs.iter().zip(&new).all(|(old, new)| {
+        let old = old.map(|old| PlaceIds::of_ticket(state, order, old));
+        old.is_some_and(|old| old.kind() == new.kind() && (terms.is_choice || old.showtime == new.showtime))
+    });
     let old_value = old.iter().filter_map(|ticket| Some(ticket.line(order)?.unit_total())).sum();
-    let is_capped = value(&parts) > old_value && (waives_difference || (terms.is_choice && is_like_for_like));
+    let is_capped = value(&parts) > old_value && (waives_difference || keeps_price);
     if is_capped {
         parts = capped(state, &parts, old_value);
     }

@@ -190,6 +190,15 @@ fn take_back(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, t
     true
 }
 
+/// Gives a showtime's returned tickets back to their sellers, who then have the same choice as everybody else.
+pub(crate) fn end_all(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
+    let returns = state.returns().starting_at(showtime, TicketPlace::Seat(0), false);
+    for ticket in returns.map(|(.., id)| id).collect::<Vec<_>>() {
+        let taken = set(state, cx, Actor::Node, &SetResale { organization: None, ticket, is_returned: false });
+        debug_assert!(taken.is_ok(), "the ticket is among the returns");
+    }
+}
+
 fn repay(state: &mut State, cx: &mut Context, order: OrderId, tickets: &[Ticket]) {
     let Some(order) = state.order(order).cloned() else { return };
     let id = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));

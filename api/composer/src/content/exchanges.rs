@@ -8,7 +8,7 @@ use booking::refunds::choice::{BuyerChoice, ChoiceDefault};
 use documents::showtime_view::ShowtimeView;
 use translations::{EmailText, fill};
 
-use super::{EmailContent, OrderContext};
+use super::{EmailContent, OrderContext, Section};
 
 impl OrderContext<'_> {
     /// Gives content its subject and its opening, about the events in its banner.
@@ -44,6 +44,16 @@ impl OrderContext<'_> {
         self.order.tickets.iter().find(|ticket| is_returned(ticket))?;
         let content = self.buyer_content(self.texts.buttons.view_order, is_returned);
         Some(self.worded(content, self.texts.exchange.returned, &[]))
+    }
+
+    /// Goes into the section on refunds, because no template can leave that out.
+    pub(super) fn withdrawn_choice(&self, refunds: Option<Section>) -> Section {
+        let (texts, rules) = (&self.texts.choice, refunds.into_iter().flat_map(|section| section.lines));
+        Section {
+            heading: texts.ended,
+            lines: [texts.no_default.to_owned()].into_iter().chain(rules).collect(),
+            link: None,
+        }
     }
 
     /// The templates for these occasions promise a refund or a new date, so they are not used.

@@ -469,6 +469,9 @@ impl<'a> OrderContext<'a> {
         if let Some(choice) = view.showtime.choice.as_ref().filter(|_| is_for_buyer) {
             return Some(self.with_choice(content, view, choice));
         }
+        if is_for_buyer && view.showtime.choice_withdrawn.is_some() && view.showtime.refunding.is_none() {
+            content.refunds = Some(self.withdrawn_choice(content.refunds.take()));
+        }
         if change.kind == ScheduleChange::Moved(details.starts_at_ms) {
             // The template speaks of a new date.
             let (email, planned) = (self.texts.going_ahead, self.format_time(view, details.starts_at_ms));

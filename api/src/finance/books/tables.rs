@@ -68,12 +68,15 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
     let has_gifts = report.sections.iter().flat_map(|s| &s.rows).any(|row| row.figures.taxed_gift_vouchers != 0);
     let has_exchanges = report.sections.iter().any(|s| s.total.exchanged_in + s.total.exchanged_out > 0);
     let exchange_columns = if has_exchanges { 3 } else { 0 };
-    let mut columns: Vec<&str> = [labels::grouping_label(by, locale)]
+    // Payments have a column of their own, so that they never end up in a sum of the takings.
+    let has_payments = report.sections.iter().any(|section| section.payments.is_some());
+    let columns: Vec<&str> = [labels::grouping_label(by, locale)]
         .into_iter()
         .chain([texts.date, texts.capacity, texts.valid_tickets, texts.admitted].into_iter().take(occupancy_columns))
         .chain(sums)
         .chain([month.from, month.until, month.time_zone])
         .chain(has_gifts.then_some(month.taxed_gifts))
+        .chain(has_payments.then_some(texts.amount))
         .chain([texts.exchanged_in, texts.exchanged_out, texts.exchanges].into_iter().take(exchange_columns))
         .collect();
     let context = || {
@@ -89,15 +92,11 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
             let cells = [name].into_iter().chain(occupancy_cells(row).into_iter().take(occupancy_columns));
             let gifts = has_gifts.then(|| money(sums.taxed_gift_vouchers));
             let exchanges = [Cell::Count(sums.exchanged_in), Cell::Count(sums.exchanged_out), money(sums.exchanged)];
-            let optional = gifts.into_iter().chain(exchanges.into_iter().take(exchange_columns));
+            let optional = gifts
+                .into_iter()
+                .chain(has_payments.then_some(Cell::Empty))
+                .chain(exchanges.into_iter().take(exchange_columns));
             rows.push(cells.chain(figure_cells(sums, section.currency)).chain(context()).chain(optional).collect());
-        }
-    }
-    if report.sections.iter().any(|section| section.payments.is_some()) {
-        // These amounts have a column of their own, so that they never end up in a sum of the takings.
-        columns.push(texts.amount);
-        for row in &mut rows {
-            row.push(Cell::Empty);
         }
     }
     let empty = |count| std::iter::repeat_with(|| Cell::Empty).take(count);
@@ -106,8 +105,8 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
         for (name, amount) in section.payments.iter().flat_map(|payments| money_rows(payments, locale)) {
             let cells = [Cell::Text(name)].into_iter().chain(empty(occupancy_columns));
             let cells = cells.chain([Cell::Text(currency.to_string())]).chain(empty(sums.len() - 2)).chain(context());
-            let cells = cells.chain(empty(usize::from(has_gifts) + exchange_columns));
-            rows.push(cells.chain([Cell::Money(Money { amount, currency })]).collect());
+            let cells = cells.chain(empty(usize::from(has_gifts)));
+            rows.push(cells.chain([Cell::Money(Money { amount, currency })]).chain(empty(exchange_columns)).collect());
         }
     }
     Table { locale, columns, rows }

@@ -11,7 +11,7 @@ use super::exchanges::{FRIDAY, valid};
 use super::{BoxOffice, SHOW, TICKET_PRICE};
 use crate::fixture::SHOP;
 
-fn call_off(office: &mut BoxOffice, state: ShowtimeState, default: ChoiceDefault) -> Result<(), Rejection> {
+pub(super) fn call_off(office: &mut BoxOffice, state: ShowtimeState, default: ChoiceDefault) -> Result<(), Rejection> {
     office.update_showtime(SHOW, |details| details.state = state);
     let choice = BuyerChoice { until_ms: office.fixture.now_ms + DAY_MS, default, secret: 7 };
     office.apply(OfferChoice { organization: SHOP, showtime: SHOW, choice }.into_command()).map(drop)

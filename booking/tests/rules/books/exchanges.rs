@@ -329,3 +329,20 @@ fn the_seats_of_an_exchange_that_a_restore_has_lost_are_blocked() {
     assert_eq!(state.lost_sales().map(|sale| state.obstacle(sale)).collect::<Vec<_>>(), [Some(Obstacle::Exchange)]);
     assert_eq!(state.inventory(FRIDAY).unwrap().total().get(PlaceState::Blocked), 2);
 }
+
+#[test]
+fn other_seats_on_the_same_evening_keep_their_price() {
+    let (mut office, order) = self_service(5_300, ExchangeRule { fee: 0, ..EXCHANGE_RULE });
+    office.reprice(SHOW, |prices| prices.tiers[0].types[0].price += 2_000);
+    assert_eq!(office.change_date(order.id, SHOW).unwrap().exchanges()[0].amounts.difference(), 0);
+}
+
+#[test]
+fn a_later_refund_is_reported_under_every_method_that_paid() {
+    let mut office = BoxOffice::with_friday_at(5_300);
+    let first = office.sell(1, all_by(Card)).unwrap();
+    let order = office.exchange_at_desk(first.id, FRIDAY, staff_terms(), Pay::Cash);
+    office.refund(&order, &[1], false).unwrap();
+    let rows = office.report(GroupBy::Tender).rows;
+    assert_eq!([Card, Cash].map(|method| rows[&RowKey::Method(method)].takings()), [0, 0]);
+}

@@ -6,6 +6,7 @@ use booking::catalogue::ShowtimeState;
 use booking::command::{AreaTickets, BlockPlaces, LeaveWaitlist, Pay, PlaceHold, RefundShowtime, SetResale};
 use booking::ids::{BlockId, EntryId, HoldId, PlanId, TicketId, VenueId};
 use booking::orders::{Order, OrderState};
+use booking::refunds::choice::ChoiceDefault;
 use booking::rejection::{Conflict, Violation};
 use booking::waitlist::EntryState;
 use booking::{Payload, Rejection};
@@ -108,4 +109,14 @@ fn in_an_area_the_earliest_return_is_repaid_first() {
     }
     sell(&mut office);
     assert_eq!(orders.map(|order| office.latest(order.id).refunded_amount()), [0, 4_500, 0]);
+}
+
+#[test]
+fn sellers_get_their_tickets_back_when_a_choice_is_offered() {
+    let (mut office, order, tickets) = sold_out();
+    for ticket in tickets {
+        office.set_resale(ticket, true).unwrap();
+    }
+    super::choice::call_off(&mut office, ShowtimeState::Cancelled, ChoiceDefault::Credit).unwrap();
+    assert_eq!(office.refund_by_buyer(order.id).unwrap().refunded_amount(), 2 * TICKET_PRICE);
 }

@@ -88,6 +88,7 @@ pub(super) fn records() -> [Record; 7] {
     let (mut event, mut showtime) = (event(), showtime());
     (*event.details.exchanges, *event.details.resale) = (Some(fixture::EXCHANGE_RULE), Some(()));
     *showtime.choice = Some(choice(ChoiceDefault::Credit).into());
+    *showtime.choice_withdrawn = Some(());
     showtime.refunding = showtime.refunding.map(|old| RefundProgress { credit_secret: Added(Some(3)), ..*old }.into());
     let message = |kind| {
         let (id, organization, delivery) = (MessageId(1), Some(ORG), DeliveryStatus::Waiting);

@@ -281,6 +281,7 @@ fn showtime() -> Showtime {
         briefing: Added(None),
         pending: Added(None),
         choice: Added(None),
+        choice_withdrawn: Added(None),
     }
 }
 
