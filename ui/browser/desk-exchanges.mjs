@@ -9,7 +9,11 @@ const BUYER = { name: 'Juno Hazel', email: 'juno@hazel.example' };
 export const deskExchanges = (demo) => ({
   'orders: a clerk exchanges tickets for another date and type, and returns one for resale': async () => {
     const { call, sell, member, addPerformance } = await smallHouse(demo, 'Swap Street');
-    const later = await addPerformance({ starts_at: new Date(Date.now() + 90 * 86_400_000).toISOString() });
+    const later = await addPerformance({
+      starts_at: new Date(Date.now() + 90 * 86_400_000).toISOString(),
+      // This makes two people a group.
+      max_places_per_order: 1,
+    });
     const order = await sell(['adult', 'child'], 'cash', BUYER);
     const page = await clerk(demo, `/admin/order/${order.id}`, await member('box_office'));
     const dialog = page.getByRole('dialog');

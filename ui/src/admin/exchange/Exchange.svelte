@@ -42,7 +42,7 @@
 
   function choose(proposal?: Schemas['ExchangeProposal']): void {
     target?.release();
-    target = proposal && new NewHold(proposal.showtime, proposal.hold ?? undefined);
+    target = proposal && new NewHold(proposal.showtime, proposal.hold ?? undefined, tickets.length);
   }
   function finish(exchanged: Exchanged): void {
     target?.forget();

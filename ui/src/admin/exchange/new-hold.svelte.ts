@@ -24,6 +24,7 @@ export class NewHold {
   constructor(
     readonly showtime: string,
     proposal: Schemas['HoldBody'] | undefined,
+    private readonly oldCount: number,
   ) {
     this.#body = proposal;
     this.update();
@@ -52,7 +53,7 @@ export class NewHold {
     queue = queue.then(async () => {
       if (turn !== this.#turn) return;
       try {
-        const hold = await this.#send();
+        const hold = await this.#sendAsGroupIfNeeded();
         this.#id = hold?.id;
         if (!hold || turn !== this.#turn) return;
         this.hold = hold;
@@ -67,13 +68,23 @@ export class NewHold {
     });
   }
 
-  async #send(): Promise<Schemas['Hold'] | undefined> {
+  /** A group that has its tickets already needs no second approval, unless it grows. */
+  async #sendAsGroupIfNeeded(): Promise<Schemas['Hold'] | undefined> {
+    try {
+      return await this.#send(this.allowed);
+    } catch (error) {
+      if (lifting(problemOf(error)) !== 'group' || countOf(this.places) > this.oldCount) throw error;
+      return this.#send([...this.allowed, 'group']);
+    }
+  }
+
+  async #send(overrides: Override[]): Promise<Schemas['Hold'] | undefined> {
     const params = this.#id && { path: { hold: this.#id } };
     if (!this.#body) {
       if (params) await given(client.DELETE('/api/v1/holds/{hold}', { params }));
       return undefined;
     }
-    const body = { ...this.#body, overrides: [...this.allowed] };
+    const body = { ...this.#body, overrides };
     if (params) return given(client.PATCH('/api/v1/holds/{hold}', { params, body }));
     return given(
       client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.showtime } }, body }),
