@@ -86,5 +86,7 @@ export const deskExchanges = (demo) => ({
     await dialog.getByLabel('If they don’t choose').selectOption('refund');
     await button(dialog, /^Save/).click();
     await page.getByText('The rest are then refunded.').waitFor();
+    await button(page, 'Put on sale again…').click();
+    await dialog.getByText('will no longer get the automatic refund').waitFor();
   },
 });

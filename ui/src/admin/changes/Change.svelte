@@ -8,6 +8,7 @@
   import Capacity from './Capacity.svelte';
   import { choiceOf, newChoice } from './choice';
   import ChoiceFields from './ChoiceFields.svelte';
+  import EndsChoice from './EndsChoice.svelte';
   import { concerned, editsOf, type Form, MINUTES_MAX } from './form';
   import Preview from './Preview.svelte';
   import type { Row } from './rows';
@@ -189,6 +190,11 @@
         </label>{/if}
     {/if}
     {#if offersChoice}<ChoiceFields bind:draft isPostponed={kind === 'postponed'} />{/if}
+    {#if edits}<EndsChoice
+        {showtimes}
+        {edits}
+        isReplaced={offersChoice || (kind === 'cancelled' && form.refunds !== 'later')}
+      />{/if}
   </Preview>
 {/if}
 
