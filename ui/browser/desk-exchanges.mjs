@@ -57,7 +57,7 @@ export const deskExchanges = (demo) => ({
 
   'changes: a manager allows exchanges, and lets the customers of a cancelled performance choose': async () => {
     const { owner, event, showtime, call, sell } = await smallHouse(demo, 'Choice Court');
-    await sell(['adult'], 'cash', BUYER);
+    const order = await sell(['adult'], 'cash', BUYER);
     const page = await clerk(demo, `/admin/event/${event}`, owner);
     const dialog = page.getByRole('dialog');
     await page.getByLabel('Customers can exchange tickets themselves').check();
@@ -88,5 +88,10 @@ export const deskExchanges = (demo) => ({
     await page.getByText('The rest are then refunded.').waitFor();
     await button(page, 'Put on sale again…').click();
     await dialog.getByText('will no longer get the automatic refund').waitFor();
+
+    await page.goto(`${demo.url}/admin/order/${order.id}`);
+    await page.getByRole('heading', { name: 'This performance is cancelled' }).waitFor();
+    await page.getByText('If they don’t, they’re refunded in full.').waitFor();
+    assert.equal(await button(page, /Return for resale|Print.*ticket/).count(), 0);
   },
 });

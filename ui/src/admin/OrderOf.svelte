@@ -23,6 +23,7 @@
   import Letters from './Letters.svelte';
   import Admitted from './orders/Admitted.svelte';
   import Balance from './orders/Balance.svelte';
+  import CalledOffNote from './orders/CalledOffNote.svelte';
   import { dueAt } from './orders/due';
   import ExchangeStep from './orders/ExchangeStep.svelte';
   import { failureText } from './orders/failure';
@@ -67,13 +68,15 @@
   let moving = $state(false);
   let payingOut: Schemas['Refund'] | undefined = $state.raw();
 
-  let tiers: Record<string, Schemas['PriceTier'][]> = $state({});
+  let showtimes: Record<string, Schemas['Showtime']> = $state({});
+  const tiers = $derived(Object.fromEntries(Object.values(showtimes).map((one) => [one.id, one.price_tiers])));
+  const isCalledOff = ({ showtime }: Schemas['Ticket']) => ['cancelled', 'postponed'].includes(showtimes[showtime]?.state ?? '');
 
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
   const shows = $derived([...new Map(order?.items.map((item) => [item.showtime, item])).values()]);
   const selectable = $derived(order?.tickets.filter(isSelectable) ?? []);
   const picked = $derived(selectable.filter((ticket) => chosen.includes(ticket.id)));
-  const toPrint = $derived(picked.length ? onlyValid(picked) : valid);
+  const toPrint = $derived((picked.length ? onlyValid(picked) : valid).filter((ticket) => showtimes[ticket.showtime]?.state !== 'cancelled'));
   /** A lost sale that could only be refunded. */
   const isOnlyPayment = $derived(!!order && !order.items.length && !order.gift);
   const due = $derived(order && transferDue(order));
@@ -97,15 +100,15 @@
     problem = undefined;
     try {
       order = await given(client.GET('/api/v1/orders/{order}', { params: { path: { order: id } } }));
-      for (const { showtime } of shows) if (!tiers[showtime]) void loadTiers(showtime);
+      for (const { showtime } of shows) if (!tiers[showtime]) void loadShowtime(showtime);
     } catch (error) {
       problem = problemOf(error);
     }
   }
-  /** Only for the names of ticket types, so the order is shown without them if this fails. */
-  async function loadTiers(showtime: string): Promise<void> {
+  /** Only for the names of ticket types and the note on a cancellation, so the order is shown without them if this fails. */
+  async function loadShowtime(showtime: string): Promise<void> {
     const found = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime } } })).catch(() => undefined);
-    if (found) tiers[showtime] = found.price_tiers;
+    if (found) showtimes[showtime] = found;
   }
   onMount(async () => {
     await load();
@@ -140,7 +143,7 @@
   function ticketsChanged(now: Schemas['Order'], text: string): void {
     settled(now, text);
     chosen = [];
-    for (const { showtime } of shows) if (!tiers[showtime]) void loadTiers(showtime);
+    for (const { showtime } of shows) if (!tiers[showtime]) void loadShowtime(showtime);
   }
   const page: OrderPage = { ondone: ticketsChanged, onproblem: (now) => (refused = now), onstale: load };
   /** The order is read again, because somebody may have been admitted since the page was opened. */
@@ -183,6 +186,9 @@
     {#if toPrint.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: toPrint.length })}</button>{/if}
   </Head>
   {#if order.test || order.disputes}{#await import('./payments/OrderNotes.svelte') then { default: OrderNotes }}<OrderNotes {order} onchange={(now) => settled(now, '')} />{/await}{/if}
+  {#each currentPerformances(order).flatMap((one) => showtimes[one.showtime] ?? []) as showtime (showtime.id)}
+    <CalledOffNote {showtime} name={performanceOf(showtime.id)} hasTickets={valid.some((ticket) => ticket.showtime === showtime.id)} />
+  {/each}
   {#if order.waiver}
     {@const { reason: why, free_places: n, fees } = order.waiver}
     <div class="note" data-waiver><p>{[n && word('order.waiver.places', { n }), fees && word('order.waiver.fees'), why && word('order.waiver.reason', { reason: why })].filter(Boolean).join(' · ')}</p></div>
@@ -220,7 +226,7 @@
               <span class="small dim">{chosen.length ? word('order.selected', { n: chosen.length }) : word('order.select')}</span>
               <div class="row push">
                 <button class="button" type="button" disabled={busy || picked.some(isOnResale) || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button>
-                <Resale {order} {picked} {page} />
+                {#if picked.some(isOnResale) || !(picked.some(isCalledOff) || selectable.every(isCalledOff))}<Resale {order} {picked} {page} />{/if}
                 <button class="button stop" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button>
               </div>
             </footer>
