@@ -61,7 +61,11 @@ export const deskExchanges = (demo) => ({
     const page = await clerk(demo, `/admin/event/${event}`, owner);
     const dialog = page.getByRole('dialog');
     await page.getByLabel('Customers can exchange tickets themselves').check();
+    await page.getByLabel(/^Exchanges per order/).fill('50');
     await page.getByLabel('Fee per exchange').fill('2.50');
+    await page.getByText('Enter a whole number from 1 to 20.').waitFor();
+    assert.ok(await button(page, 'Update event').isDisabled());
+    await page.getByLabel(/^Exchanges per order/).fill('5');
     await page.getByLabel('Customers can return tickets for resale').check();
     await button(page, 'Update event').click();
     await until('the rule is saved', async () => {

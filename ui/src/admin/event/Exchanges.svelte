@@ -5,7 +5,7 @@
   import Both from './Both.svelte';
   import Deadline from './Deadline.svelte';
   import type { Editing } from './editing.svelte';
-  import type { Fields } from './fields';
+  import { EXCHANGES_MAX, type Fields } from './fields';
   import { word } from './words';
 
   type Rule = NonNullable<Fields['exchanges']>;
@@ -18,9 +18,9 @@
     fee: 0,
     lower_price: 'refund',
   };
-  const EXCHANGES_MAX = 20;
   const rule = $derived(editing.fields.exchanges);
   const hasRule = $derived(!!rule);
+  const wrongCount = $derived(editing.lacks.find(({ field }) => field === 'exchanges')?.why);
   let currency: string | undefined = $state();
   let isFeeWrong = $state(false);
 
@@ -42,15 +42,7 @@
   });
 
   function set(change: Partial<Rule>): void {
-    const next = { ...USUAL, ...rule, ...change };
-    editing.fields.exchanges = { ...next, free: Math.min(next.free ?? 0, next.max ?? 1) };
-  }
-  function setCount(name: 'max' | 'free', field: HTMLInputElement): void {
-    field.valueAsNumber = Math.max(
-      Number(field.min),
-      Math.min(Number(field.max), Math.round(field.valueAsNumber) || 0),
-    );
-    set({ [name]: field.valueAsNumber });
+    editing.fields.exchanges = { ...USUAL, ...rule, ...change };
   }
   function setFee(text: string): void {
     const fee = currency && text.trim() ? amountOf(text, currency) : 0;
@@ -117,8 +109,12 @@
             min="1"
             max={EXCHANGES_MAX}
             value={rule.max}
-            onchange={(event) => setCount('max', event.currentTarget)}
+            aria-invalid={wrongCount === 'max'}
+            onchange={(event) => set({ max: event.currentTarget.valueAsNumber || 0 })}
           />
+          {#if wrongCount === 'max'}
+            <span class="wrong" role="alert">{word('event.exchanges.max.wrong', { max: EXCHANGES_MAX })}</span>
+          {/if}
         </label>
         <label class="field">
           <span>{word('event.exchanges.fee')} {currency && `(${currency})`}</span>
@@ -142,8 +138,12 @@
             min="0"
             max={rule.max}
             value={rule.free}
-            onchange={(event) => setCount('free', event.currentTarget)}
+            aria-invalid={wrongCount === 'free'}
+            onchange={(event) => set({ free: event.currentTarget.valueAsNumber || 0 })}
           />
+          {#if wrongCount === 'free'}
+            <span class="wrong" role="alert">{word('event.exchanges.free.wrong', { max: rule.max ?? 1 })}</span>
+          {/if}
         </label>
       </div>
     {/if}

@@ -55,6 +55,7 @@
     if (!editing.id) return word('event.publish.title');
     if (editing.both.length) return word('event.publish.both');
     if (editing.lacks.some((lack) => lack.why === 'title')) return word('event.publish.untitled');
+    if (editing.lacks.some((lack) => lack.field === 'exchanges')) return word('event.exchanges.wrong');
     if (editing.lacks.length) return word('event.publish.lacks');
     if (editing.live) return editing.changes.length ? '' : word('event.update.same');
     return blocked ? word('event.publish.blocked', { n: blocked }) : '';

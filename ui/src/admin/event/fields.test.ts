@@ -40,6 +40,8 @@ test('what is incomplete is named', () => {
   expect(lacks(event({ title: ' ' }))).toEqual([{ field: 'title', why: 'title' }]);
   const all = [question({}), question({ kind: 'choice', choices: ['one', ''] }), question({ text: '', kind: 'choice', choices: ['one'] }), question({ text: '' })];
   expect(lacks(event({ questions: all })).map(({ why, at }) => [why, at])).toEqual([['choices', 1], ['question', 2]]);
+  const wrongCount = (max: number, free: number) => lacks(event({ exchanges: { until_minutes_before_start: 0, max, free } }))[0]?.why;
+  expect([wrongCount(50, 0), wrongCount(0, 0), wrongCount(1.5, 0), wrongCount(3, 5), wrongCount(20, 20)]).toEqual(['max', 'max', 'max', 'free', undefined]);
 });
 
 test('words are there once', () => expect(once([' new  writing', 'New Writing', '', 'solo'])).toEqual(['new writing', 'solo']));

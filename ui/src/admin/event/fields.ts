@@ -44,15 +44,24 @@ export const changed = (was: Fields, mine: Fields): Field[] => FIELDS.filter((fi
 export const part = (of: Fields, fields: readonly Field[]): Partial<Fields> => Object.fromEntries(fields.map((field) => [field, of[field]]));
 export const sent = (of: Fields, fields: readonly Field[]): Partial<Fields> => Object.fromEntries(fields.map((field) => [field, clean(field, of[field])]));
 
+export const EXCHANGES_MAX = 20;
+const isCount = (count: number, min: number, max: number): boolean => Number.isInteger(count) && count >= min && count <= max;
+
+function exchangeLacks(rule: Fields['exchanges']): Lack[] {
+  const { max = 1, free = 0 } = rule ?? {};
+  if (!isCount(max, 1, EXCHANGES_MAX)) return [{ field: 'exchanges', why: 'max' }];
+  return isCount(free, 0, max) ? [] : [{ field: 'exchanges', why: 'free' }];
+}
+
 /** What keeps a field from being saved, for the page to say beside it; a question by its number. */
-export type Lack = { field: Field; why: 'title' | 'question' | 'choices'; at?: number };
+export type Lack = { field: Field; why: 'title' | 'question' | 'choices' | 'max' | 'free'; at?: number };
 export function lacks(fields: Fields): Lack[] {
   const untold = fields.questions.flatMap((question, at): Lack[] => {
     const { text = '', choices = [] } = clean('questions', [question])[0] ?? { text: 'only begun' };
     if (!text) return [{ field: 'questions', why: 'question', at }];
     return question.kind === 'choice' && choices.length < 2 && question.text.trim() ? [{ field: 'questions', why: 'choices', at }] : [];
   });
-  return [...(fields.title.trim() ? [] : [{ field: 'title', why: 'title' } as const]), ...untold];
+  return [...(fields.title.trim() ? [] : [{ field: 'title', why: 'title' } as const]), ...exchangeLacks(fields.exchanges), ...untold];
 }
 
 /** Puts together what two people made of the same: where only one changed a field that counts; where both did, it stays as it is here,
