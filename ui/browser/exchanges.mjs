@@ -96,7 +96,11 @@ export const exchanges = (demo) => ({
       const { call, tuesday, book } = await theatre(demo, {});
       const page = await visitor(DESK);
       await book(page);
-      await call('PATCH', `/showtimes/${tuesday}`, { state: 'cancelled', reason: 'Our lead is ill.' });
+      await call('PATCH', `/showtimes/${tuesday}`, {
+        state: 'cancelled',
+        reason: 'Our lead is ill.',
+        max_places_per_order: 1,
+      });
       const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString();
       await call('PUT', `/showtimes/${tuesday}/choice`, { until: nextWeek, default: 'refund' });
       await until('the node has the choice', async () => (await call('GET', `/showtimes/${tuesday}`)).choice);
@@ -105,7 +109,10 @@ export const exchanges = (demo) => ({
       assert.deepEqual(await barriers(page), []);
 
       await link(page, 'Choose another date').click();
-      await page.getByText('Only changing some').click();
+      await button(page, 'Change the first ticket').click();
+      await page.getByText('Changing 1 of your 2 tickets').click();
+      await page.getByRole('checkbox', { name: /Seat 2/ }).check();
+      await heading(page, 'You can change one ticket at a time online');
       await page.getByRole('checkbox', { name: /Seat 2/ }).uncheck();
       await button(page, /Friday, 19:30 Same seat Nothing to pay/).click();
       await link(page, 'Choose other seats').click();

@@ -10,6 +10,8 @@
   import { announce, type Booking } from './booking';
   import Dates from './Dates.svelte';
   import { Draft } from './draft.svelte';
+  import GroupLimit from './GroupLimit.svelte';
+  import { mostAtOnce } from './limits';
   import { orderLink, queryValue, stepLink } from './links';
   import { describe } from './places';
   import Retype from './Retype.svelte';
@@ -31,8 +33,9 @@
     valid.filter(({ id }) => options[id]?.exchange && (valid.length === 1 || !draft.unticked.includes(id))),
   );
   const terms = $derived([...tickets, ...valid].map(({ id }) => options[id]?.exchange).find(Boolean));
+  const exchangesMax = $derived(valid.some(({ id }) => options[id]?.choice) ? Infinity : (event.exchanges?.max ?? 1));
   const booking = $derived(
-    terms && tickets.length ? { order, showtime, event, tickets, terms, draft, finish } : undefined,
+    terms && tickets.length ? { order, showtime, event, tickets, terms, exchangesMax, draft, finish } : undefined,
   );
   const hasTypes = $derived(
     showtime.prices.some(
@@ -57,7 +60,7 @@
 {#if !isRestored}
   <div class="skeleton wrap" aria-hidden="true"><div></div></div>
 {:else if booking && to}
-  {#key to}<Target {booking} id={to} isChoosing={view === 'seats'} />{/key}
+  {#key `${to} ${tickets.length}`}<Target {booking} id={to} isChoosing={view === 'seats'} />{/key}
 {:else if booking && view === 'types'}
   <Retype {booking} />
 {:else}
@@ -77,9 +80,15 @@
     <div class="wrap columns">
       {#if terms}
         <div>
+          <!-- Other dates usually have the same limit. The next step checks that of the chosen one. -->
+          {#if booking && tickets.length > mostAtOnce(showtime)}<GroupLimit {booking} {showtime} />{/if}
           {#if valid.length > 1}
             <details open={untrack(() => tickets.length < valid.length)}>
-              <summary class="small">{tell('change.some')}</summary>
+              <summary class="small" id="change-some">
+                {tickets.length < valid.length
+                  ? tell('change.ticked', { n: tickets.length, all: valid.length })
+                  : tell('change.some')}
+              </summary>
               <fieldset>
                 <legend class="vh">{tell('change.which')}</legend>
                 {#each valid as ticket (ticket.id)}

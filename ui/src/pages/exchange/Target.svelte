@@ -18,9 +18,11 @@
   import { Selection } from '../seats/selection.svelte';
   import { loadSeatWords } from '../seats/words';
   import Back from './Back.svelte';
-  import type { Booking } from './booking';
+  import { announce, type Booking } from './booking';
   import ChooseSeats from './ChooseSeats.svelte';
+  import GroupLimit from './GroupLimit.svelte';
   import HeldSeats from './HeldSeats.svelte';
+  import { mostAtOnce } from './limits';
   import { queueLink, stepLink } from './links';
   import { tell } from './words';
 
@@ -107,6 +109,12 @@
   </div>
 {:else if !show || !selection}
   <div class="skeleton wrap" aria-hidden="true"><div></div></div>
+{:else if !hold && booking.tickets.length > mostAtOnce(show.showtime)}
+  <div class="wrap">
+    <Back href={stepLink({ change: booking.showtime.id, event: show.event.id })} text={tell('change.dates')} />
+    <h1 tabindex="-1" use:announce>{tell('change.title')}</h1>
+    <GroupLimit {booking} showtime={show.showtime} />
+  </div>
 {:else if hold && !isChoosing}
   <HeldSeats {booking} {show} {selection} {hold} bind:map />
 {:else}

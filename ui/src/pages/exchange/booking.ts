@@ -8,6 +8,8 @@ export type Booking = {
   event: Schemas['Event'];
   tickets: Schemas['Ticket'][];
   terms: Schemas['ExchangeOption'];
+  /** How often the order may be exchanged in all. Infinite during a choice, whose exchanges do not count. */
+  exchangesMax: number;
   draft: Draft;
   /** Leads back to the order, at this URL. */
   finish: (order: Schemas['Order'], link: string) => void;
