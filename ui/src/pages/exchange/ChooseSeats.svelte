@@ -51,6 +51,15 @@
     if (chosen.refusal?.code === 'queue-required') go(queueLink(change, showtime.id));
     if (chosen.refusal?.code === 'seats-taken') chosen.dropTaken();
   }
+  /** Keeps to the tickets' price band, or the cheapest of several, unless the buyer has picked another. */
+  function proposeBest(): void {
+    const old = booking.showtime.price_tiers.filter(({ id }) => booking.tickets.some(({ tier }) => tier === id));
+    const same = house.tiers.flatMap(({ id, name }, n) =>
+      old.some((one) => one.id === id || one.name === name) ? n : [],
+    );
+    if (selection.filter === undefined && house.tiers.length > 1) setFilter(selection, same.at(-1), false);
+    findBest(selection);
+  }
   function pickArea(index: number): void {
     const area = selection.areas.find((one) => one.index === index);
     if (area) chooseArea(selection, area);
@@ -105,7 +114,7 @@
         class="button main"
         type="button"
         disabled={!!missing && !house.count}
-        onclick={() => (missing ? live.known.then(() => findBest(selection)) : hold())}
+        onclick={() => (missing ? live.known.then(proposeBest) : hold())}
       >
         {#if selection.busy}{say('holding')}
         {:else}{missing && house.count ? tellSeats('pick.best', { n: size }) : tell('change.continue')}{/if}
