@@ -22,8 +22,8 @@
   /** Above a seat there is room to tell of it from so many pixels on. */
   const TIP_ROOM = 130;
 
-  type Props = { house: House; mine: ReadonlySet<number>; shows: (tier: number, attributes: number) => boolean; status?: Status; ontoggle: (seat: number) => void; onsection: (section: number) => void; onarea?: (area: number) => void; any?: boolean; chosenLabel?: string; chosenIn?: (area: number) => number };
-  let { house, mine, shows, status, ontoggle, onsection, onarea, any = false, chosenLabel = '', chosenIn = () => 0 }: Props = $props();
+  type Props = { house: House; mine: ReadonlySet<number>; shows: (tier: number, attributes: number) => boolean; status?: Status; ontoggle: (seat: number) => void; onsection: (section: number) => void; onarea?: (area: number) => void; any?: boolean; chosenLabel?: string; chosenIn?: (area: number) => number; isThumbnail?: boolean };
+  let { house, mine, shows, status, ontoggle, onsection, onarea, any = false, chosenLabel = '', chosenIn = () => 0, isThumbnail = false }: Props = $props();
 
   let box: HTMLElement | undefined = $state();
   let element: HTMLCanvasElement | undefined = $state();
@@ -103,7 +103,7 @@
   $effect(() => {
     if (!element || !box) return;
     index = new GridIndex(house.x, house.y, house.bounds, house.pitch * 2);
-    canvas = new SeatCanvas(element, house, index, palette(), { get mine() { return mine; }, get focused() { return focused; }, shows: (t, a) => shows(t, a), sectionLabel: (section) => sectionLabel(house, section), areaLabel: (area) => areaLabel(house, area), stage: () => say('stage'), chosenLabel: () => chosenLabel, chosenIn: (area) => chosenIn(area) });
+    canvas = new SeatCanvas(element, house, index, palette(), { get mine() { return mine; }, get focused() { return focused; }, shows: (t, a) => shows(t, a), sectionLabel: (section) => (isThumbnail ? [] : sectionLabel(house, section)), areaLabel: (area) => areaLabel(house, area), stage: () => say('stage'), chosenLabel: () => chosenLabel, chosenIn: (area) => chosenIn(area) });
     camera = new Camera(element, house.bounds, house.seat, {
       onView: (view, runs) => {
         moving = runs;
@@ -120,7 +120,7 @@
       const [width, height] = [box?.clientWidth, box?.clientHeight];
       if (!width || !height) return;
       canvas?.resize(width, height, devicePixelRatio);
-      camera?.resize(width, height, isCornerTaken(width, height) ? BUTTON : 0, 0);
+      camera?.resize(width, height, !isThumbnail && isCornerTaken(width, height) ? BUTTON : 0, 0);
       paint();
     };
     const watch = new ResizeObserver(size);

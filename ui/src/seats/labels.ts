@@ -24,7 +24,8 @@ export function lettering(context: CanvasRenderingContext2D, size: number, font 
 
 /** Writes on each what there is room for on all, so that they are alike: fewer lines if need be, at last smaller ones. Each
     stands on a plate that is readable on whatever is below; what does not fit even so is left out. */
-export function write(context: CanvasRenderingContext2D, palette: Palette, density: number, labels: Label[], written: Plate[]): Plate[] {
+export function write(context: CanvasRenderingContext2D, palette: Palette, density: number, wanted: Label[], written: Plate[]): Plate[] {
+  const labels = wanted.filter(({ lines }) => lines.length);
   lettering(context, TEXT * density);
   const widths = labels.map(({ lines }) => lines.map((line) => context.measureText(line).width));
   const most = Math.max(1, ...labels.map(({ lines }) => lines.length));

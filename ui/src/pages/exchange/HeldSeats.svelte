@@ -57,6 +57,7 @@
         {mine}
         {shows}
         chosenLabel={tellSeats('pick.yours', { n: mine.size })}
+        isThumbnail
         ontoggle={ignore}
         onsection={ignore}
       />
