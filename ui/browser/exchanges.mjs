@@ -5,6 +5,7 @@ import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { barriers, DESK, fillIn, pay, reachPaymentPage, state, visitor } from './visitor.mjs';
 
 const RULE = { until_minutes_before_start: 1_440, any_event: false, max: 3, free: 1, fee: 200, lower_price: 'refund' };
+const REFUNDS = { until_minutes_before_start: 1_440 };
 const button = (page, name) => page.getByRole('button', { name });
 const link = (page, name) => page.getByRole('link', { name });
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
@@ -44,12 +45,12 @@ async function theatre(demo, rules, size = { rows: 4, seats: 8 }) {
     await state(page, 'paid');
     return terms;
   }
-  return { call, tuesday, friday, hold, book };
+  return { call, event: event.id, tuesday, friday, hold, book };
 }
 
 export const exchanges = (demo) => ({
   'a buyer changes date on a phone and pays the difference': async () => {
-    const { call, friday, hold, book } = await theatre(demo, { exchanges: RULE });
+    const { call, event, friday, hold, book } = await theatre(demo, { exchanges: RULE, refunds: REFUNDS });
     const page = await visitor(SMALL_PHONE);
     assert.match(await book(page), /until 24 hours before the start. Your first exchange is free; after that it’s €2/);
     const reference = await page.locator('[data-reference]').innerText();
@@ -69,6 +70,7 @@ export const exchanges = (demo) => ({
     await sameSeats.click();
     await confirm.waitFor();
     await page.reload();
+    await page.getByText(/refund deadline doesn’t move.*16 March/).waitFor();
     await page.getByText('How we worked it out').click();
     await page.getByRole('row', { name: 'New tickets €56.00' }).waitFor();
     await checkAllViews(page, 'exchange-review');
@@ -84,6 +86,10 @@ export const exchanges = (demo) => ({
     assert.equal(await page.locator('[data-ticket]').count(), 2);
     assert.equal(await page.locator('[data-reference]').innerText(), reference);
     assert.equal(await page.locator('[data-total]').innerText(), '€56.00');
+
+    await call('PATCH', `/events/${event}`, { exchanges: { ...RULE, max: 1 } });
+    await page.reload();
+    await page.getByText('You’ve used all the online changes').waitFor();
 
     await link(page, 'My tickets').click();
     await page.getByText('2 tickets').waitFor();

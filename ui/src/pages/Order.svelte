@@ -467,6 +467,7 @@
         {/if}
         {#if returnable.length}<button class="button quiet" type="button" aria-expanded={giving} bind:this={refundButton} onclick={() => (giving = !giving)}>{more && order.unpaid ? more.tell('unpaid.return') : say('return')}</button>{/if}
       </div>
+      {#if changes && valid.some((t) => options?.[t.id]?.exchange_refused === 'too-many-exchanges') && !performances.some((s) => allows('exchange', s))}<p class="small no-print">{changes.tell('change.used_up')}</p>{/if}
       {#if optionsProblem && !keptAt}<ProblemBox problem={optionsProblem} retry={load} />{/if}
       {#if reselling && changes && options}<changes.ResaleForm tickets={valid} {options} headers={holdToken(token)} {nameOf} onchanged={load} onclose={() => { reselling = false; resaleButton?.focus(); }} />{/if}
       {#if giving}

@@ -11,19 +11,21 @@
   import { here, leaveTo } from '../../router.svelte';
   import { PaymentMethod } from '../../show/payment-method.svelte';
   import type { Booking } from './booking';
+  import Consequences from './Consequences.svelte';
   import Difference from './Difference.svelte';
   import GiftCode, { type Gift } from './GiftCode.svelte';
   import { explained, tell } from './words';
 
   type Props = {
     booking: Booking;
-    /** The event of the new tickets. */
+    /** The event and performance of the new tickets. */
     event: Schemas['Event'];
+    showtime: Schemas['Showtime'];
     body: Schemas['ExchangeBody'];
     isChanging?: boolean;
     children?: Snippet;
   };
-  let { booking, event, body, isChanging = false, children }: Props = $props();
+  let { booking, event, showtime, body, isChanging = false, children }: Props = $props();
   const { draft, finish } = untrack(() => booking);
   const params = { path: { order: draft.order } };
   const provider = new PaymentMethod();
@@ -101,6 +103,7 @@
       organization={event.organization}
       {difference}
     />{/if}
+  <Consequences {booking} {event} {showtime} />
   {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
   {#if due && provider.test}<p class="note warn small">{say('pay.test')}</p>{/if}
   {#if due && !provider.name}<p class="note warn">{tell('change.no_payment')}</p>

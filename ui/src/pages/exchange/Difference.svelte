@@ -19,6 +19,11 @@
     <span class:good={difference.amount < 0}><Exact text={money(unsigned(difference))} /></span>
   {:else}{tell('change.nothing')}{/if}
 </p>
+{#if fee.amount}
+  <p class="small">
+    <Filled text={tell(difference.amount < 0 ? 'change.fee.deducted' : 'change.fee')} fee={money(fee)} />
+  </p>
+{/if}
 {#each WAYS as way (way)}
   {#if returned?.[way].amount}
     <p class="small dim"><Filled text={tell(`change.how.${way}`)} sum={money(returned[way])} /></p>

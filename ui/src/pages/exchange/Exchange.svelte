@@ -35,7 +35,9 @@
   const terms = $derived([...tickets, ...valid].map(({ id }) => options[id]?.exchange).find(Boolean));
   const exchangesMax = $derived(valid.some(({ id }) => options[id]?.choice) ? Infinity : (event.exchanges?.max ?? 1));
   const booking = $derived(
-    terms && tickets.length ? { order, showtime, event, tickets, terms, exchangesMax, draft, finish } : undefined,
+    terms && tickets.length
+      ? { order, showtime, event, tickets, options, terms, exchangesMax, draft, finish }
+      : undefined,
   );
   const hasTypes = $derived(
     showtime.prices.some(

@@ -82,7 +82,7 @@
   {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
 
   {#snippet stub()}
-    <Confirm {booking} event={show.event} {body} isChanging={work.busy}>
+    <Confirm {booking} event={show.event} showtime={show.showtime} {body} isChanging={work.busy}>
       {#if Date.parse(hold.expires_at) > now()}
         <p class="small dim">
           <Filled

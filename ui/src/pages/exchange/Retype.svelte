@@ -24,7 +24,12 @@
 <Review {booking} show={{ showtime, event, venue: undefined }}>
   <Types {showtime} {places} onchange={choose} />
   {#snippet stub()}
-    {#if changes.length}<Confirm {booking} {event} body={{ tickets: [], holds: [], ticket_types: changes }} />
+    {#if changes.length}<Confirm
+        {booking}
+        {event}
+        {showtime}
+        body={{ tickets: [], holds: [], ticket_types: changes }}
+      />
     {:else}<p class="dim">{tell('change.types.hint')}</p>{/if}
   {/snippet}
 </Review>
