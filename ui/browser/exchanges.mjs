@@ -6,6 +6,7 @@ import { barriers, DESK, fillIn, pay, reachPaymentPage, state, visitor } from '.
 
 const RULE = { until_minutes_before_start: 1_440, any_event: false, max: 3, free: 1, fee: 200, lower_price: 'refund' };
 const REFUNDS = { until_minutes_before_start: 1_440 };
+const FAILS_AT_CAPTURE = '4000 0000 0000 0341';
 const button = (page, name) => page.getByRole('button', { name });
 const link = (page, name) => page.getByRole('link', { name });
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
@@ -76,6 +77,11 @@ export const exchanges = (demo) => ({
     await checkAllViews(page, 'exchange-review');
 
     await confirm.click();
+    await pay(page, FAILS_AT_CAPTURE);
+    await page.getByRole('heading', { level: 1, name: 'Your change didn’t go through' }).waitFor();
+    await link(page, 'Try again').click();
+    await sameSeats.click();
+    await confirm.click();
     await reachPaymentPage(page);
     await page.goBack();
     await heading(page, 'Payment not completed');
@@ -86,6 +92,9 @@ export const exchanges = (demo) => ({
     assert.equal(await page.locator('[data-ticket]').count(), 2);
     assert.equal(await page.locator('[data-reference]').innerText(), reference);
     assert.equal(await page.locator('[data-total]').innerText(), '€56.00');
+    const elsewhere = await visitor(DESK);
+    await elsewhere.goto(page.url().split('#')[0]);
+    await heading(elsewhere, 'Just paid to change your tickets?');
 
     await call('PATCH', `/events/${event}`, { exchanges: { ...RULE, max: 1 } });
     await page.reload();
@@ -127,7 +136,7 @@ export const exchanges = (demo) => ({
       assert.deepEqual(await barriers(page), []);
       await button(page, 'Continue').click();
       await button(page, 'Change tickets').click();
-      await page.locator('[data-ticket]', { hasText: /Row C, Seat 1.*20 March/s }).waitFor();
+      await page.locator('[data-ticket]:first-child', { hasText: /Row C, Seat 1.*20 March.*New ticket/s }).waitFor();
 
       await button(page, 'Take credit').click();
       await button(page, 'Take credit for 1 ticket').click();

@@ -73,6 +73,8 @@
   const valid = $derived(tickets.filter((t) => t.state === 'valid'));
   /** The performance whose tickets are being exchanged. */
   const changing = $derived(showtimes[valid.find((t) => t.showtime === new URLSearchParams(here.query).get('change'))?.showtime ?? '']);
+  const justIssued = $derived(new Set(order && changes?.justIssued(order)));
+  const newFirst = $derived([...tickets].sort((a, b) => Number(justIssued.has(b.id)) - Number(justIssued.has(a.id))));
   const isLarge = $derived(tickets.length > UNFOLDED_MAX);
   let showsTickets = $state(false);
   /** A code is still to be had. */
@@ -360,7 +362,7 @@
 {#snippet passes()}
   {#if tickets.length}
     <ul class="plain stack">
-      {#each tickets as ticket (ticket.id)}
+      {#each newFirst as ticket (ticket.id)}
         {@const s = showtimes[ticket.showtime] ?? (first as Schemas['Showtime'])}
         <li class="pass torn across tear" class:void={ticket.state !== 'valid'} class:door={!!ticketId} data-ticket={ticket.id}>
           <div class="words">
@@ -370,7 +372,8 @@
             {#if ticket.entrance}<p class="small">{say('entrance', { name: ticket.entrance })}</p>{/if}
             <p>{day(s.starts_at, s.zone ?? 'UTC')}<br /><strong><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></strong>{#if s.venue && venues[s.venue]}&nbsp;· {venues[s.venue]?.name}{/if}{#if s.doors_at}<br /><Filled text={say('doors.open')} time={time(s.doors_at, s.zone ?? 'UTC')} />{/if}</p>
             <p class="small dim">{typeNames(ticket.showtime)(ticket.tier, ticket.ticket_type)}</p>
-            {#if ticket.state !== 'valid'}<span class="tag warn">{say(ticket.exchanged ? 'ticket.exchanged' : 'ticket.void')}</span>{/if}
+            {#if ticket.state !== 'valid'}<span class="tag warn">{say(ticket.exchanged ? 'ticket.exchanged' : 'ticket.void')}</span>
+            {:else if changes && justIssued.size && justIssued.size < tickets.length}<span class="tag no-print" class:ok={justIssued.has(ticket.id)}>{changes.tell(justIssued.has(ticket.id) ? 'change.ticket.new' : 'change.ticket.same')}</span>{/if}
             {#if ticket.inside_since}<span class="tag ok"><Filled text={say('ticket.used')} time={time(ticket.inside_since, s.zone ?? 'UTC')} /></span>{/if}
             {#if ticket.holder}<p class="small">{say('ticket.passed', { name: ticket.holder.name })}</p>{/if}
             {#if !ticketId && ticket.state === 'valid' && !ticket.holder}<a class="small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>{/if}
@@ -393,6 +396,11 @@
   <div class="wrap unknown">{#await import('./pass/Over.svelte') then { default: Over }}<Over />{/await}</div>
 {:else if lost}
   <div class="wrap unknown">{#await import('./lost-order/LostOrder.svelte') then { default: LostOrder }}<LostOrder reason={lost} organization={problem?.organization} />{/await}</div>
+{:else if (problem?.status === 404 || problem?.status === 401) && new URLSearchParams(here.query).has('exchange')}
+  <div class="wrap unknown">
+    {#await import('./exchange/OtherBrowser.svelte') then { default: OtherBrowser }}<OtherBrowser />{/await}
+    <p class="row"><a class="button main" href="/find">{say('nav.find')}</a></p>
+  </div>
 {:else if problem}
   <div class="wrap unknown">
     <h1>{problem.status === 404 || problem.status === 401 ? say('order.unknown') : say('problem.title')}</h1>
@@ -441,7 +449,7 @@
     {/each}
 
     {@render progress(order, hasSeveral ? home() : `/s/${first.id}`)}
-    {#if changes && order.exchange_payment && !keptAt}<changes.Payment {order} exchange={order.exchange_payment} headers={holdToken(token)} onchanged={load} />{/if}
+    {#if changes && order.exchange_payment && !keptAt}<changes.Payment {order} exchange={order.exchange_payment} {options} headers={holdToken(token)} onchanged={load} />{/if}
     {#if changes}<changes.Returned {order} headers={holdToken(token)} {nameOf} onchanged={load} />{/if}
     {#if !isLarge}{@render passes()}
     {:else}

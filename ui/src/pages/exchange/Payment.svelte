@@ -1,31 +1,33 @@
 <!-- An exchange whose difference has not been paid: paying after all, giving up, or why it has ended. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { cluster } from '../../api/clock';
   import { dayAndTime, money, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { stepLink } from './links';
+  import { hasJustFailed } from './outcome';
   import { describe, placesIn } from './places';
   import { explained, tell } from './words';
 
   type Props = {
     order: Schemas['Order'];
     exchange: Schemas['ExchangePayment'];
+    options: Record<string, Schemas['TicketOptions']> | undefined;
     headers: Record<string, string>;
     onchanged: () => Promise<void>;
   };
-  let { order, exchange, headers, onchanged }: Props = $props();
-  const FAILURE_SHOWN_MS = 3 * 86_400_000;
+  let { order, exchange, options, headers, onchanged }: Props = $props();
   const { payment, refunded } = $derived(exchange);
   const work = new Work();
   let hasGivenUp = $state(false);
-  const hasJustFailed = $derived.by(() => {
-    const last = order.history.filter(({ step }) => step === 'exchanged' || step === 'exchange_failed').at(-1);
-    return last?.step === 'exchange_failed' && Date.parse(last.at) > cluster.now() - FAILURE_SHOWN_MS;
-  });
+  const old = $derived(order.tickets.filter(({ id }) => exchange.tickets.includes(id)));
+  const areUntouched = $derived(
+    old.every(({ state, holder, inside_since }) => state === 'valid' && !holder && !inside_since),
+  );
+  const exchangeable = $derived(old.find(({ id, state }) => state === 'valid' && options?.[id]?.exchange));
 
   async function giveUp(): Promise<void> {
     const params = { path: { order: order.id, exchange: exchange.id } };
@@ -77,13 +79,17 @@
       {/if}
     </div>
     {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
-  {:else if hasGivenUp || (hasJustFailed && (exchange.state === 'failed' || refunded?.amount))}
+  {:else if hasGivenUp || hasJustFailed(order)}
     <div class="note" class:warn={!hasGivenUp}>
-      <h2>{tell(hasGivenUp ? 'change.given_up' : 'change.failed')}</h2>
+      <h2>{tell(hasGivenUp ? 'change.given_up' : areUntouched ? 'change.failed.kept' : 'change.failed.none')}</h2>
       <p>
+        {#if !hasGivenUp}{tell(areUntouched ? 'change.failed.payment' : 'change.failed.tickets')}{/if}
         {#if refunded?.amount}<Filled text={tell('change.how.to_card')} sum={money(refunded)} />
         {:else}{tell('change.failed.more')}{/if}
       </p>
+      {#if exchangeable && !hasGivenUp}
+        <p><a class="button main" href={stepLink({ change: exchangeable.showtime })}>{say('retry')}</a></p>
+      {/if}
     </div>
   {/if}
 </div>

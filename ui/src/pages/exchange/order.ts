@@ -1,7 +1,7 @@
 // What the order page loads if its tickets were or can be exchanged or resold, or if their buyer has a choice.
 import { client, given, type Schemas } from '../../api/client';
 import { isOnResale } from '../order/items';
-import { queryValue } from './links';
+import { hasJustFailed, justIssued } from './outcome';
 import { tell } from './words';
 
 export { default as Choice } from './Choice.svelte';
@@ -10,7 +10,7 @@ export { stepLink } from './links';
 export { default as Payment } from './Payment.svelte';
 export { default as ResaleForm } from './ResaleForm.svelte';
 export { default as Returned } from './Returned.svelte';
-export { tell };
+export { justIssued, tell };
 
 /** What the buyer may do with each valid ticket, by its id. */
 export async function readOptions(
@@ -29,7 +29,6 @@ export function headline(order: Schemas['Order'], hasChoice: boolean): { title: 
   if (hasChoice) return { title: tell('choice.title') };
   if (order.tickets.every(({ state }) => state !== 'valid'))
     return order.tickets.some(isOnResale) ? { title: tell('resale.title') } : undefined;
-  // The URL has the number of the exchange that the buyer has just confirmed.
-  const isDone = order.exchanges?.length === Number(queryValue('exchange'));
-  return isDone ? { title: tell('change.done'), more: tell('change.done.more') } : undefined;
+  if (hasJustFailed(order)) return { title: tell('change.failed') };
+  return justIssued(order).length ? { title: tell('change.done'), more: tell('change.done.more') } : undefined;
 }
