@@ -121,6 +121,8 @@ export const exchanges = (demo) => ({
       await until('the node has the choice', async () => (await call('GET', `/showtimes/${tuesday}`)).choice);
       await page.reload();
       await page.getByText('If we don’t hear from you, we’ll refund you in full.').waitFor();
+      assert.equal(await page.locator('[data-ticket] :is(img, a)').count(), 0);
+      assert.equal(await button(page, 'Add to calendar').count(), 0);
       assert.deepEqual(await barriers(page), []);
 
       await link(page, 'Choose another date').click();
@@ -139,8 +141,10 @@ export const exchanges = (demo) => ({
       await page.locator('[data-ticket]:first-child', { hasText: /Row C, Seat 1.*20 March.*New ticket/s }).waitFor();
 
       await button(page, 'Take credit').click();
+      await heading(page, 'Which tickets would you like credit for?');
       await button(page, 'Take credit for 1 ticket').click();
       await page.locator('[data-credited]', { hasText: '€20.00' }).waitFor();
+      await heading(page, /^Your credit$/);
       assert.equal(await page.locator('[data-choice]').count(), 0);
       assert.deepEqual(page.complaints, []);
     },

@@ -71,6 +71,9 @@
   const underway = $derived(order?.state === 'pending' || isExchangePending || order?.tickets.some((t) => t.resale === 'wanted_back') || (order?.refunds ?? []).some((r) => (r.state === 'pending' && !r.to_pay_out) || r.state === 'sent'));
   const tickets = $derived((lone ? [lone] : order?.tickets ?? []).filter((t) => (ticketId ? t.id === ticketId : !t.exchanged && !(t.resale && changes))));
   const valid = $derived(tickets.filter((t) => t.state === 'valid'));
+  /** Tickets for a cancelled performance stay valid until they are refunded or exchanged, but let nobody in. */
+  const isUsable = (t: Schemas['Ticket']) => t.state === 'valid' && showtimes[t.showtime]?.state !== 'cancelled';
+  const usable = $derived(tickets.filter(isUsable));
   /** The performance whose tickets are being exchanged. */
   const changing = $derived(showtimes[valid.find((t) => t.showtime === new URLSearchParams(here.query).get('change'))?.showtime ?? '']);
   const justIssued = $derived(new Set(order && changes?.justIssued(order)));
@@ -331,7 +334,7 @@
 
 {#snippet refunds(order: Schemas['Order'])}
   {#if order.refunds.length}
-    <h2 class="rule" tabindex="-1" bind:this={refundsHeading}>{more?.isOnlyDeducted(order) ? more.tell('heading.deducted') : say('refunds')}</h2>
+    <h2 class="rule" tabindex="-1" bind:this={refundsHeading}>{more?.isOnlyDeducted(order) ? more.tell('heading.deducted') : more?.isOnlyCredited(order.refunds) ? more.tell('heading.credit') : say('refunds')}</h2>
     <ul class="plain">
       {#each order.refunds as refund (refund.id)}
         {@const paidBack = more?.paidBack(refund) ?? refund.amount}
@@ -351,10 +354,10 @@
 {/snippet}
 
 {#snippet visit()}
-  {#each valid.length ? Object.values(venues) : [] as venue (venue.id)}
+  {#each usable.length ? Object.values(venues) : [] as venue (venue.id)}
     <p><strong>{venue.name}</strong><br />{addressLine(venue)}<br /><a class="no-print" href={directions(venue)} rel="noreferrer">{say('map.link')}</a></p>
   {/each}
-  {#if valid.length && Object.values(venues).some((venue) => venue.notes)}
+  {#if usable.length && Object.values(venues).some((venue) => venue.notes)}
     {#await import('../parts/GettingThere.svelte') then { default: GettingThere }}<GettingThere venues={Object.values(venues)} />{/await}
   {/if}
 {/snippet}
@@ -364,7 +367,7 @@
     <ul class="plain stack">
       {#each newFirst as ticket (ticket.id)}
         {@const s = showtimes[ticket.showtime] ?? (first as Schemas['Showtime'])}
-        <li class="pass torn across tear" class:void={ticket.state !== 'valid'} class:door={!!ticketId} data-ticket={ticket.id}>
+        <li class="pass torn across tear" class:void={!isUsable(ticket)} class:door={!!ticketId} data-ticket={ticket.id}>
           <div class="words">
             <p class="small dim">{events[ticket.event]?.title ?? event?.title}</p>
             <p class="seat"><Exact text={ticket.seat ? `${ticket.seat.section}, ${say('seat.name', { row: ticket.seat.row, seat: ticket.seat.number })}` : ticket.label} /></p>
@@ -373,16 +376,17 @@
             <p>{day(s.starts_at, s.zone ?? 'UTC')}<br /><strong><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></strong>{#if s.venue && venues[s.venue]}&nbsp;· {venues[s.venue]?.name}{/if}{#if s.doors_at}<br /><Filled text={say('doors.open')} time={time(s.doors_at, s.zone ?? 'UTC')} />{/if}</p>
             <p class="small dim">{typeNames(ticket.showtime)(ticket.tier, ticket.ticket_type)}</p>
             {#if ticket.state !== 'valid'}<span class="tag warn">{say(ticket.exchanged ? 'ticket.exchanged' : 'ticket.void')}</span>
+            {:else if !isUsable(ticket)}<span class="tag warn">{say('ticket.no_entry')}</span>
             {:else if changes && justIssued.size && justIssued.size < tickets.length}<span class="tag no-print" class:ok={justIssued.has(ticket.id)}>{changes.tell(justIssued.has(ticket.id) ? 'change.ticket.new' : 'change.ticket.same')}</span>{/if}
             {#if ticket.inside_since}<span class="tag ok"><Filled text={say('ticket.used')} time={time(ticket.inside_since, s.zone ?? 'UTC')} /></span>{/if}
             {#if ticket.holder}<p class="small">{say('ticket.passed', { name: ticket.holder.name })}</p>{/if}
-            {#if !ticketId && ticket.state === 'valid' && !ticket.holder}<a class="small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>{/if}
-            {#if wallets && !keptAt && ticket.state === 'valid' && codes[ticket.id]}
+            {#if !ticketId && isUsable(ticket) && !ticket.holder}<a class="small no-print" href="/t/{ticket.id}">{say('ticket.full')}</a>{/if}
+            {#if wallets && !keptAt && isUsable(ticket) && codes[ticket.id]}
               {#await import('./wallet/AddToWallet.svelte') then { default: AddToWallet }}<AddToWallet ticket={ticket.id} {wallets} headers={lone ? bearer(ticketTokenIn(here.hash) ?? '') : holdToken(token)} />{/await}
             {/if}
           </div>
           <div class="code">
-            {#if ticket.state === 'valid' && pages[ticket.id]}<img src={pages[ticket.id]} alt={say('ticket.code', { seat: inWords([ticket.label])[0] ?? '' })} />{/if}
+            {#if isUsable(ticket) && pages[ticket.id]}<img src={pages[ticket.id]} alt={say('ticket.code', { seat: inWords([ticket.label])[0] ?? '' })} />{/if}
             <span>{say('ticket.number')} <strong class="num"><Exact text={ticket.number} /></strong></span>
           </div>
         </li>
@@ -415,9 +419,9 @@
     {#if first.state === 'cancelled' || first.state === 'postponed'}<div class="note warn"><h2>{say(`state.${first.state}`)}</h2>{#if first.reason}<p>{first.reason}</p>{/if}</div>{/if}
     {#if !transferred}{@render passes()}{/if}
     {#if refusal}<ProblemBox problem={refusal} />{/if}
-    {#if valid.length && !transferred}<p class="no-print actions"><button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
+    {#if usable.length && !transferred}<p class="no-print actions"><button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
     {#if !transferred}{@render visit()}{/if}
-    {#if valid.length && !lone.inside_since}
+    {#if usable.length && !lone.inside_since}
       {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={transferred ? [] : valid} headers={bearer(ticketTokenIn(here.hash) ?? '')} onpassed={(ticket) => { transferred = true; gone(ticket); }} />{/await}
     {/if}
   </div>
@@ -456,13 +460,13 @@
       {#if more && order.unpaid}<more.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
       <h2 class="rule">{say('order.tickets.yours')}</h2>
       {#each performances as s (s.id)}<p>{titleOf(s)}</p>{/each}
-      {#if valid.length}<p class="no-print actions"><button class="button main" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
+      {#if usable.length}<p class="no-print actions"><button class="button main" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
       <details bind:open={showsTickets}><summary>{say('order.tickets.all', { n: tickets.length })}</summary>{#if showsTickets}{@render passes()}{/if}</details>
     {/if}
 
     {#if !ticketId}
       <div class="row no-print actions">
-        {#if valid.length}
+        {#if usable.length}
           <button class="button" type="button" disabled={busy} onclick={() => take('text/calendar')}>{say('calendar')}</button>
           {#if !isLarge}<button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button>{/if}
         {/if}
@@ -494,8 +498,8 @@
       {#if order.asked?.length && valid.length && !keptAt && performances.some((s) => now() < Date.parse(s.starts_at))}
         {#await import('../parts/Answered.svelte') then { default: Answered }}<Answered {order} headers={holdToken(token)} onsaved={(now) => (order = now)} />{/await}
       {/if}
-      {#if valid.some((t) => !t.inside_since) && !keptAt}
-        {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={valid.filter((t) => !t.inside_since)} headers={holdToken(token)} onpassed={(ticket, now) => { gone(ticket); order = now ?? order; }} />{/await}
+      {#if usable.some((t) => !t.inside_since) && !keptAt}
+        {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={usable.filter((t) => !t.inside_since)} headers={holdToken(token)} onpassed={(ticket, now) => { gone(ticket); order = now ?? order; }} />{/await}
       {/if}
       {#if more && order.unpaid && !isLarge}<more.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
       {#if changes && order.exchanges?.length}<changes.History {order} {zone} />{/if}

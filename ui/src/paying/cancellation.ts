@@ -1,5 +1,6 @@
 //! The API calls every return of tickets a refund, also when no money goes back. Pages must tell the two apart.
 import type { Schemas } from '../api/client';
+import { paidBack } from './refund';
 
 type Order = Pick<Schemas['Order'], 'state' | 'refunds' | 'unpaid'>;
 
@@ -14,6 +15,11 @@ export function cancelledState({ state, refunds, unpaid }: Order): 'cancelled' |
 export const isOnlyDeducted = ({ refunds }: Pick<Order, 'refunds'>): boolean =>
   refunds.some(({ deducted }) => deducted) &&
   refunds.every(({ amount, deducted }) => amount.amount === (deducted?.amount ?? 0));
+
+/** Whether all that came back went to gift vouchers. */
+export const isOnlyCredited = (refunds: Order['refunds']): boolean =>
+  refunds.some(({ credited }) => credited?.length) &&
+  refunds.every((one) => !paidBack(one).amount && !one.charged_back);
 
 /** How a refund of `amount` would be divided, and what would be left to pay. All in minor units. */
 export function splitRefund(amount: number, unpaid: number): { deducted: number; paidBack: number; left: number } {

@@ -1,6 +1,6 @@
 //! What the page of an order loads if a bank transfer or a gift voucher has a part in it.
 import type { Schemas } from '../api/client';
-import { cancelledState } from './cancellation';
+import { cancelledState, isOnlyCredited } from './cancellation';
 import { tell } from './words';
 
 export { default as Awaited } from './Awaited.svelte';
@@ -11,7 +11,7 @@ export { default as Invoiced } from './Invoiced.svelte';
 export { default as InvoiceEffect } from './InvoiceEffect.svelte';
 export { default as Returning } from './Returning.svelte';
 export { default as Tenders } from './Tenders.svelte';
-export { isOnlyDeducted } from './cancellation';
+export { isOnlyCredited, isOnlyDeducted } from './cancellation';
 export { paidBack } from './refund';
 export { tell };
 
@@ -23,6 +23,8 @@ export function headingOf(order: Schemas['Order']): string | undefined {
   if (order.state === 'failed' && byTransfer(order)) return tell('missed');
   const cancelled = cancelledState(order);
   if (cancelled) return tell(`heading.${cancelled}`);
+  const isRefunded = order.state === 'refunded' || order.state === 'partly_refunded';
+  if (isRefunded && isOnlyCredited(order.refunds.filter(({ exchange }) => !exchange))) return tell('heading.credited');
   return order.state === 'paid' && order.gift ? tell('gift.paid') : undefined;
 }
 

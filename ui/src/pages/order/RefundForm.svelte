@@ -52,7 +52,7 @@
 
 <fieldset class="note stack no-print" aria-labelledby="refund-title">
   <h2 id="refund-title" tabindex="-1" bind:this={heading}>
-    {invoiced?.tell('unpaid.return.which') ?? tell('return.which')}
+    {invoiced?.tell('unpaid.return.which') ?? tell(preset === 'credit' ? 'return.credit.which' : 'return.which')}
   </h2>
   {#each tickets as ticket (ticket.id)}
     <label class="check">
@@ -74,13 +74,15 @@
       {:else}
         {tell(losesFees ? 'return.fees' : 'return.all')}
         {#if preview.amount}<strong data-preview>
-            <Filled text={tell('return.sum')} sum={money(preview.amount)} />
+            <Filled text={tell(asGift ? 'return.credit.sum' : 'return.sum')} sum={money(preview.amount)} />
           </strong>{/if}
       {/if}
     </p>
   </div>
   {#if order.total.amount && !order.unpaid}
-    <label class="check"><input type="checkbox" bind:checked={asGift} /> {tell('return.gift')}</label>
+    {#if !preset}
+      <label class="check"><input type="checkbox" bind:checked={asGift} /> {tell('return.gift')}</label>
+    {/if}
     {#if asGift}<p class="small">{tell('return.gift.more')}</p>
     {:else if paying && order.payments.some(({ kind }) => kind === 'gift')}<p class="small">
         {paying.tell('return.first')}
