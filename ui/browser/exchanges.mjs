@@ -150,10 +150,15 @@ export const exchanges = (demo) => ({
     },
 
   'a buyer returns two tickets for resale, takes one back and is repaid for the other': async () => {
-    const { call, tuesday, hold, book } = await theatre(demo, { resale: true }, { rows: 1, seats: 2 });
+    const { call, tuesday, hold, book } = await theatre(
+      demo,
+      { resale: true, refunds: REFUNDS },
+      { rows: 1, seats: 2 },
+    );
     const page = await visitor(DESK);
     await book(page);
     await button(page, 'Return for resale').click();
+    await page.getByText('You can still get a full refund').waitFor();
     for (const seat of [1, 2]) await page.getByRole('checkbox', { name: `Seat ${seat} €20.00 back` }).check();
     await button(page, 'Return 2 tickets').click();
     await heading(page, 'Your tickets are up for resale');
@@ -174,6 +179,7 @@ export const exchanges = (demo) => ({
       .getByRole('listitem')
       .filter({ hasText: /Ticket resold\s*€20.00/ })
       .waitFor();
+    await page.getByRole('row', { name: 'Total after returns €20.00' }).waitFor();
     assert.deepEqual(page.complaints, []);
   },
 });

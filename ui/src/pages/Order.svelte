@@ -25,6 +25,7 @@
   import { directions } from '../show/directions';
   import { inWords, seatNotes } from '../show/rows';
   import { dropTicket, forgetsSites, keepOffline } from './keep-offline';
+  import AfterReturns from './order/AfterReturns.svelte';
   import { currentItems } from './order/items';
 
   let { id }: { id: string } = $props();
@@ -109,6 +110,7 @@
     const [rule, starts] = [events[t.event]?.refunds, showtimes[t.showtime]?.starts_at];
     return instead[t.showtime] || (rule && starts && now() < Date.parse(starts) - (rule.until_minutes_before_start ?? 0) * 60_000);
   }));
+  const refundLabel = $derived(more && order?.unpaid ? more.tell('unpaid.return') : say('return'));
   const keepsFees = (t: Schemas['Ticket']) => !instead[t.showtime] && !!(options?.[t.id]?.refund ?? events[t.event]?.refunds)?.keep_fees;
   const allows = (what: 'exchange' | 'resale' | 'choice', s: Schemas['Showtime']) => !isExchangePending && valid.some((t) => t.showtime === s.id && options?.[t.id]?.[what]);
   const headline = $derived(order && changes?.headline(order, performances.some((s) => allows('choice', s))));
@@ -477,11 +479,11 @@
           {/each}
           {#if performances.some((s) => allows('resale', s))}<button class="button quiet" type="button" aria-expanded={reselling} bind:this={resaleButton} onclick={() => (reselling = !reselling)}>{changes.tell('resale.open')}</button>{/if}
         {/if}
-        {#if returnable.length}<button class="button quiet" type="button" aria-expanded={giving} bind:this={refundButton} onclick={() => (giving = !giving)}>{more && order.unpaid ? more.tell('unpaid.return') : say('return')}</button>{/if}
+        {#if returnable.length}<button class="button quiet" type="button" aria-expanded={giving} bind:this={refundButton} onclick={() => (giving = !giving)}>{refundLabel}</button>{/if}
       </div>
       {#if changes && valid.some((t) => options?.[t.id]?.exchange_refused === 'too-many-exchanges') && !performances.some((s) => allows('exchange', s))}<p class="small no-print">{changes.tell('change.used_up')}</p>{/if}
       {#if optionsProblem && !keptAt}<ProblemBox problem={optionsProblem} retry={load} />{/if}
-      {#if reselling && changes && options}<changes.ResaleForm tickets={valid} {options} headers={holdToken(token)} {nameOf} onchanged={load} onclose={() => { reselling = false; resaleButton?.focus(); }} />{/if}
+      {#if reselling && changes && options}<changes.ResaleForm tickets={valid} {options} headers={holdToken(token)} {nameOf} {refundLabel} onchanged={load} onclose={() => { reselling = false; resaleButton?.focus(); }} />{/if}
       {#if giving}
         {#await import('./order/RefundForm.svelte') then { default: RefundForm }}
           <RefundForm {order} tickets={returnable} headers={holdToken(token)} {nameOf} {keepsFees} paying={more} onrefunded={showRefunded} oncancel={() => { giving = false; refundButton?.focus(); }} />
@@ -508,6 +510,7 @@
       {#if isLarge}<details><summary><span><Filled text={say('order.receipt.all')} total={money(cost(order))} /></span></summary>{@render receipt(order)}</details>
       {:else}{@render receipt(order)}{/if}
       {#if more}<more.Tenders {order} />{/if}
+      <AfterReturns refunds={order.refunds} total={cost(order)} />
     {:else}
       {#if party.length > 1}
         <p class="row turn no-print">

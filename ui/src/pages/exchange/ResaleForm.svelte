@@ -15,13 +15,16 @@
     options: Record<string, Schemas['TicketOptions']>;
     headers: Record<string, string>;
     nameOf: (ticket: Schemas['Ticket']) => string;
+    /** The text of the order's button for refunds. */
+    refundLabel: string;
     onchanged: () => Promise<void>;
     onclose: () => void;
   };
-  let { tickets, options, headers, nameOf, onchanged, onclose }: Props = $props();
+  let { tickets, options, headers, nameOf, refundLabel, onchanged, onclose }: Props = $props();
   let chosenIds: string[] = $state([]);
   let heading: HTMLElement | undefined = $state();
   const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
+  const refunds = $derived(tickets.flatMap(({ id }) => (options[id]?.resale && options[id].refund) ?? []));
   const work = new Work();
   onMount(() => heading?.focus());
 
@@ -41,6 +44,13 @@
 <fieldset class="note stack no-print" aria-labelledby="resale-title">
   <h2 id="resale-title" tabindex="-1" bind:this={heading}>{tell('resale.which')}</h2>
   <p class="small">{tell('resale.how')}</p>
+  {#if refunds.length}
+    <p class="note warn small">
+      {tell(refunds.some(({ keep_fees }) => keep_fees) ? 'resale.or_refund' : 'resale.or_full_refund', {
+        button: refundLabel,
+      })}
+    </p>
+  {/if}
   {#each tickets as ticket (ticket.id)}
     {@const amount = options[ticket.id]?.resale?.amount}
     {#if amount}
