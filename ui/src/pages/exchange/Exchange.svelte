@@ -50,7 +50,11 @@
     showtime.price_tiers.find(({ id }) => id === tier)?.ticket_types?.find(({ id }) => id === ticket_type)?.name;
 
   onMount(() => {
-    void draft.restore().then(() => (isRestored = true));
+    void draft.restore().then(() => {
+      // Somebody who has changed some tickets comes back for those that they had left out.
+      if (!tickets.length) draft.unticked = [];
+      isRestored = true;
+    });
     return () => draft.close();
   });
   // This runs before the dates are asked for again, so that they can propose the same seats.
