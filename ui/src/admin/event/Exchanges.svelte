@@ -108,9 +108,9 @@
             type="number"
             min="1"
             max={EXCHANGES_MAX}
-            value={rule.max}
+            value={rule.max || ''}
             aria-invalid={wrongCount === 'max'}
-            onchange={(event) => set({ max: event.currentTarget.valueAsNumber || 0 })}
+            oninput={(event) => set({ max: event.currentTarget.valueAsNumber || 0 })}
           />
           {#if wrongCount === 'max'}
             <span class="wrong" role="alert">{word('event.exchanges.max.wrong', { max: EXCHANGES_MAX })}</span>
@@ -137,9 +137,10 @@
             type="number"
             min="0"
             max={rule.max}
-            value={rule.free}
+            placeholder="0"
+            value={rule.free || ''}
             aria-invalid={wrongCount === 'free'}
-            onchange={(event) => set({ free: event.currentTarget.valueAsNumber || 0 })}
+            oninput={(event) => set({ free: event.currentTarget.valueAsNumber || 0 })}
           />
           {#if wrongCount === 'free'}
             <span class="wrong" role="alert">{word('event.exchanges.free.wrong', { max: rule.max ?? 1 })}</span>
