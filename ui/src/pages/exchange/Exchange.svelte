@@ -26,6 +26,7 @@
 
   const draft = untrack(() => new Draft(order.id, token));
   let isRestored = $state(false);
+  let showsTickets = $state(false);
   const [to, view] = $derived([queryValue('to'), queryValue('view')]);
   const zone = $derived(showtime.zone ?? 'UTC');
   const valid = $derived(order.tickets.filter((one) => one.showtime === showtime.id && one.state === 'valid'));
@@ -53,6 +54,7 @@
     void draft.restore().then(() => {
       // Somebody who has changed some tickets comes back for those that they had left out.
       if (!tickets.length) draft.unticked = [];
+      showsTickets = tickets.length < valid.length;
       isRestored = true;
     });
     return () => draft.close();
@@ -89,7 +91,7 @@
           <!-- Other dates usually have the same limit. The next step checks that of the chosen one. -->
           {#if booking && tickets.length > mostAtOnce(showtime)}<GroupLimit {booking} {showtime} />{/if}
           {#if valid.length > 1}
-            <details open={untrack(() => tickets.length < valid.length)}>
+            <details bind:open={showsTickets}>
               <summary class="small" id="change-some">
                 {tickets.length < valid.length
                   ? tell('change.ticked', { n: tickets.length, all: valid.length })
