@@ -138,6 +138,7 @@ export const exchanges = (demo) => ({
       assert.deepEqual(await barriers(page), []);
       await button(page, 'Continue').click();
       await button(page, 'Change tickets').click();
+      await heading(page, '1 ticket changed');
       await page.locator('[data-ticket]:first-child', { hasText: /Row C, Seat 1.*20 March.*New ticket/s }).waitFor();
 
       await button(page, 'Take credit').click();

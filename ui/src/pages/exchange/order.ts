@@ -26,9 +26,11 @@ export async function readOptions(
 /** The page's heading and the sentence below it, where "You're booked!" would mislead. */
 export function headline(order: Schemas['Order'], hasChoice: boolean): { title: string; more?: string } | undefined {
   if (order.exchange_payment?.state === 'pending') return { title: tell('change.pending') };
+  const n = justIssued(order).length;
+  if (hasChoice && n) return { title: tell('choice.changed', { n }), more: tell('choice.changed.more') };
   if (hasChoice) return { title: tell('choice.title') };
   if (order.tickets.every(({ state }) => state !== 'valid'))
     return order.tickets.some(isOnResale) ? { title: tell('resale.title') } : undefined;
   if (hasJustFailed(order)) return { title: tell('change.failed') };
-  return justIssued(order).length ? { title: tell('change.done'), more: tell('change.done.more') } : undefined;
+  return n ? { title: tell('change.done'), more: tell('change.done.more') } : undefined;
 }
