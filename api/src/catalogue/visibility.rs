@@ -26,7 +26,7 @@ pub(crate) fn showtime_is_public(state: &State, showtime: &Showtime) -> bool {
 
 /// Whether everybody may see the plan, which is the case if a public showtime uses it.
 pub(crate) fn plan_is_public(state: &State, plan: PlanId) -> bool {
-    state.showtimes().any(|s| s.details.plan == plan && showtime_is_public(state, s))
+    state.showtimes_on(plan).any(|s| showtime_is_public(state, s))
 }
 
 /// The event, if the caller may see it.
@@ -67,17 +67,14 @@ pub(crate) fn plan<'a>(state: &'a State, caller: &Caller, id: PlanId) -> Option<
 
 /// The venue, if the caller may see it.
 pub(crate) fn venue<'a>(state: &'a State, caller: &Caller, id: VenueId) -> Option<&'a Arc<Venue>> {
-    let has_public_showtime = || {
-        state
-            .showtimes()
-            .any(|s| state.plan(s.details.plan).is_some_and(|p| p.venue == id) && showtime_is_public(state, s))
-    };
+    let has_public_showtime = || state.plans().any(|plan| plan.venue == id && plan_is_public(state, plan.id));
     state.venue(id).filter(|v| caller.can_see_unpublished(v.organization) || has_public_showtime())
 }
 
 /// The venues that appear in public lists: those with a public showtime of a listed event.
 pub(crate) fn public_venues(state: &State) -> BTreeSet<VenueId> {
     let listed = |s: &Showtime| state.event(s.event).is_some_and(|event| event_is_listed(event));
-    let public = state.showtimes().filter(|s| showtime_is_public(state, s) && listed(s));
-    public.filter_map(|s| state.plan(s.details.plan)).map(|p| p.venue).collect()
+    let public =
+        state.plans().filter(|plan| state.showtimes_on(plan.id).any(|s| showtime_is_public(state, s) && listed(s)));
+    public.map(|plan| plan.venue).collect()
 }

@@ -78,8 +78,7 @@ pub(crate) fn delete_plan(state: &mut State, cx: &mut Context, c: &DeletePlan) -
 }
 
 fn has_showtimes(state: &State, plan: &Plan) -> bool {
-    let all = state.showtimes_by_start(Some(plan.organization), (0, ShowtimeId(0)), u64::MAX);
-    all.into_iter().any(|showtime| showtime.details.plan == plan.id)
+    state.showtimes_on(plan.id).next().is_some()
 }
 
 /// Whether no showtime uses the plan, and no order refers to its seats.

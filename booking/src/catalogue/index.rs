@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::catalogue::Showtime;
 use crate::catalogue::changes::pending::PendingChange;
-use crate::ids::{EventId, OrganizationId, ShowtimeId};
+use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use crate::mailings::timetable::ShowtimeStart;
 use crate::rejection::Rejection;
 use crate::state::State;
@@ -20,6 +20,7 @@ pub(crate) type Showtimes = Table<Showtime, ShowtimeIndex>;
 pub(crate) struct ShowtimeIndex {
     pub(crate) quota: QuotaCounter,
     by_event: ChunkMap<(EventId, ShowtimeId), ()>,
+    by_plan: ChunkMap<(PlanId, ShowtimeId), ()>,
     /// Sorted by start time, in ms. Each showtime appears twice: under its organization and under `None`.
     by_start: ChunkMap<(Option<OrganizationId>, u64, ShowtimeId), ()>,
     /// Showtimes whose tickets are being refunded.
@@ -38,6 +39,7 @@ pub(crate) struct ShowtimeEntry {
     id: ShowtimeId,
     organization: OrganizationId,
     event: EventId,
+    plan: PlanId,
     starts_at_ms: u64,
     is_refunding: bool,
     is_notifying: bool,
@@ -53,6 +55,7 @@ impl Index<Showtime> for ShowtimeIndex {
             id,
             organization: showtime.organization,
             event: showtime.event,
+            plan: showtime.details.plan,
             starts_at_ms: showtime.details.starts_at_ms,
             is_refunding: showtime.refunding.as_ref().is_some_and(|refunding| refunding.done_at_ms.is_none()),
             is_notifying: showtime.notifying.is_some(),
@@ -64,6 +67,7 @@ impl Index<Showtime> for ShowtimeIndex {
     fn set(&mut self, entry: &ShowtimeEntry, is_present: bool) {
         self.quota.adjust(entry.organization, is_present);
         self.by_event.set((entry.event, entry.id), (), is_present);
+        self.by_plan.set((entry.plan, entry.id), (), is_present);
         for organization in [None, Some(entry.organization)] {
             self.by_start.set((organization, entry.starts_at_ms, entry.id), (), is_present);
         }
@@ -117,6 +121,12 @@ impl State {
             .by_event
             .range(range)
             .filter_map(|((_, id), ())| self.catalogue.showtimes.get(id))
+    }
+
+    /// The showtimes that use a plan, newest first.
+    pub fn showtimes_on(&self, plan: PlanId) -> impl Iterator<Item = &Arc<Showtime>> {
+        let ids = self.catalogue.showtimes.index().by_plan.range((plan, ShowtimeId(0))..=(plan, ShowtimeId(u128::MAX)));
+        ids.rev().filter_map(|((_, id), ())| self.showtime(*id))
     }
 
     /// The showtimes of one organization, or of all if `None`, sorted by start time and then by id. The range starts at

@@ -69,8 +69,15 @@ pub(crate) fn base_url(app: &App) -> &str {
 }
 
 fn build_public_event(state: &State, event: &Arc<Event>) -> PublicEvent {
-    let public = state.showtimes_of(event.id).filter(|s| visibility::showtime_is_public(state, s));
-    let mut showings: Vec<PublicShowtime> = public
+    let mut public: Vec<_> =
+        state.showtimes_of(event.id).filter(|s| visibility::showtime_is_public(state, s)).collect();
+    // Past showtimes come last.
+    public.sort_by_key(|s| {
+        (s.details.ends_at_ms.unwrap_or(s.details.starts_at_ms) < state.now_ms(), s.details.starts_at_ms)
+    });
+    let showings: Vec<PublicShowtime> = public
+        .into_iter()
+        .take(SHOWTIMES_MAX)
         .filter_map(|showtime| {
             let inventory = state.inventory(showtime.id)?;
             let venue = state.venue(inventory.plan().venue)?.clone();
@@ -86,13 +93,6 @@ fn build_public_event(state: &State, event: &Arc<Event>) -> PublicEvent {
             })
         })
         .collect();
-    // Past showtimes come last.
-    let now_ms = state.now_ms();
-    showings.sort_by_key(|s| {
-        let details = &s.showtime.details;
-        (details.ends_at_ms.unwrap_or(details.starts_at_ms) < now_ms, details.starts_at_ms)
-    });
-    showings.truncate(SHOWTIMES_MAX);
     let organizer = state.organization(event.organization).map_or_else(Box::default, |o| o.name.clone());
     let event_images = event.details.images.iter();
     let pictures = event_images.filter_map(|i| Some((images::widest_url(i, state)?, i.alt.clone()))).collect();

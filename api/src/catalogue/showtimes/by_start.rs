@@ -182,7 +182,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let is_listed = |listed: &ListedShowtime| {
         filter.matches(listed) && visibility::lists_showtime(caller, &listed.event, &listed.showtime)
     };
-    // Scan up to an organization's quota of showtimes, so that in a list for one organization only the last page has
+    // Scan up to an organization's quota of showtimes, so that in a list of its future ones only the last page has
     // fewer than `limit` items.
     let ScanPage { items: matching, next, index } =
         scan_page(&app, ScanBounds { after, limit, scan_max: SHOWTIMES_MAX }, next, is_listed).await;
