@@ -137,7 +137,8 @@ impl SearchState {
         };
         if is_exchange {
             // The old tickets were given away, so the difference is the whole price.
-            fixture.must(place_hold(4, showtime, plan.id, &[0, 1]));
+            let other = fixture.open(2, &plan);
+            fixture.must(place_hold(4, other, plan.id, &[0, 1]));
             fixture.must(
                 PlaceOrder { id: EXCHANGED, holds: vec![HoldId(4)], pay: Pay::Comp, ..order.clone() }.into_command(),
             );
