@@ -131,8 +131,10 @@ def main() -> None:
         env = {**os.environ, "PATH": path, "USHER_SERVER": demo.url, "USHER_KEY": demo.told["key"], "SHOWTIME": showtime}
         env["NPM_CONFIG_UPDATE_NOTIFIER"] = "false"
         admits(demo, showtime, python(folder, env), "Python")
-        admits(demo, showtime, typescript(folder, env), "TypeScript")
+        printed = typescript(folder, env)
+        # This reads the newest order, and a ticket that has been used gets no proposals for an exchange.
         rest_of_python_client(demo, folder, showtime)
+        admits(demo, showtime, printed, "TypeScript")
     print("generated clients: all good")
 
 
