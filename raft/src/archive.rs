@@ -19,7 +19,9 @@ use crate::peers::{ControlRequest, ControlResponse};
 
 /// A backlog, as after an upgrade, leaves this much time to sales after each segment.
 const PAUSE: Duration = Duration::from_millis(20);
-const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
+/// A promotion waits this long for the learner to copy the archive, which is enough for a small one.
+const COPY_TIMEOUT: Duration = Duration::from_secs(8);
+const COPY_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The background task that archives what is due while this node is the leader.
 pub(crate) async fn run(node: Arc<Node>) {
@@ -92,10 +94,15 @@ impl Node {
             return Ok(true);
         }
         let (link, request) = (self.control_link(learner), ControlRequest::MissingSegments { applied });
-        let response = tokio::time::timeout(RESPONSE_TIMEOUT, link.call(self, &request)).await;
-        let Ok(Ok(ControlResponse::MissingSegments(missing))) = response else { return Ok(false) };
         // A segment that is lost everywhere must not keep the cluster from growing.
-        Ok(missing == 0 || missing <= self.counters.segments_missing.load(Ordering::Relaxed))
+        let lost = || self.counters.segments_missing.load(Ordering::Relaxed);
+        let has_all = |response| matches!(response, ControlResponse::MissingSegments(missing) if missing <= lost());
+        let copied = async {
+            while !link.call(self, &request).await.is_ok_and(has_all) {
+                tokio::time::sleep(COPY_POLL_INTERVAL).await;
+            }
+        };
+        Ok(tokio::time::timeout(COPY_TIMEOUT, copied).await.is_ok())
     }
 }
 
