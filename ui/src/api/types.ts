@@ -10608,7 +10608,7 @@ export interface components {
             requested_at: components["schemas"]["Time"];
         };
         ResaleOption: {
-            /** @description What is repaid if the place is sold again. */
+            /** @description The amount refunded if the place is resold. */
             amount: components["schemas"]["Money"];
         };
         /** @description The tickets to move. Either all of them are moved, or none. */
@@ -11470,7 +11470,7 @@ export interface components {
             /** @description Newest first. New codes are signed with the first. */
             keys: components["schemas"]["TicketKey"][];
         };
-        /** @description What is not possible is absent. */
+        /** @description Options that are not available are omitted. */
         TicketOptions: {
             choice?: components["schemas"]["BuyerChoice"] | null;
             exchange?: components["schemas"]["ExchangeOption"] | null;

@@ -41,11 +41,11 @@ struct RefundJson {
 #[derive(Serialize, ToSchema)]
 #[schema(as = ResaleOption)]
 struct ResaleJson {
-    /// What is repaid if the place is sold again.
+    /// The amount refunded if the place is resold.
     amount: MoneyJson,
 }
 
-/// What is not possible is absent.
+/// Options that are not available are omitted.
 #[derive(Serialize, ToSchema)]
 #[schema(as = TicketOptions)]
 struct TicketOptionsJson {
