@@ -194,7 +194,11 @@ fn crates_import_only_what_the_layout_allows() {
         CRATES.iter().flat_map(|(krate, _)| forbidden_imports(krate, &manifest(krate))).collect();
     let booking_dependencies: Vec<String> =
         dependency_names(&manifest("booking"), "dependencies").into_iter().collect();
-    assert_eq!(booking_dependencies, ["serde", "sha2", "thiserror"], "the rules need nothing else");
+    assert_eq!(
+        booking_dependencies,
+        ["elsa", "itertools", "serde", "sha2", "thiserror"],
+        "the rules need nothing else"
+    );
     assert_no_violations(&violations);
 }
 

@@ -13,6 +13,8 @@ use crate::store::chunks::ChunkMap;
 use crate::store::record::{Record, RecordKey};
 use crate::store::table::{HashedTable, Index, Journal, owner};
 
+const BACKLOG_MIN: usize = 16 * limits::PURGED_PER_PROPOSAL_MAX;
+
 /// The stored reply to a request with an idempotency key.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct IdempotencyRecord {
@@ -119,6 +121,13 @@ impl crate::State {
     /// Whether a request with this idempotency key would be answered from a record.
     pub fn has_idempotency_record(&self, idempotency: Idempotency) -> bool {
         self.idempotency_records.lookup(idempotency, self.stamp_at(self.now_ms())).is_some()
+    }
+
+    /// Whether a rush has left many expired records behind. Each proposal removes only a few, so it takes extra ticks.
+    pub fn has_purge_backlog(&self) -> bool {
+        let IdempotencyIndex { short_lived, long_lived } = self.idempotency_records.all.index();
+        let is_expired = |entry: (&(u64, u128), &())| entry.0.0 <= self.stamp_at(self.now_ms());
+        [short_lived, long_lived].iter().any(|all| all.iter().nth(BACKLOG_MIN).is_some_and(is_expired))
     }
 
     pub fn idempotency_records_len(&self) -> usize {

@@ -547,3 +547,10 @@ pub const CERTIFICATE_CHAIN_BYTES_MAX: usize = 32 << 10;
 pub const CERTIFICATE_KEY_BYTES_MAX: usize = 4 << 10;
 /// Records in one archive segment, which one command removes from memory.
 pub const SEGMENT_RECORDS_MAX: usize = 1_000;
+/// The orders that one command archives or recalls.
+pub const SEGMENT_ORDERS_MAX: usize = 500;
+/// A recall takes no further order once it has this many tickets.
+pub const RECALLED_TICKETS_MAX: usize = 4_000;
+pub const RECALLED_KEYS_MAX: usize = 1_000;
+/// How many orders are recalled ahead of their anonymization.
+pub const RECALLED_FOR_RETENTION_MAX: usize = 2_000;

@@ -8,7 +8,9 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::archive::ArchiveKey;
 use crate::backups::lost_sales;
+use crate::catalogue::Showtime;
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention};
 use crate::contacts::{self, ContactId};
 use crate::customers::erasure;
@@ -83,9 +85,12 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
     if state.organization(c.organization).is_none() {
         return Err(Rejection::NotFound(Resource::Organization));
     }
-    if text::address_key(&c.email).is_none() {
+    let Some(address) = text::address_key(&c.email) else {
         return Err(Violation::NotAnEmailAddress { member: "email".into() }.into());
-    }
+    };
+    let of_customer = erasure::archive_keys(state, c.organization, &c.email);
+    state
+        .require_in_memory([ArchiveKey::Buyer(address), ArchiveKey::Holder(address)].into_iter().chain(of_customer))?;
     let rest = state.order_ids_after(c.organization, c.after);
     let batch: Vec<OrderId> = rest.take(limits::ORDERS_SEARCHED_MAX).collect();
     let mut rewritten = 0;
@@ -159,7 +164,29 @@ fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<()
 /// The organization's next showtime to anonymize, with the time in ms at which that is due.
 fn next_showtime(state: &State, retention: &Retention) -> Option<(u64, ShowtimeStart)> {
     let start = state.next_start(retention.organization, retention.last_showtime)?;
-    Some((start.0.saturating_add(retention.period_ms()), start))
+    // The leader recalls archived orders when they are due.
+    state.archived_showtime(start.1).is_none().then(|| (start.0.saturating_add(retention.period_ms()), start))
+}
+
+/// Whether the showtime's orders are waiting to be anonymized.
+pub(crate) fn is_due(state: &State, showtime: &Showtime) -> bool {
+    let start = (showtime.details.starts_at_ms, showtime.id);
+    state.privacy.retentions.get(&RetentionId(showtime.organization)).is_some_and(|retention| {
+        start > retention.last_showtime && start.0.saturating_add(retention.period_ms()) <= state.now_ms()
+    })
+}
+
+/// The first few showtimes of each organization whose orders are waiting to be anonymized.
+pub(crate) fn next_due(state: &State) -> impl Iterator<Item = ShowtimeId> {
+    state.privacy.retentions.iter().flat_map(move |(_, retention)| {
+        let next = move |start: &ShowtimeStart| state.next_start(retention.organization, *start);
+        let mut orders = 0;
+        std::iter::successors(next(&retention.last_showtime), next).map(|(_, id)| id).take_while(move |id| {
+            let has_room = orders < limits::RECALLED_FOR_RETENTION_MAX;
+            orders += state.count_orders(*id).max(1);
+            has_room && state.showtime(*id).is_some_and(|showtime| is_due(state, showtime))
+        })
+    })
 }
 
 /// The next gift voucher order to anonymize, with the time in ms at which that is due. Such an order has no showtime,

@@ -42,7 +42,7 @@ pub fn count_missing_segments(backup: &SnapshotReader) -> io::Result<usize> {
     let (mut described, mut contained) = (0_usize, 0);
     let read = backup.for_each(|bytes| {
         contained += usize::from(bytes.starts_with(SEGMENT_MARKER));
-        described += usize::from(matches!(codec::decode_record(bytes), Ok((RecordKey::ArchiveSegment(_), _))));
+        described += usize::from(matches!(codec::decode_record_key(bytes), Some(RecordKey::ArchiveSegment(_))));
     });
     read.map(|()| described.saturating_sub(contained)).map_err(io_error)
 }
@@ -52,19 +52,26 @@ impl Cluster {
     /// when it is complete. [`restore`](crate::restore) creates a cluster from it.
     pub async fn backup(&self, file: &Path) -> Result<u64, Error> {
         let node = self.node();
-        let (applied_state, files, file) = (node.replica.current(), node.files()?, file.to_owned());
-        let (index, segments) = (applied_state.index(), applied_state.state.archive_files().hashes());
-        for hash in segments.collect::<Vec<FileHash>>() {
-            // Reading repairs this node's copy. A segment that cannot be repaired is counted below.
-            drop(node.read_file(hash).await);
+        let (applied_state, files) = (node.replica.current(), node.files()?);
+        let attempt = async || {
+            let (applied_state, files, file) = (applied_state.clone(), files.clone(), file.to_owned());
+            let written =
+                run_blocking(&node.deps.executor, "backup", move || write(&applied_state, &files, &file)).await;
+            Ok::<_, Error>(written.ok_or_else(|| Error::Io("cannot start a thread for the backup".to_owned()))??)
+        };
+        let mut segments_missing = attempt().await?;
+        if segments_missing > 0 {
+            for hash in applied_state.state.archive_files().hashes().collect::<Vec<FileHash>>() {
+                // Reading repairs this node's copy.
+                drop(node.read_file(hash).await);
+            }
+            std::fs::remove_file(file)?;
+            segments_missing = attempt().await?;
         }
-        let written = run_blocking(&node.deps.executor, "backup", move || write(&applied_state, &files, &file)).await;
-        let segments_missing =
-            written.ok_or_else(|| Error::Io("cannot start a thread for the backup".to_owned()))??;
         if segments_missing > 0 {
             // A cluster that has lost a segment needs its backups all the more.
             tracing::warn!(segments_missing, "the backup lacks files of the archive that no node has sent");
         }
-        Ok(index)
+        Ok(applied_state.index())
     }
 }

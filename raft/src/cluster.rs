@@ -1,7 +1,7 @@
 //! `Cluster`, the public handle through which other crates use consensus. Its methods delegate to the other modules.
 
 use booking::ids::OrganizationId;
-use booking::{Payload, ReplyType, Request};
+use booking::{Payload, Rejection, ReplyType, Request};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
@@ -115,11 +115,17 @@ impl Cluster {
         tenant: Option<OrganizationId>,
         request: &Request,
     ) -> Result<CommandResult, Error> {
+        crate::archive::checked::ensure_complete()?;
         if request.command.sells() && *self.0.standby.borrow() {
             Box::pin(self.wait_to_sell()).await?;
         }
         let began = self.0.timeline.now();
-        let proposed = self.0.propose(tenant, request).await;
+        let proposed = match self.0.propose(tenant, request).await {
+            Ok(result) if matches!(result.outcome, Err(Rejection::Archived(_))) => {
+                Box::pin(self.0.propose_with_recall(tenant, request, result)).await
+            }
+            proposed => proposed,
+        };
         if let Some(took) = began.zip(self.0.timeline.now()) {
             let index = proposed.as_ref().ok().map(|result| result.index);
             timeline::record_proposal(|| ProposalTiming { took, index, leader: self.0.leadership.borrow().leader });
@@ -454,5 +460,8 @@ impl Cluster {
             }
         }
         node.tasks.abort_all();
+        if let Some(store) = node.order_store.get() {
+            store.close_index();
+        }
     }
 }

@@ -5,10 +5,12 @@ use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
-use booking::command::ENTRY_WEIGHT_MAX;
-use booking::{Applied, Command, Position, Proposal, Request, State};
-use storage::{Disk, Entry};
+use booking::archive::ArchiveSegment;
+use booking::command::{ENTRY_WEIGHT_MAX, RecallOrders};
+use booking::{Applied, Command, Position, Proposal, Rejection, Request, State};
+use storage::{Disk, Entry, Files};
 
+use crate::archive::store::OrderStore;
 use crate::cluster::Cluster;
 use crate::codec;
 use crate::error::Error;
@@ -37,6 +39,12 @@ impl DetachedState {
 
     pub fn state(&self) -> &State {
         &self.0.state
+    }
+
+    /// Recalls the orders in a segment's file. Log entries no longer fit the state after that.
+    pub fn recall_segment(&mut self, segment: &ArchiveSegment, file: &[u8]) -> Result<(), Error> {
+        self.0.state.apply_recall_to_copy(&RecallOrders::of_segment(segment, crate::decode_orders(file)?));
+        Ok(())
     }
 
     pub fn index(&self) -> u64 {
@@ -79,6 +87,8 @@ impl DetachedState {
     ) -> Result<Restored, Error> {
         let (index, mut restored) = (self.index(), self.0);
         restored.state.begin_epoch();
+        let files = Files::open(Arc::clone(disk)).map_err(io_error)?;
+        restored.state.set_archive_store(Some(Arc::new(OrderStore::new(files, None))));
         if let Some(last) = restored.applied.filter(|_| !commands.is_empty()) {
             let mut at = Position { index: index + 1, offset: 0 };
             let at_ms = restored.state.stamp_at(restored.state.now_ms());
@@ -86,7 +96,12 @@ impl DetachedState {
                 // Rules derive ids from the position, so each command needs its own.
                 let per_entry = u32::from(ENTRY_WEIGHT_MAX);
                 at = Position { index: index + 1 + u64::from(nth / per_entry), offset: nth % per_entry };
-                let applied = restored.state.apply(at, &Proposal { at_ms, request: Request::from_node(command) });
+                let proposal = Proposal { at_ms, request: Request::from_node(command) };
+                let mut applied = restored.state.apply(at, &proposal);
+                while let Err(Rejection::Archived(keys)) = &applied.reply {
+                    restored.state.recall_in_copy(keys).map_err(io_error)?;
+                    applied = restored.state.apply(at, &proposal);
+                }
                 applied.reply.map_err(|rejection| Error::Io(format!("cannot restore the backup: {rejection:?}")))?;
             }
             restored.applied = Some(LogId::new(last.leader_id, at.index));

@@ -36,7 +36,7 @@ pub enum Error {
         /// The error from one of the nodes that failed.
         why: String,
     },
-    /// No reachable node has an intact copy of an archive segment.
+    /// This node has no intact copy of an archive segment, or has not indexed it yet.
     SegmentMissing,
     /// The log on this disk has lost durable data. The node stays out of the cluster until its data folder is emptied
     /// and it is added again.
@@ -72,7 +72,7 @@ impl fmt::Display for Error {
             Self::TooFewStored { stored: kept, voters, why } => {
                 write!(f, "only {kept} of {voters} nodes could store the file: {why}")
             }
-            Self::SegmentMissing => f.write_str("a part of the archive is missing here, and no other node has sent it"),
+            Self::SegmentMissing => f.write_str("a part of the archive cannot be read on this node at the moment"),
             Self::Damaged(why) => write!(f, "the log is damaged: {why}; empty the data folder and add the node again"),
             Self::Membership(why) => write!(f, "membership: {why}"),
             Self::Options(why) => write!(f, "options: {why}"),

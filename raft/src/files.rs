@@ -162,8 +162,13 @@ pub(crate) async fn run_file_sync(node: Arc<Node>) {
     let started = Instant::now();
     let (mut seen, mut next_check) = (None, started);
     let mut kept = BTreeSet::new();
+    node.refresh_archive_index().await;
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;
+        node.replica.trim_archive_cache();
+        if node.repair_suspects().await || node.order_store.get().is_some_and(|store| store.is_index_damaged()) {
+            node.refresh_archive_index().await;
+        }
         let referenced = node.replica.read().files_digest();
         if !node.lacks_file.swap(false, Ordering::Relaxed) && seen == Some(referenced) && Instant::now() < next_check {
             continue;
@@ -213,6 +218,7 @@ async fn reconcile(node: &Arc<Node>, started: Instant, referenced: &mut BTreeSet
         }
     }
     node.counters.segments_missing.store(segments_missing, Ordering::Relaxed);
+    node.refresh_archive_index().await;
     let unreferenced: Vec<FileHash> = {
         let now = Instant::now();
         let mut fresh = lock(&node.recent_files);

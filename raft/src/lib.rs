@@ -13,6 +13,7 @@
 //! - `files`: replication of the files that the state references
 //! - `archive`: moving old records into such files, and reading them
 //! - `backup_file`: a snapshot together with the archive
+//! - `loading`: building the state from stored records
 //! - `log_store`, `snapshot`: openraft's storage interfaces on top of `storage`
 //! - `write_behind`, `touched`: the sled cache of the state, and the keys that it still has to write
 //! - `peers`, `network`: the protocol between nodes, and its transport
@@ -43,6 +44,7 @@ pub mod fuzz;
 mod histogram;
 #[doc(hidden)]
 pub mod internals;
+mod loading;
 mod log_store;
 mod maintenance;
 mod membership;
@@ -73,6 +75,8 @@ mod watched;
 mod wire;
 mod write_behind;
 
+pub use archive::checked::{check_archive_reads, check_archive_reads_sync};
+pub use archive::orders::decode_orders;
 pub use backup_file::{count_missing_segments, unpack_archive};
 pub use blocking::{BlockingExecutor, Job, ThreadExecutor};
 pub use clock::{Clock, ManualClock, SystemClock, clock_offset_ms};

@@ -41,7 +41,8 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
     tasks.spawn(timekeeper::run(Arc::clone(node)));
     tasks.spawn(files::run_file_sync(Arc::clone(node)));
     tasks.spawn(files::run_scrub(Arc::clone(node)));
-    tasks.spawn(archive::run(Arc::clone(node)));
+    tasks.spawn(archive::run(Arc::clone(node), archive::ArchiveJob::Streams));
+    tasks.spawn(archive::run(Arc::clone(node), archive::ArchiveJob::Orders));
     tasks.spawn(close_dead_streams(Arc::clone(node)));
     tasks.spawn(compact(Arc::clone(node), raft.clone()));
     if !node.secrets.is_shared() {
@@ -96,7 +97,7 @@ async fn tick(node: Arc<Node>) {
         let Ok(term) = leadership.wait_for(|now| now.leader == Some(me)).await.map(|now| now.term) else { return };
         let (due_ms, last_ms) = {
             let state = node.replica.read();
-            (state.next_due_ms(), state.now_ms())
+            (if state.has_purge_backlog() { Some(0) } else { state.next_due_ms() }, state.now_ms())
         };
         let now_ms = node.time.now_ms();
         let next_ms = due_ms.unwrap_or(u64::MAX).min(last_ms + TICK_INTERVAL_MS);
@@ -111,7 +112,8 @@ async fn tick(node: Arc<Node>) {
         if result.is_ok() {
             ticked_term = term;
         }
-        let more = matches!(result, Ok(result) if matches!(result.outcome, Ok(Reply::Ticked { more: true })));
+        let more = (result.is_ok() && node.replica.read().has_purge_backlog())
+            || matches!(result, Ok(result) if matches!(result.outcome, Ok(Reply::Ticked { more: true })));
         if !more {
             tokio::time::sleep(Duration::from_millis(TICK_PAUSE_MS)).await;
         }

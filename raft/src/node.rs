@@ -11,6 +11,7 @@ use openraft::ServerState;
 use storage::{FileHash, Files, Identity, Log, Snapshots};
 use tokio::time::Instant;
 
+use crate::archive::store::OrderStore;
 use crate::clock::{ClockReading, ClusterTime};
 use crate::error::Error;
 use crate::histogram::Histogram;
@@ -164,6 +165,7 @@ pub(crate) struct Node {
     pub(crate) recent_files: Mutex<BTreeMap<FileHash, Instant>>,
     /// Whether a file has been found missing or damaged since the files were last reconciled.
     pub(crate) lacks_file: AtomicBool,
+    pub(crate) order_store: OnceLock<Arc<OrderStore>>,
     /// The node that last sent a file when asked.
     pub(crate) file_source: AtomicU64,
     /// The other nodes' replication progress, and whether this node has passed its own rollback check.
@@ -213,6 +215,7 @@ impl Node {
             recent_files: Mutex::default(),
             file_source: AtomicU64::default(),
             lacks_file: AtomicBool::default(),
+            order_store: OnceLock::new(),
             rollback_check: RollbackCheck::default(),
             refusals: Refusals::default(),
             was_member: AtomicBool::new(false),

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicI64, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, RwLock, RwLockReadGuard};
 use std::time::Duration;
 
+use booking::archive::ArchiveStore;
 use booking::{Change, Position, Proposal, Request, State};
 use tokio::sync::oneshot;
 
@@ -199,10 +200,11 @@ impl Replica {
 
     /// Replaces the state, at start-up or with a received snapshot. `from_cache` says whether it was loaded from the
     /// sled cache.
-    pub(crate) fn replace(&self, new: AppliedState, from_cache: bool) {
+    pub(crate) fn replace(&self, mut new: AppliedState, from_cache: bool) {
         let index = new.index();
         {
             let mut current = write(&self.current);
+            new.state.set_archive_store(current.state.archive_store());
             *current = new;
             self.time_offset_ms.store(current.state.time_offset_ms(), Ordering::Release);
             *lock(&self.touched) = TouchedKeys { needs_rebuild: !from_cache, ..TouchedKeys::default() };
@@ -212,6 +214,17 @@ impl Replica {
         self.last_activity_index.store(index, Ordering::Relaxed);
         self.feed.signal_gap();
         self.notify_applied(index);
+    }
+
+    pub(crate) fn set_archive_store(&self, store: Arc<dyn ArchiveStore>) {
+        write(&self.current).state.set_archive_store(Some(store));
+    }
+
+    pub(crate) fn trim_archive_cache(&self) {
+        let is_full = self.read().is_archive_cache_full();
+        if is_full {
+            write(&self.current).state.trim_archive_cache();
+        }
     }
 
     fn record_digest(&self, current: &AppliedState) {

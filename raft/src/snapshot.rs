@@ -6,12 +6,12 @@ use std::path::Path;
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
 
-use booking::Loader;
 use storage::{Log, SnapshotHeader, SnapshotReader, SnapshotWriter, Snapshots};
 use tokio::sync::oneshot;
 
 use crate::blocking::{BlockingExecutor, run_blocking};
 use crate::codec;
+use crate::loading::load_state;
 use crate::replica::AppliedState;
 use crate::types::{Snapshot, SnapshotMeta, from_storage, to_storage};
 
@@ -128,22 +128,13 @@ pub(crate) fn load(reader: &SnapshotReader) -> io::Result<AppliedState> {
 }
 
 fn load_records(reader: &SnapshotReader) -> io::Result<AppliedState> {
-    let mut loader = Loader::new();
-    let mut failure = None;
-    reader
-        .for_each(|bytes| {
-            if failure.is_none() && !bytes.starts_with(SEGMENT_MARKER) {
-                failure = match codec::decode_record(bytes) {
-                    Ok((key, record)) => loader.put(key, record).err().map(io::Error::other),
-                    Err(error) => Some(io::Error::other(error)),
-                };
+    let state = load_state(|load| {
+        reader.for_each(|bytes| {
+            if !bytes.starts_with(SEGMENT_MARKER) {
+                load(codec::decode_record(bytes));
             }
         })
-        .map_err(io_error)?;
-    if let Some(failure) = failure {
-        return Err(failure);
-    }
-    let state = loader.finish().map_err(io::Error::other)?;
+    })?;
     let meta = meta(reader.header())?;
     Ok(AppliedState { state, applied: meta.last_log_id, membership: meta.last_membership })
 }

@@ -6,16 +6,17 @@ use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use booking::Loader;
 use openraft::Config;
 use storage::start::{Verdict, check_consistency};
 use storage::{
     CacheMarker, Disk, Files, Identity, Log, LogOptions, LogWriter, OpenedStore, SnapshotReader, Snapshots, StateStore,
 };
 
+use crate::archive::store::OrderStore;
 use crate::blocking::run_blocking;
 use crate::cluster::Cluster;
 use crate::error::Error;
+use crate::loading::load_state;
 use crate::log_store::LogStore;
 use crate::node::{Core, Node};
 use crate::options::{Dependencies, Options, Timings};
@@ -117,6 +118,7 @@ pub(crate) async fn start(options: Options, deps: Dependencies) -> Result<Cluste
 
 /// The folder of the sled cache, inside the data folder.
 pub(crate) const CACHE_FOLDER: &str = "state";
+const ARCHIVE_INDEX_FOLDER: &str = "archive-index";
 
 /// Everything on the disk except the log.
 pub(crate) struct DiskContents {
@@ -143,32 +145,16 @@ pub(crate) fn open_contents(disk: Arc<dyn Disk>, cache: Option<PathBuf>) -> Resu
 #[derive(Debug, thiserror::Error)]
 enum CacheError {
     #[error(transparent)]
-    Storage(#[from] storage::Error),
-    #[error(transparent)]
     Decode(#[from] codec::DecodeError),
     #[error(transparent)]
-    Load(#[from] booking::LoadError),
+    Load(#[from] io::Error),
     #[error("its digest does not match its mark")]
     DigestMismatch,
 }
 
 /// Loads the state from the sled cache, and verifies its digest.
 fn load_cache(store: &StateStore, marker: &CacheMarker) -> Result<AppliedState, CacheError> {
-    let mut loader = Loader::new();
-    let mut failure = None;
-    let mut load_record = |key: &[u8], value: &[u8]| {
-        if failure.is_none() {
-            failure = match codec::decode_pair(key, value) {
-                Ok((key, record)) => loader.put(key, record).err().map(CacheError::Load),
-                Err(error) => Some(CacheError::Decode(error)),
-            };
-        }
-    };
-    store.scan(&mut load_record)?;
-    if let Some(failure) = failure {
-        return Err(failure);
-    }
-    let state = loader.finish()?;
+    let state = load_state(|load| store.scan(&mut |key, value| load(codec::decode_pair(key, value))))?;
     if state.digest() != marker.digest {
         return Err(CacheError::DigestMismatch);
     }
@@ -209,6 +195,9 @@ async fn open(node: &Arc<Node>, identity: Identity, joined_before: bool) -> Resu
     let opened = run_blocking(executor, "start", move || open_disk(&disk, log_options, cache, joined_before)).await;
     let (log, writer, contents, base) = opened.ok_or_else(|| Error::Io("cannot read the stored data".to_owned()))??;
     let writer = executor.run_log_writer(writer)?;
+    let index_folder = node.deps.use_cache.then(|| node.options.data.join(ARCHIVE_INDEX_FOLDER));
+    let order_store = node.order_store.get_or_init(|| Arc::new(OrderStore::new(contents.files.clone(), index_folder)));
+    node.replica.set_archive_store(order_store.clone());
     let from_copy = base.as_ref().is_some_and(|(_, from_copy)| *from_copy);
     if let Some((applied_state, _)) = base {
         node.check_rules_version(applied_state.state.meta().rules_version)

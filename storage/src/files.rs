@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use sha2::{Digest, Sha256};
 
-use crate::disk::{Disk, read_all};
+use crate::disk::{Disk, DiskFile, read_all};
 use crate::error::Error;
 
 /// Larger files are rejected. A picture about 2,000 pixels wide takes a tenth of this size.
@@ -100,6 +100,11 @@ impl Files {
         tracing::warn!(file = name(hash), "deleted a damaged file; it will be fetched from another node");
         self.remove(hash)?;
         Ok(None)
+    }
+
+    /// Opens a file without verifying it, to read parts that have checksums of their own.
+    pub fn open_unverified(&self, hash: &FileHash) -> Result<Box<dyn DiskFile>, Error> {
+        Ok(self.disk.read(&path(hash))?)
     }
 
     /// The hashes of all stored files.

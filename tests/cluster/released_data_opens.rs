@@ -49,8 +49,8 @@ async fn assert_archive_gives_the_same_answers(released: &ReleaseFixture, cluste
     assert!(read(changes, "id").await.starts_with(&ids));
 }
 
-/// An upgrade may happen long after the data was written. Orders must still be readable, even though other records have
-/// expired since.
+/// An upgrade may happen long after the data was written. Orders must still be readable, even though they have been
+/// archived and other records have expired.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn ten_years_later() {
     for commit in ReleaseFixture::commits() {
@@ -62,7 +62,11 @@ async fn ten_years_later() {
             released.set_clock_days(10 * 365 + days);
             super::a_cold_start_with_wrong_clocks::set_time(&cluster).await;
         }
+        let is_archived = async || (cluster.metric(1, "usher_archive_orders").await > Some(0.0)).then_some(());
+        until("orders are archived", WAIT_TIMEOUT, is_archived).await;
         released.assert_responses_match(&cluster, 1).await;
+        released.assert_ledger_matches_orders(&cluster, 1).await;
+        released.assert_orders_are_found_by_reference(&cluster, 1).await;
     }
 }
 

@@ -151,14 +151,14 @@ impl CreditJson {
     }
 
     pub(crate) fn of_customer(state: &State, id: CustomerId) -> Vec<Self> {
-        let issued = state.orders_of_customer(id).flat_map(|order| state.credit_vouchers(order));
+        let issued = state.orders_in_memory_of_customer(id).flat_map(|order| state.credit_vouchers(order));
         let current: BTreeSet<_> = issued.map(|gift| state.current_gift(gift)).collect();
         current.into_iter().filter_map(|gift| Self::new(state, gift)).collect()
     }
 
     /// Only from the account's own orders, so that a mistaken merge cannot give anybody's money away.
     pub(crate) fn of_account(state: &State, user: &User, organization: OrganizationId) -> Vec<Self> {
-        let orders = state.orders_of_user(user).filter(|order| order.organization == organization);
+        let orders = state.orders_in_memory_of_user(user).filter(|order| order.organization == organization);
         orders.flat_map(|order| state.credit_vouchers(order)).filter_map(|gift| Self::new(state, gift)).collect()
     }
 }
@@ -197,8 +197,13 @@ pub(super) struct TotalsJson {
 }
 
 impl TotalsJson {
-    pub(super) fn new(state: &State, id: CustomerId, visits: &[Visit<'_>], now_ms: u64) -> Self {
-        let orders: Vec<_> = state.orders_of_customer(id).collect();
+    pub(super) fn new(
+        state: &State,
+        id: CustomerId,
+        orders: &[&Arc<Order>],
+        visits: &[Visit<'_>],
+        now_ms: u64,
+    ) -> Self {
         let sum = |amount: &dyn Fn(&Order) -> i64| {
             sums(orders.iter().map(|order| MoneyJson::new(amount(order), order.total.currency)))
         };

@@ -26,7 +26,7 @@ struct ExportQuery {
 
 fn row(state: &State, customer: &Customer, locale: Locale, now_ms: u64) -> Vec<Cell> {
     let (details, texts) = (&customer.details, &locale.texts.customers);
-    let (visits, last) = attended(&state.visits(customer.id, now_ms));
+    let (visits, last) = attended(&state.visit_outlines(customer.id, now_ms));
     let (email, others) = details.emails.split_at(details.emails.len().min(1));
     let known = [
         customer.id.to_string(),

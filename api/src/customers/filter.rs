@@ -4,7 +4,6 @@ use booking::catalogue::Showtime;
 use booking::customers::Customer;
 use booking::customers::activity::Visit;
 use booking::ids::EventId;
-use booking::orders::Order;
 use booking::{State, limits};
 use search::names::key;
 use serde::Deserialize;
@@ -77,7 +76,8 @@ impl Filter {
 
     /// Checks everything but `q`.
     pub(super) fn matches(&self, state: &State, customer: &Customer, now_ms: u64) -> bool {
-        let (details, visits) = (&customer.details, std::cell::LazyCell::new(|| state.visits(customer.id, now_ms)));
+        let (details, visits) =
+            (&customer.details, std::cell::LazyCell::new(|| state.visit_outlines(customer.id, now_ms)));
         let any = |is_wanted: &dyn Fn(&Visit<'_>) -> bool| visits.iter().any(is_wanted);
         let is_lapsed = |months: u16| {
             let is_old = |last: &Showtime| last.details.starts_at_ms + u64::from(months) * MONTH_MS < now_ms;
@@ -89,7 +89,8 @@ impl Filter {
             })
         };
         let has_balance = |balance| {
-            let totals = TotalsJson::new(state, customer.id, &[], now_ms);
+            let orders: Vec<_> = state.orders_in_memory_of_customer(customer.id).collect();
+            let totals = TotalsJson::new(state, customer.id, &orders, &[], now_ms);
             let amounts = match balance {
                 Balance::Unpaid => totals.unpaid,
                 Balance::Owed => totals.owed,
@@ -101,9 +102,7 @@ impl Filter {
             && self.institution.is_none_or(|wanted| wanted == details.is_institution)
             && self.access_needs.is_none_or(|wanted| wanted != details.access_needs.is_empty())
             && self.consent.is_none_or(|channel| state.may_market(customer.id, channel.into()))
-            && self
-                .bought
-                .is_none_or(|id| any(&|visit| visit.showtime.event == id && visit.order.is_some_and(Order::was_paid)))
+            && self.bought.is_none_or(|id| any(&|visit| visit.showtime.event == id && visit.is_paid))
             && self.came.is_none_or(|id| any(&|visit| visit.showtime.event == id && visit.came))
             && self.visits.is_none_or(|min| attended(&visits).0 >= min)
             && self.lapsed_months.is_none_or(is_lapsed)

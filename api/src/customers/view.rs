@@ -136,7 +136,13 @@ impl CustomerJson {
     fn with_visits(state: &State, customer: &Customer, visits: &[Visit<'_>], now_ms: u64) -> Self {
         Self {
             record: RecordJson::new(state, customer),
-            totals: TotalsJson::new(state, customer.id, visits, now_ms),
+            totals: TotalsJson::new(
+                state,
+                customer.id,
+                &state.orders_of_customer(customer.id).collect::<Vec<_>>(),
+                visits,
+                now_ms,
+            ),
             next_visit: visits.iter().find(|visit| visit.is_upcoming).and_then(|visit| VisitJson::new(state, visit)),
         }
     }

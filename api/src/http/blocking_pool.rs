@@ -43,7 +43,7 @@ impl BlockingPool {
         let run = move || {
             // On Linux this affects only the calling thread. If it fails, the job merely runs at normal priority.
             let _ = rustix::process::nice(NICE_VALUE);
-            drop(sender.send(job()));
+            drop(sender.send(raft::check_archive_reads_sync(job)));
             // The permits count threads, so release them only now, even if the caller has already gone away.
             drop((run_permit, queue_permit));
         };
@@ -51,6 +51,6 @@ impl BlockingPool {
             tracing::error!(%error, "cannot start a reader thread");
             Kind::Internal.problem()
         })?;
-        receiver.await.map_err(|_| Kind::Internal.problem())
+        Ok(receiver.await.map_err(|_| Kind::Internal.problem())??)
     }
 }

@@ -13,9 +13,10 @@ use axum::http::request::Parts;
 use axum::http::{Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use booking::ids;
+use futures_util::TryFutureExt as _;
 
 use crate::app::App;
-use crate::http::problem::Problem;
+use crate::http::problem::{Kind, Problem};
 use crate::http::router::{Route, RouteMatch};
 
 /// The maximum delay between minting an id, when a request arrives, and the creation of its resource on the leader.
@@ -37,10 +38,10 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         None => return not_allowed(target.routes),
     };
     let retry_parts = may_not_be_applied(app, &parts).then(|| Box::new(parts.clone()));
-    let mut response = handler(Request::from_parts(parts, body), app.clone()).await;
+    let mut response = run(handler, Request::from_parts(parts, body), app).await;
     if let Some(parts) = retry_parts.filter(|_| response.status() == StatusCode::NOT_FOUND) {
         match app.cluster.linearizable().await {
-            Ok(_) => response = handler(Request::from_parts(*parts, Body::empty()), app.clone()).await,
+            Ok(_) => response = run(handler, Request::from_parts(*parts, Body::empty()), app).await,
             Err(error) if target.route.is_some() => return Problem::from(error).into_response(),
             // The web UI is served anyway: the page calls the API itself and shows any error.
             Err(_) => {}
@@ -53,6 +54,14 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         *response.body_mut() = Body::empty();
     }
     response
+}
+
+/// Withholds the response if it may lack archived orders.
+fn run(handler: Handler, request: Request, app: &App) -> impl Future<Output = Response> {
+    let is_read = request.method().is_safe();
+    let problem =
+        move |error: raft::Error| if is_read { error.into() } else { Kind::OutcomeUnknown.detail(error.to_string()) };
+    raft::check_archive_reads(handler(request, app.clone())).unwrap_or_else(move |error| problem(error).into_response())
 }
 
 /// Whether the request reads a resource so new that this node may not have applied it yet. A 404 is then only sent

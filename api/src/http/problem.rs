@@ -297,6 +297,7 @@ impl Problem {
             Rejection::VoucherUsedUp { by_buyer: true } => {
                 Kind::VoucherUsedUp.detail("this buyer has used the voucher as often as allowed")
             }
+            Rejection::Archived(_) => Kind::NodeBehind.problem(),
             Rejection::PlanChanged => Kind::Conflict.detail("the showtime has moved to another seating plan"),
             Rejection::PlacesInUse { lost, repriced, areas } => {
                 let area = |index: &u16| {

@@ -7,6 +7,7 @@ mod accounts;
 mod alerts;
 mod answers;
 mod archive;
+mod archived_orders;
 mod audit;
 mod bank_credits;
 mod bank_doubts;

@@ -118,7 +118,13 @@ async fn an_unreached_min_log_index_times_out_with_503() {
 #[tokio::test]
 async fn a_node_outside_a_cluster_says_so() {
     let api = api::Api::new(api::Config::new(Vec::new(), SECRET.as_bytes()), cluster().await).unwrap();
-    let node = Node { cluster: cluster().await, api, key: String::new(), clock: Arc::new(SystemClock) };
+    let node = Node {
+        disk: storage::MemDisk::new(),
+        cluster: cluster().await,
+        api,
+        key: String::new(),
+        clock: Arc::new(SystemClock),
+    };
     node.buyer("GET", "/healthz", &Value::Null).await.expect(200);
     assert_eq!(node.buyer("GET", "/readyz", &Value::Null).await.expect(503)["reasons"], json!(["not-joined"]));
     let refused = node.buyer("GET", "/api/v1/events?consistency=linearizable", &Value::Null).await;

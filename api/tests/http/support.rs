@@ -57,6 +57,7 @@ impl TestResponse {
 pub(crate) struct Node {
     pub(crate) api: Api,
     pub(crate) cluster: Cluster,
+    pub(crate) disk: MemDisk,
     /// Secret of the first organization's first key, with every scope.
     pub(crate) key: String,
     /// The clock that the node was started with: the system's, or a manual one.
@@ -64,18 +65,19 @@ pub(crate) struct Node {
 }
 
 pub(crate) async fn cluster() -> Cluster {
-    cluster_at(Arc::new(SystemClock), booking::RULES_VERSION).await
+    cluster_at(Arc::new(SystemClock), booking::RULES_VERSION, MemDisk::new()).await
 }
 
-async fn cluster_at(clock: Arc<dyn Clock>, rules_version: u32) -> Cluster {
+async fn cluster_at(clock: Arc<dyn Clock>, rules_version: u32, disk: MemDisk) -> Cluster {
     let secret = Secret::new(SECRET.as_bytes()).unwrap();
     let listen = "127.0.0.1:0".parse().unwrap();
     let mut options = Options::new(listen, "127.0.0.1:1", "http://localhost", "/data".into(), secret);
     options.rules_version = rules_version;
     // Tests count log entries, so they call `archive_now` if they want the archive.
     options.archive_every = Duration::from_hours(24);
+    options.archive.recall_grace_ms = 0;
     let parts = Dependencies {
-        disk: Arc::new(MemDisk::new()),
+        disk: Arc::new(disk),
         use_cache: false,
         clock,
         network: Arc::new(TcpNetwork),
@@ -108,7 +110,14 @@ impl Node {
     /// Like `start_with_config`, but limited to rules version `rules`, as in a cluster whose oldest node supports no
     /// newer version.
     pub(crate) async fn start_with_rules(rules: u32, clock: Arc<dyn Clock>, change: impl FnOnce(&mut Config)) -> Self {
-        let mut node = Self::from_cluster(cluster_at(clock.clone(), rules).await, clock, String::new(), change);
+        let disk = MemDisk::new();
+        let mut node = Self::from_cluster(
+            cluster_at(clock.clone(), rules, disk.clone()).await,
+            disk,
+            clock,
+            String::new(),
+            change,
+        );
         let headers = [("x-cluster-secret", SECRET)];
         let response = node.request("POST", "/api/v1/cluster/init", &headers, &json!({"organization": "House"})).await;
         response.expect(201)["key"].as_str().unwrap().clone_into(&mut node.key);
@@ -123,16 +132,22 @@ impl Node {
 
     /// A second API on the same cluster node, with a different configuration.
     pub(crate) fn reconfigured(&self, change: impl FnOnce(&mut Config)) -> Self {
-        Self::from_cluster(self.cluster.clone(), self.clock.clone(), self.key.clone(), change)
+        Self::from_cluster(self.cluster.clone(), self.disk.clone(), self.clock.clone(), self.key.clone(), change)
     }
 
-    fn from_cluster(cluster: Cluster, clock: Arc<dyn Clock>, key: String, change: impl FnOnce(&mut Config)) -> Self {
+    fn from_cluster(
+        cluster: Cluster,
+        disk: MemDisk,
+        clock: Arc<dyn Clock>,
+        key: String,
+        change: impl FnOnce(&mut Config),
+    ) -> Self {
         let mut config = Config::new(vec!["http://localhost".to_owned()], SECRET.as_bytes());
         config.body_timeout = Duration::from_millis(300);
         config.clock = WallClock(clock.clone());
         change(&mut config);
         let api = Api::new(config, cluster.clone()).unwrap();
-        Self { api, cluster, key, clock }
+        Self { api, cluster, disk, key, clock }
     }
 
     /// The e-mail that would be sent for a message now, or `None` if the message would be dropped.

@@ -123,6 +123,7 @@ pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, em
     if state.accounts.users.index().by_address.get(&key).is_some_and(|other| *other != id) {
         return Err(Conflict::AddressTaken.into());
     }
+    state.require_in_memory(before.archive_keys())?;
     if !editing::link_to_account(state, cx, &before) {
         return Ok(false);
     }
@@ -145,6 +146,8 @@ pub(crate) fn delete(
     if let Some((organization, _)) = user.roles.iter().find(|(member_of, _)| user.is_last_owner(state, *member_of)) {
         return Err(Conflict::LastOwnerOf { organization: *organization }.into());
     }
+    let of_customers = state.organizations().flat_map(|owner| erasure::archive_keys(state, owner.id, &user.email));
+    state.require_in_memory(user.archive_keys().chain(of_customers))?;
     editing::erase_user(state, cx, actor, &user);
     if state.orders_of_user(&user).next().is_some() {
         return Ok(Some(c.user));

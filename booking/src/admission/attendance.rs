@@ -1,6 +1,10 @@
 //! Attendance of a showtime: in total, by price tier and by gate. The counts are part of the order index and are
 //! updated as tickets change, so reading them needs no scan.
 
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
 use crate::admission::Direction;
 use crate::ids::ShowtimeId;
 use crate::orders::{Order, Ticket};
@@ -53,6 +57,22 @@ impl Attendance {
 /// The gate of the ticket's latest entry; empty if there is none.
 fn gate_of(ticket: &Ticket) -> &str {
     ticket.scans.iter().rfind(|scan| scan.passed() && scan.direction == Direction::In).map_or("", |scan| &scan.gate)
+}
+
+/// All that attendance depends on in a valid ticket. The tickets of archived orders are counted by this.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Presence {
+    pub tier: Option<u16>,
+    /// `None` if the ticket was never used to enter.
+    pub gate: Option<Box<str>>,
+    pub is_inside: bool,
+}
+
+impl Presence {
+    pub(crate) fn of(order: &Order, ticket: &Ticket) -> Self {
+        let (one, tier) = (Attendance::from_ticket(ticket), ticket.line(order).map(|line| line.tier));
+        Self { tier, gate: (one.attended > 0).then(|| gate_of(ticket).into()), is_inside: one.inside > 0 }
+    }
 }
 
 /// The attendance counts of all showtimes, derived from their orders.
@@ -108,18 +128,39 @@ impl Attendances {
 }
 
 impl State {
+    fn archived_attendance(&self, showtime: ShowtimeId) -> impl Iterator<Item = (&Presence, Attendance)> {
+        let all = self.archived_showtime(showtime).into_iter().flat_map(|summary| summary.attendance.counts());
+        all.map(|(presence, tickets)| {
+            let [attended, inside] = [presence.gate.is_some(), presence.is_inside].map(|is| tickets * u32::from(is));
+            (presence, Attendance { tickets, attended, inside })
+        })
+    }
+
     pub fn attendance(&self, showtime: ShowtimeId) -> Attendance {
-        self.attendances().tiers.get(&(showtime, None)).copied().unwrap_or_default()
+        let in_memory = self.attendances().tiers.get(&(showtime, None)).copied().unwrap_or_default();
+        self.archived_attendance(showtime).fold(in_memory, |sum, (_, counts)| sum.adjusted(counts, true))
     }
 
     /// The attendance of a showtime by price tier index. Tiers without tickets are omitted.
     pub fn attendance_by_tier(&self, showtime: ShowtimeId) -> impl Iterator<Item = (u16, Attendance)> {
         let tiers = self.attendances().tiers.range((showtime, Some(0))..=(showtime, Some(u16::MAX)));
-        tiers.filter_map(|((_, tier), counts)| Some(((*tier)?, *counts)))
+        let mut tiers: BTreeMap<_, _> = tiers.map(|((_, tier), counts)| (*tier, *counts)).collect();
+        for (presence, counts) in self.archived_attendance(showtime) {
+            let sum = tiers.entry(presence.tier).or_default();
+            *sum = sum.adjusted(counts, true);
+        }
+        tiers.into_iter().filter_map(|(tier, counts)| Some((tier?, counts)))
     }
 
     /// The gates at which visitors entered a showtime, in arbitrary order.
-    pub fn gates(&self, showtime: ShowtimeId) -> impl Iterator<Item = &Gate> {
-        self.attendances().gates.range((showtime, 0)..=(showtime, u128::MAX)).map(|(_, gate)| gate)
+    pub fn gates(&self, showtime: ShowtimeId) -> impl Iterator<Item = Gate> {
+        let gates = self.attendances().gates.range((showtime, 0)..=(showtime, u128::MAX));
+        let mut gates: BTreeMap<_, _> = gates.map(|(_, gate)| (&gate.name, gate.clone())).collect();
+        for (presence, counts) in self.archived_attendance(showtime) {
+            let Some(name) = &presence.gate else { continue };
+            let gate = gates.entry(name).or_insert_with(|| Gate { name: name.clone(), ..Gate::default() });
+            (gate.attended, gate.inside) = (gate.attended + counts.attended, gate.inside + counts.inside);
+        }
+        gates.into_values()
     }
 }

@@ -6,6 +6,7 @@ mod attendance;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
+use crate::archive::ArchiveKey;
 use crate::change::Change;
 use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket};
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
@@ -16,7 +17,7 @@ use crate::state::{Context, State};
 use crate::{limits, messages, text};
 
 pub(crate) use attendance::Attendances;
-pub use attendance::{Attendance, Gate};
+pub use attendance::{Attendance, Gate, Presence};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Direction {
@@ -126,7 +127,9 @@ pub(crate) fn scan(
     if !is_own_showtime {
         return Err(Rejection::NotFound(Resource::Showtime));
     }
-    let order = state.order_of_ticket(c.ticket).filter(|o| o.organization == c.organization).cloned();
+    let order = state.order_of_ticket(c.ticket);
+    state.require_in_memory(order.is_none().then_some(ArchiveKey::Ticket(c.ticket)))?;
+    let order = order.filter(|o| o.organization == c.organization).cloned();
     let ticket = order.as_ref().and_then(|order| order.ticket(c.ticket));
     let reply = |verdict, order| Ok(Box::new(Scanned { verdict, ticket: c.ticket, order }));
     let (Some(order), Some(ticket)) = (&order, ticket) else { return reply(Verdict::Unknown, None) };

@@ -1,6 +1,6 @@
-//! Chooses the records for a new segment, and removes them from memory once a majority has its file.
+//! Chooses audit entries or change events for a segment, and removes them from memory once a majority has its file.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{ArchiveSegment, SegmentId, Stream};
@@ -21,11 +21,21 @@ pub struct ArchivePolicy {
     /// The most time between the records of one segment. They expire together, so one may be kept this much longer.
     pub span_ms: u64,
     pub records_max: usize,
+    /// How long after its last showtime and its last posting an order stays in memory.
+    pub order_age_ms: u64,
+    /// How long after a recall no orders are archived, so that the command which needed it finds them.
+    pub recall_grace_ms: u64,
 }
 
 impl Default for ArchivePolicy {
     fn default() -> Self {
-        Self { age_ms: 3_600_000, span_ms: 24 * 3_600_000, records_max: limits::SEGMENT_RECORDS_MAX }
+        Self {
+            age_ms: 3_600_000,
+            span_ms: 24 * 3_600_000,
+            records_max: limits::SEGMENT_RECORDS_MAX,
+            order_age_ms: 30 * limits::DAY_MS,
+            recall_grace_ms: 2_000,
+        }
     }
 }
 
@@ -76,13 +86,22 @@ pub(crate) fn archive(state: &mut State, cx: &mut Context, c: &ArchiveRecords) -
         }
     }
     let (id, venues) = (SegmentId { stream: c.stream, last: last.offset }, venues.into_iter().collect());
-    let segment =
-        ArchiveSegment { id, first: first.offset, file: c.file, bytes: c.bytes, time_ms: from_ms..=until_ms, venues };
+    let segment = ArchiveSegment {
+        id,
+        first: first.offset,
+        file: c.file,
+        bytes: c.bytes,
+        time_ms: from_ms..=until_ms,
+        venues,
+        orders: 0,
+        recalled: BTreeSet::new(),
+    };
     state.archive.segments.insert(&mut cx.journal, id, Arc::new(segment));
     Ok(())
 }
 
 impl State {
+    /// The audit logs and change feeds.
     pub fn streams(&self) -> impl Iterator<Item = Stream> {
         let owned = self.organizations().flat_map(|owner| [Stream::Audit(owner.id.into()), Stream::Changes(owner.id)]);
         owned.chain([Stream::Audit(AuditLog::Cluster)])
@@ -92,6 +111,7 @@ impl State {
     fn archivable(&self, stream: Stream) -> impl Iterator<Item = StreamRecord> {
         let archived = self.segments_after(stream, 0).next_back().map_or(0, |segment| segment.id.last);
         let all: Box<dyn Iterator<Item = StreamRecord> + '_> = match stream {
+            Stream::Orders => Box::new(std::iter::empty()),
             Stream::Audit(log) => Box::new(self.audit_entries(log).map(|entry| StreamRecord {
                 key: RecordKey::AuditEntry(entry.id),
                 record: Record::AuditEntry(entry.clone()),

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::bank::archived;
 use crate::bank::credits::{self, Credit, CreditState};
 use crate::bank::{booking_day, questions, reminders};
 use crate::books::ledger::{Correction, Posting, PostingId, PostingKind, post};
@@ -26,6 +27,7 @@ pub(crate) fn correct(
     c: &CorrectCredit,
 ) -> Result<Arc<Credit>, Rejection> {
     let credit = credits::find_credit(state, c.organization, c.credit)?;
+    state.require_in_memory(archived::keys_of_credit(state, &credit))?;
     text::name("reason", &c.reason)?;
     if state.credit_correction(&credit) != Some(c.correction) {
         let is_returned = credit.state == CreditState::Returned;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::bank::archived;
 use crate::bank::booking_day;
 use crate::bank::questions::{self, Question};
 use crate::bank::statements::{Doubt, Source};
@@ -164,6 +165,7 @@ pub(crate) fn import(
     c: &ImportCredits,
 ) -> Result<CreditImportTotals, Rejection> {
     check_import(state, c.organization, c.credits.iter())?;
+    state.require_in_memory(c.credits.iter().flat_map(|one| archived::keys_of_listing(state, c.organization, one)))?;
     let mut new = Vec::new();
     for imported in &c.credits {
         if !state.bank.credits.contains(&imported.id) {
@@ -373,6 +375,7 @@ pub(crate) fn decide(
     c: &DecideCredit,
 ) -> Result<Arc<Credit>, Rejection> {
     let credit = find_credit(state, c.organization, c.credit)?;
+    state.require_in_memory(archived::keys_of_credit(state, &credit))?;
     if credit.state == CreditState::Uncertain {
         return Err(Conflict::CreditUncertain.into());
     }
@@ -580,7 +583,7 @@ impl State {
     }
 
     pub fn credit_status(&self, credit: &Credit) -> CreditStatus {
-        let order = credit.orders.last().and_then(|id| self.order(*id));
+        let order = credit.orders.last().filter(|_| credit.remainder != 0).and_then(|id| self.order(*id));
         match credit.state {
             CreditState::Unmatched => CreditStatus::Unmatched,
             CreditState::Ignored | CreditState::Duplicate => CreditStatus::Ignored,

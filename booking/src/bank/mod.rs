@@ -23,6 +23,7 @@
 //!
 //! Statement files, IBANs and the format of payment references are handled in the `bank` crate.
 
+mod archived;
 pub(crate) mod booking_day;
 pub(crate) mod corrections;
 mod credit_index;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::bank::archived;
 use crate::bank::credits::{self, Credit, CreditState};
 use crate::bank::statements::Doubt;
 use crate::bank::transfers::{self, TransferMessage};
@@ -217,6 +218,7 @@ pub(crate) fn answer(
     c: &AnswerCredit,
 ) -> Result<Arc<Credit>, Rejection> {
     let credit = credits::find_credit(state, c.organization, c.credit)?;
+    state.require_in_memory(archived::keys_of_credit(state, &credit))?;
     if c.answer == Answer::AmountIsRight {
         return confirm_amount(state, cx, &credit);
     }

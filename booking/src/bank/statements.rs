@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::bank::archived;
 use crate::bank::credits::{self, Credit, CreditState};
 use crate::bank::questions::{self, Counterpart, Question};
 use crate::books::require_organization;
@@ -95,6 +96,9 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, actor: Actor, c: &Impo
     if !c.lines.iter().filter_map(|line| line.verdict.other()).all(is_own) {
         return Err(Rejection::NotFound(Resource::Credit));
     }
+    let others = c.lines.iter().filter_map(|line| state.credit(line.verdict.other()?));
+    let listed = c.lines.iter().flat_map(|line| archived::keys_of_listing(state, c.organization, &line.credit));
+    state.require_in_memory(listed.chain(others.flat_map(|other| archived::keys_of_credit(state, other))))?;
     for line in &c.lines {
         if !state.bank.credits.contains(&line.credit.id) {
             import_line(state, cx, actor, c.organization, line);

@@ -88,12 +88,12 @@ pub(crate) fn check(state: &State, draft: &OrderDraft<'_>, now_ms: u64) -> Resul
     let transfer = state
         .transfer_deadlines(organization, total.currency, parts, now_ms)
         .ok_or(Conflict::BankTransferNotOffered)?;
-    let newest = state.orders_of_address(&buyer.email).take(limits::ORDERS_SCANNED_MAX);
+    let newest = state.orders_in_memory_of_address(&buyer.email).take(limits::ORDERS_SCANNED_MAX);
     let unpaid = newest.filter(|order| order.organization == organization && order.awaits_transfer());
     if unpaid.count() >= limits::TRANSFERS_PER_BUYER_MAX {
         return Err(Conflict::TooManyUnpaid.into());
     }
-    if state.order_by_transfer_code(organization, code(id)).is_some() {
+    if state.order_in_memory_by_transfer_code(organization, code(id)).is_some() {
         return Err(Conflict::OrderIdTaken.into());
     }
     Ok(transfer)

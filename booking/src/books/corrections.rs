@@ -362,7 +362,7 @@ impl State {
         let mut times_ms: Vec<u64> = till.movements.iter().map(|movement| movement.at_ms).collect();
         times_ms.dedup();
         let postings =
-            times_ms.into_iter().flat_map(|at_ms| self.postings(till.organization, at_ms..at_ms + 1, u64::MAX));
+            times_ms.into_iter().flat_map(|at_ms| self.postings_in_memory(till.organization, at_ms..at_ms + 1));
         let own =
             postings.filter(|(_, posting)| posting.kind == PostingKind::Movement && posting.till == Some(till.id));
         own.filter_map(|(id, _)| self.manual_posting(id)).collect()

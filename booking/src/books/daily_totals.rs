@@ -1,6 +1,8 @@
 //! The part of the ledger's index that sums each day's postings, so that an opening balance does not read them all.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
 
 use crate::books::ledger::{Posting, PostingId};
 use crate::books::report::Balances;
@@ -12,24 +14,24 @@ use crate::state::State;
 use crate::store::chunks::ChunkMap;
 
 /// A report counts the postings up to a log index, so the sums are also divided into blocks of this many indexes.
-const BLOCK_LEN: u64 = 4_096;
+pub(crate) const BLOCK_LEN: u64 = 4_096;
 
-#[derive(Debug, Clone, Copy, Default, PartialEq)]
-pub(super) struct Totals {
-    postings: i64,
-    pub(super) balances: Balances,
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Totals {
+    pub postings: i64,
+    pub balances: Balances,
     /// The change in the balance at the payment provider.
-    pub(super) online: i64,
+    pub online: i64,
 }
 
 impl Totals {
-    fn of(posting: &Posting) -> Self {
+    pub(crate) fn of(posting: &Posting) -> Self {
         let mut balances = Balances::default();
         balances.add(posting);
         Self { postings: 1, balances, online: posting.by_method(Method::Online) }
     }
 
-    fn add(&mut self, other: &Self, sign: i64) {
+    pub(crate) fn add(&mut self, other: &Self, sign: i64) {
         self.postings += sign * other.postings;
         self.balances.refunds += sign * other.balances.refunds;
         self.balances.gifts += sign * other.balances.gifts;
@@ -60,16 +62,21 @@ impl State {
         index: u64,
     ) -> BTreeMap<Currency, Totals> {
         let (last_day, last_block) = (until_ms / DAY_MS, index / BLOCK_LEN);
-        let (mut sums, mut partial_days) = (BTreeMap::<Currency, Totals>::new(), Vec::new());
+        let (mut sums, mut partial_days) = (BTreeMap::<Currency, Totals>::new(), BTreeSet::new());
         let whole_days = (organization, 0, 0, None)..(organization, last_day, 0, None);
-        for (&(_, day, block, currency), totals) in self.books.ledger.index().daily.0.range(whole_days) {
+        let in_memory = self.books.ledger.index().daily.0.range(whole_days);
+        let in_memory = in_memory.map(|(&(_, day, block, currency), totals)| (day, block, currency, totals));
+        let archived = self.archived_days(organization, 0, until_ms).filter(|(day, _)| *day < last_day);
+        let archived = archived.flat_map(|(day, summary)| {
+            summary.totals.iter().map(move |(&(block, currency), totals)| (day, block, Some(currency), totals))
+        });
+        for (day, block, currency, totals) in in_memory.chain(archived) {
             if let Some(currency) = currency.filter(|_| block < last_block) {
                 sums.entry(currency).or_default().add(totals, 1);
             } else if block == last_block {
-                partial_days.push(day);
+                partial_days.insert(day);
             }
         }
-        partial_days.dedup();
         let of_day = |day: u64| self.postings(organization, day * DAY_MS..(day + 1) * DAY_MS, index);
         let rest = partial_days.into_iter().flat_map(of_day).filter(|(id, _)| id.index / BLOCK_LEN == last_block);
         for (_, posting) in rest.chain(self.postings(organization, last_day * DAY_MS..until_ms, index)) {

@@ -4,20 +4,24 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
+use crate::archive::ArchiveKey;
+use crate::archive::ArchivedOrder;
 use crate::books::daily_totals::DailyTotals;
 use crate::books::tenders::{Method, Tender};
 use crate::books::{gift_changes, gift_tax, gifts, tills};
 use crate::command::Actor;
 use crate::ids::{CreditId, GiftId, OrderId, OrganizationId, RefundId, TillId};
+use crate::limits::DAY_MS;
 use crate::money::Currency;
 use crate::orders::Order;
 use crate::refunds::RefundState;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
-use crate::store::table::{Index, Table};
+use crate::store::table::{Index, Journal, Table};
 
 /// The key of a posting. An organization's postings sort by the time of the event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -230,7 +234,7 @@ impl Posting {
 }
 
 /// Every time zone's midnight is a multiple of this.
-const QUARTER_HOUR_MS: u64 = 900_000;
+pub(crate) const QUARTER_HOUR_MS: u64 = 900_000;
 
 pub(crate) type Ledger = Table<Posting, LedgerIndex>;
 
@@ -338,39 +342,87 @@ pub(crate) fn remove_example_order(state: &mut State, cx: &mut Context, order: O
     }
 }
 
+pub(crate) fn set_archived(
+    state: &mut State,
+    journal: &mut Journal,
+    postings: &[(PostingId, Arc<Posting>)],
+    is_archived: bool,
+) {
+    for (id, posting) in postings {
+        if is_archived {
+            state.books.ledger.remove(journal, *id);
+        } else {
+            state.books.ledger.insert(journal, *id, posting.clone());
+        }
+    }
+}
+
 impl State {
     pub fn posting(&self, id: PostingId) -> Option<&Posting> {
+        let archived = || Some(self.archived_with_posting(id)?.postings().find(|(own, _)| *own == id)?.1);
+        self.posting_in_memory(id).or_else(archived)
+    }
+
+    pub(crate) fn posting_in_memory(&self, id: PostingId) -> Option<&Posting> {
         self.books.ledger.get(&id).map(|posting| &**posting)
     }
 
     /// The posting that corrects this one, if any.
     pub fn correction_of(&self, id: PostingId) -> Option<(PostingId, &Posting)> {
+        if !self.books.ledger.contains(&id) {
+            let corrects = |posting: &Posting| posting.correction.as_ref().is_some_and(|link| link.of == id);
+            return self.archived_with_posting(id)?.postings().find(|(_, posting)| corrects(posting));
+        }
         let correction = *self.books.ledger.index().corrections.get(&id)?;
         Some((correction, self.posting(correction)?))
     }
 
-    /// An organization's postings within a time range, as of a log index, oldest first.
+    /// An organization's postings within a time range, as of a log index, oldest first. For more than a month, go by
+    /// [`Self::scan_steps`].
     pub fn postings(
         &self,
         organization: OrganizationId,
         time_ms: Range<u64>,
         index: u64,
     ) -> impl Iterator<Item = (PostingId, &Posting)> {
-        let ids = PostingId::within(organization, time_ms);
-        self.books.ledger.range(ids).filter(move |(id, _)| id.index <= index).map(|(id, posting)| (*id, &**posting))
+        let all = self.scan_steps(organization, time_ms).flat_map(move |step| {
+            let orders = self.archived(ArchiveKey::PostingDay(organization, step.start / DAY_MS));
+            let archived = orders.iter().flat_map(|one| one.postings()).filter(|(id, _)| step.contains(&id.at_ms));
+            let archived = archived.sorted_by_key(|(id, _)| *id);
+            archived.merge_by(self.postings_in_memory(organization, step), |one, other| one.0 < other.0)
+        });
+        all.filter(move |(id, _)| id.index <= index)
+    }
+
+    /// Includes all postings that belong to no order.
+    pub(crate) fn postings_in_memory(
+        &self,
+        organization: OrganizationId,
+        time_ms: Range<u64>,
+    ) -> impl Iterator<Item = (PostingId, &Posting)> {
+        self.books.ledger.range(PostingId::within(organization, time_ms)).map(|(id, posting)| (*id, &**posting))
     }
 
     /// The number of an organization's postings between two midnights.
     pub(crate) fn count_postings(&self, organization: OrganizationId, time_ms: Range<u64>) -> u64 {
         let [first, end] = [time_ms.start, time_ms.end.max(time_ms.start)].map(|at_ms| at_ms / QUARTER_HOUR_MS);
         let counts = self.books.ledger.index().counts.range((organization, first)..(organization, end));
-        counts.map(|(_, count)| u64::from(*count)).sum()
+        let days = self.archived_days(organization, time_ms.start, time_ms.end);
+        let archived = days.flat_map(|(_, day)| day.postings.counts()).filter(|(nth, _)| (first..end).contains(*nth));
+        counts.map(|(_, count)| *count).chain(archived.map(|(_, count)| count)).map(u64::from).sum()
     }
 
     /// The postings of an order, oldest first.
     pub fn postings_of(&self, order: OrderId) -> impl Iterator<Item = (PostingId, &Posting)> {
+        let is_elsewhere = self.archived_orders_len() > 0 && self.order_in_memory(order).is_none();
+        let archived = is_elsewhere.then(|| self.archived_order(order)).flatten();
+        let in_memory = self.postings_in_memory_of(order).map(|(id, posting)| (id, &**posting));
+        in_memory.chain(archived.into_iter().flat_map(ArchivedOrder::postings))
+    }
+
+    pub(crate) fn postings_in_memory_of(&self, order: OrderId) -> impl Iterator<Item = (PostingId, &Arc<Posting>)> {
         let ids = self.books.ledger.index().by_order.range((order, PostingId::MIN)..=(order, PostingId::MAX));
-        ids.filter_map(|((_, id), ())| Some((*id, &**self.books.ledger.get(id)?)))
+        ids.filter_map(|((_, id), ())| Some((*id, self.books.ledger.get(id)?)))
     }
 
     /// The postings of a till, newest first; with `end`, only those before it.
@@ -379,9 +431,12 @@ impl State {
         till: TillId,
         end: Option<PostingId>,
     ) -> impl Iterator<Item = (PostingId, &Posting)> {
-        let ids = (till, PostingId::MIN)..(till, end.unwrap_or(PostingId::MAX));
-        let ids = self.books.ledger.index().by_till.range(ids).rev();
-        ids.filter_map(|((_, id), ())| Some((*id, &**self.books.ledger.get(id)?)))
+        let end = end.unwrap_or(PostingId::MAX);
+        let ids = self.books.ledger.index().by_till.range((till, PostingId::MIN)..(till, end)).rev();
+        let in_memory = ids.filter_map(|((_, id), ())| Some((*id, &**self.books.ledger.get(id)?)));
+        let archived = self.archived(ArchiveKey::Till(till)).iter().flat_map(|one| one.postings());
+        let archived = archived.filter(|(id, posting)| posting.till == Some(till) && *id < end);
+        in_memory.merge_by(archived.sorted_by_key(|(id, _)| *id).rev(), |one, other| one.0 > other.0)
     }
 
     /// The postings in which a bank credit arrived or was returned, and their reversals, oldest first.

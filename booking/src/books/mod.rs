@@ -28,7 +28,7 @@ pub(crate) mod balance;
 pub(crate) mod chargebacks;
 pub mod corrections;
 pub mod countries;
-mod daily_totals;
+pub mod daily_totals;
 pub mod double_entry;
 pub mod gift_changes;
 mod gift_tax;

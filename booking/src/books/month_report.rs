@@ -4,6 +4,7 @@
 //! Tickets for a performance that is postponed or cancelled stay deferred until it is played or they are refunded.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +22,7 @@ use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::Actor;
 use crate::ids::{CreditId, EventId, OrganizationId, ShowtimeId};
 use crate::money::Currency;
-use crate::orders::order_ids_around;
+use crate::orders::{Order, order_ids_around};
 use crate::state::State;
 use crate::{Added, rules_version};
 
@@ -297,11 +298,26 @@ impl State {
         // If the time was set back, an order may have been posted earlier than it was placed.
         let placed = order_ids_around(&(0..period.ends_at_ms.max(self.time_set_back_from_ms())));
         let showtimes = self.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX);
-        let unplayed = showtimes.filter(|showtime| earned_at_ms(showtime) >= period.starts_at_ms);
-        let ids = unplayed.flat_map(|showtime| self.order_ids_of_showtime(showtime.id, placed.clone()));
-        let ids: BTreeSet<_> = ids.chain(self.misdated_orders(organization)).collect();
-        let mut sums: BTreeMap<Currency, [i64; 2]> = BTreeMap::new();
-        for order in ids.into_iter().filter_map(|id| self.order(id)).filter(|order| !self.is_opening_balance(order)) {
+        let is_unplayed = |id| self.showtime(id).is_some_and(|showtime| earned_at_ms(showtime) >= period.starts_at_ms);
+        let (mut sums, mut copy) = (BTreeMap::new(), self.clone());
+        for showtime in showtimes.filter(|showtime| earned_at_ms(showtime) >= period.starts_at_ms) {
+            let orders = copy.orders_of_showtime_within(showtime.id, placed.clone());
+            let orders = orders.filter(|order| order.first_showtime(is_unplayed) == Some(showtime.id));
+            copy.add_deferred(orders, period, &mut sums);
+            copy.trim_archive_cache();
+        }
+        let misdated = self.misdated_orders(organization).filter(|id| !placed.contains(id));
+        self.add_deferred(misdated.filter_map(|id| self.order(id)), period, &mut sums);
+        sums
+    }
+
+    fn add_deferred<'a>(
+        &self,
+        orders: impl Iterator<Item = &'a Arc<Order>>,
+        period: &MonthPeriod,
+        sums: &mut BTreeMap<Currency, [i64; 2]>,
+    ) {
+        for order in orders.filter(|order| !self.is_opening_balance(order)) {
             for (id, posting) in self.postings_of(order.id).take_while(|(id, _)| id.at_ms < period.ends_at_ms) {
                 let sums = sums.entry(posting.currency).or_default();
                 for item in
@@ -316,7 +332,6 @@ impl State {
                 }
             }
         }
-        sums
     }
 
     fn note_names(&self, posting: &Posting, names: &mut MonthNames) {

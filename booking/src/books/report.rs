@@ -2,8 +2,10 @@
 //! index gives the same result on every node, at any later time. The one exception is a filter on the showtimes' start
 //! times. Names, time zones and file formats are left to the callers.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
 
 use crate::books::gift_tax::pro_rata;
 use crate::books::items::Item;
@@ -11,7 +13,7 @@ use crate::books::ledger::{Posting, PostingId, PostingKind};
 use crate::books::tenders::{DeskPayment, Method, Tender};
 use crate::books::tills::Flow;
 use crate::command::Actor;
-use crate::ids::{EventId, OrderId, OrganizationId, ShowtimeId, VoucherId};
+use crate::ids::{EventId, OrganizationId, ShowtimeId, VoucherId};
 use crate::money::Currency;
 use crate::orders::{Order, OrderPart, Payment};
 use crate::payments::remote::Remainder;
@@ -150,7 +152,7 @@ impl Figures {
 }
 
 /// The organization's debts and receivables, in minor units.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Balances {
     pub refunds: i64,
     pub gifts: i64,
@@ -268,6 +270,11 @@ impl Section {
 }
 
 impl Order {
+    /// A scan over the orders of several showtimes takes each order at this one, and so only once.
+    pub(super) fn first_showtime(&self, is_scanned: impl Fn(ShowtimeId) -> bool) -> Option<ShowtimeId> {
+        self.parts.iter().map(|part| part.showtime).find(|id| is_scanned(*id))
+    }
+
     pub fn channel(&self) -> Channel {
         match self.payment {
             Payment::Online(_) | Payment::Free | Payment::Remote(_) => Channel::Online,
@@ -307,25 +314,31 @@ impl DeskPayment {
 }
 
 impl State {
-    /// The postings that a report has to read, in any order: those of its period, or of its showtimes if they are
-    /// fewer.
-    fn postings_for<'a>(
-        &'a self,
-        query: &'a ReportSpec<'_>,
-    ) -> Box<dyn Iterator<Item = (PostingId, &'a Posting)> + 'a> {
-        let ReportSpec { organization, index, time_ms, showtimes, .. } = query;
+    /// Visits the postings that a report has to read, in any order: those of its period, or of its showtimes if they
+    /// are fewer. Each comes with a copy of the state that has its order at hand.
+    fn visit_postings(&self, query: &ReportSpec<'_>, mut visit: impl FnMut(&Self, PostingId, &Posting)) {
+        let (ReportSpec { organization, index, time_ms, showtimes, .. }, mut copy) = (query, self.clone());
         if let Some(is_included) = showtimes {
-            let in_period = self.count_postings(*organization, time_ms.clone()) as usize;
             let all = self.showtimes_by_start(Some(*organization), (0, ShowtimeId(0)), u64::MAX);
-            let mut ids =
-                all.filter(|one| is_included(one.id)).flat_map(|one| self.order_ids_of_showtime(one.id, OrderId::ALL));
-            let orders: BTreeSet<OrderId> = ids.by_ref().take(in_period / 2).collect();
-            if ids.next().is_none() {
-                let postings = orders.into_iter().flat_map(|order| self.postings_of(order));
-                return Box::new(postings.filter(|(id, _)| id.index <= *index && time_ms.contains(&id.at_ms)));
+            let included: Vec<ShowtimeId> = all.map(|one| one.id).filter(|id| is_included(*id)).collect();
+            let budget = self.count_postings(*organization, time_ms.clone()) as usize / 2;
+            if included.iter().try_fold(budget, |left, id| left.checked_sub(self.count_orders(*id))).is_some() {
+                for showtime in included {
+                    let orders = copy.orders_of_showtime(showtime);
+                    let orders = orders.filter(|order| order.first_showtime(is_included) == Some(showtime));
+                    let postings = orders.flat_map(|order| copy.postings_of(order.id));
+                    for (id, posting) in postings.filter(|(id, _)| id.index <= *index && time_ms.contains(&id.at_ms)) {
+                        visit(&copy, id, posting);
+                    }
+                    copy.trim_archive_cache();
+                }
+                return;
             }
         }
-        Box::new(self.postings(*organization, time_ms.clone(), *index))
+        for step in self.scan_steps(*organization, time_ms.clone()) {
+            copy.postings(*organization, step, *index).for_each(|(id, posting)| visit(&copy, id, posting));
+            copy.trim_archive_cache();
+        }
     }
 
     /// Calculates a report, with one section per currency. Takes time linear in the number of its postings, so call
@@ -338,21 +351,21 @@ impl State {
                 sections.entry(currency).or_default().payments.get_or_insert_default().owed = totals.balances;
             }
         }
-        for (id, posting) in self.postings_for(query) {
+        self.visit_postings(query, |state, id, posting| {
             if showtimes.is_none() {
                 let section = sections.entry(posting.currency).or_default();
                 section.payments.get_or_insert_default().add(posting);
                 if query.group_by == GroupBy::Tax {
-                    section.add_gift_taxes(self, posting);
+                    section.add_gift_taxes(state, posting);
                 }
             }
-            let Some(order) = posting.kind.order().and_then(|id| self.order(id)) else { continue };
+            let Some(order) = posting.kind.order().and_then(|id| state.order(id)) else { return };
             let is_included = |part: &OrderPart| showtimes.is_none_or(|is_included| is_included(part.showtime));
             if !order.parts.iter().any(is_included) {
-                continue;
+                return;
             }
             let mut undivided = Figures::default();
-            for item in self.posting_items(posting.kind) {
+            for item in state.posting_items(posting.kind) {
                 let Some(part) = order.parts.get(usize::from(item.part)).filter(|part| is_included(part)) else {
                     continue;
                 };
@@ -361,15 +374,15 @@ impl State {
                 if query.group_by == GroupBy::Tender {
                     undivided.add(&item, order.channel(), posting.kind);
                 } else {
-                    let key = self.row_key(query, id.at_ms, posting, order, part, &item).unwrap_or(RowKey::None);
+                    let key = state.row_key(query, id.at_ms, posting, order, part, &item).unwrap_or(RowKey::None);
                     section.rows.entry(key).or_default().add(&item, order.channel(), posting.kind);
                 }
             }
             if undivided != Figures::default() {
-                let shares = self.payment_shares(order, (id, posting), *index);
+                let shares = state.payment_shares(order, (id, posting), *index);
                 sections.entry(posting.currency).or_default().add_by_tender(&undivided, &shares);
             }
-        }
+        });
         sections
     }
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::archive::ArchiveKey;
 use crate::books::gift_changes::GiftState;
 use crate::books::ledger::PostingKind;
 use crate::books::tenders::{Method, Tender};
@@ -50,6 +51,7 @@ pub(crate) fn order(state: &mut State, cx: &mut Context, actor: Actor, c: &Order
     placing::check_buyer(&c.buyer)?;
     placing::check_remote(&c.buyer, &c.pay)?;
     gifts::check_new(state, c.organization, &c.ordered.gift)?;
+    state.require_in_memory([ArchiveKey::Order(c.id)])?;
     if state.order(c.id).is_some() {
         return Err(Conflict::OrderIdTaken.into());
     }

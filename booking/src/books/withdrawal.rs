@@ -111,7 +111,7 @@ impl State {
     /// The gift voucher orders of an e-mail address that are still in their withdrawal period, newest first.
     pub fn orders_in_withdrawal_period<'a>(&'a self, email: &'a str) -> impl Iterator<Item = &'a Arc<Order>> {
         let now_ms = self.now_ms();
-        let newest = self.orders_of_address(email).take(limits::ORDERS_SCANNED_MAX);
+        let newest = self.orders_in_memory_of_address(email).take(limits::ORDERS_SCANNED_MAX);
         let live = newest.filter(|order| matches!(order.state, OrderState::Pending | OrderState::Paid));
         let gifts = live.filter(|order| order.gift_purchase().is_some());
         let open = gifts.filter(move |order| order.withdrawal_ends_at_ms().is_none_or(|end_ms| now_ms < end_ms));

@@ -30,7 +30,7 @@ pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteSho
 
 /// The reason why a showtime cannot be deleted, if any: it has orders, active holds or waitlist entries.
 fn deletion_conflict(state: &State, id: ShowtimeId) -> Option<Conflict> {
-    if state.orders_of_showtime(id).next().is_some() {
+    if state.count_orders(id) > 0 {
         return Some(Conflict::ShowtimeHasOrders);
     }
     if state.active_holds(id).next().is_some() {

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::archive::ArchiveKey;
 use crate::bank::transfers;
 use crate::catalogue::plan_migration::{self, CategoryTiers, PlanMigration};
 use crate::catalogue::venues::{check_plan, store_plan, zone};
@@ -302,6 +303,9 @@ pub(super) fn check_update(
     let max = limits::PRICES_KEPT_MAX;
     if showtime.was_offered && showtime.details.prices != details.prices && showtime.prices_version >= max {
         return Err(Conflict::TooManyPriceChanges { max }.into());
+    }
+    if migration.is_some() || messages::showtime::schedule_change(showtime, details, state.now_ms()).is_some() {
+        state.require_in_memory([ArchiveKey::Showtime(showtime.id)])?;
     }
     Ok(CheckedUpdate { plan, tier_of_category, migration, used })
 }

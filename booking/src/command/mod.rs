@@ -55,7 +55,7 @@ pub use accounts::{
     AddPasskey, AskLink, BeginSession, DeleteUser, EndSessions, FollowLink, Invite, RemovePasskey, RemoveSecondFactor,
     ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole, SetSecondFactor, TransferOwnership, UpdateUser,
 };
-pub use archive::ArchiveRecords;
+pub use archive::{ArchiveOrders, ArchiveRecords, RecallOrders};
 pub use backups::{
     AddLostSale, BackupChange, ChangeBackup, ChangeLostSalesSearch, ChangeSuccession, DecideLostSale, LostSaleDecision,
     MarkRestored, OpenSales, SearchChange, SendSetAside, SuccessionChange,

@@ -1059,4 +1059,14 @@ commands! {
         since: ARCHIVE, priority: New, weight: ALONE,
         audit: None,
     }
+    178 ArchiveOrders(Box<ArchiveOrders>) -> () {
+        rule: crate::archive::orders::archive(state, cx, c)?,
+        since: ARCHIVE, priority: New, weight: ALONE,
+        audit: None,
+    }
+    179 RecallOrders(Box<RecallOrders>) -> () {
+        rule: crate::archive::orders::recall(state, &mut cx.journal, c),
+        since: ARCHIVE, priority: InProgress, weight: ALONE,
+        audit: None,
+    }
 }

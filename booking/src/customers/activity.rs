@@ -1,17 +1,22 @@
-//! What follows from a customer's orders: visits, usual seats, debts and credit. None of it is stored, so a merge has
-//! nothing to move and its undoing nothing to divide.
+//! What follows from a customer's orders: visits, usual seats, debts and credit. It all goes with the orders, so a
+//! merge has nothing to move and its undoing nothing to divide.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
+use crate::archive::ArchiveKey;
+use crate::archive::reading::merged;
 use crate::books::gift_changes::GiftOrigin;
 use crate::catalogue::{Showtime, ShowtimeState};
-use crate::ids::{CustomerId, GiftId, HoldId, VenueId};
+use crate::ids::{CustomerId, GiftId, HoldId, ShowtimeId, VenueId};
 use crate::inventory::PlaceState;
 use crate::orders::{Order, TicketPlace};
 use crate::refunds::RefundState;
 use crate::reservations::Reservation;
 use crate::state::State;
+use crate::store::table::Journal;
 
 /// The places of one order or reservation at one showtime.
 pub struct Visit<'a> {
@@ -23,6 +28,37 @@ pub struct Visit<'a> {
     /// Whether a ticket was scanned. Where nothing was scanned at all, having tickets for a past showtime is enough.
     pub came: bool,
     pub is_upcoming: bool,
+    pub is_paid: bool,
+}
+
+/// The number of a showtime's summary, followed by two bits. Filters over all customers read this instead of the
+/// archive.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct ArchivedVisit(pub u32);
+
+impl ArchivedVisit {
+    const HAS_TICKET: u32 = 1;
+    const WAS_SCANNED: u32 = 2;
+    const FLAG_BITS: u32 = 2;
+}
+
+pub(crate) fn set_archived_visit(
+    state: &mut State,
+    journal: &mut Journal,
+    order: &Order,
+    (showtime, number): (ShowtimeId, u32),
+    is_present: bool,
+) {
+    let Some(id) = *order.customer else { return };
+    let visit = order.valid_tickets_at(showtime).fold(number << ArchivedVisit::FLAG_BITS, |bits, ticket| {
+        bits | ArchivedVisit::HAS_TICKET | if ticket.admission.is_some() { ArchivedVisit::WAS_SCANNED } else { 0 }
+    });
+    state.customers.all.update(journal, id, |customer| {
+        let mut all = std::mem::take(&mut customer.archived_visits).into_vec();
+        all.reserve_exact(1);
+        crate::archive::set_in_sorted(&mut all, ArchivedVisit(visit), is_present);
+        customer.archived_visits = all.into();
+    });
 }
 
 /// The seats that a customer has had most often, or else most recently.
@@ -41,6 +77,22 @@ fn is_upcoming(showtime: &Showtime, now_ms: u64) -> bool {
 impl State {
     /// Includes those of merged records, so they are not sorted.
     pub fn orders_of_customer(&self, id: CustomerId) -> impl Iterator<Item = &Arc<Order>> {
+        let records = self.records_of_customer(id).into_iter();
+        records.flat_map(|one| merged(self.orders_of_record(one.id), self.archived(ArchiveKey::Customer(one.id))))
+    }
+
+    /// The keys of [`Self::orders_of_customer`].
+    pub(crate) fn archive_keys_of_customer(&self, id: CustomerId) -> impl Iterator<Item = ArchiveKey> {
+        self.records_of_customer(id).into_iter().map(|record| ArchiveKey::Customer(record.id))
+    }
+
+    pub(crate) fn customer_has_orders(&self, id: CustomerId) -> bool {
+        self.orders_in_memory_of_customer(id).next().is_some()
+            || self.archive_keys_of_customer(id).any(|key| self.may_be_archived(key))
+    }
+
+    /// Includes all that have a debt or credit.
+    pub fn orders_in_memory_of_customer(&self, id: CustomerId) -> impl Iterator<Item = &Arc<Order>> {
         self.records_of_customer(id).into_iter().flat_map(|record| self.orders_of_record(record.id))
     }
 
@@ -49,8 +101,7 @@ impl State {
     }
 
     fn visit_of_order<'a>(&self, order: &'a Order, showtime: &'a Showtime, now_ms: u64) -> Visit<'a> {
-        let is_here = |part: u16| order.parts.get(usize::from(part)).is_some_and(|part| part.showtime == showtime.id);
-        let tickets = || order.tickets.iter().filter(|ticket| ticket.is_valid() && is_here(ticket.part));
+        let tickets = || order.valid_tickets_at(showtime.id);
         let held =
             order.parts.iter().filter(|p| p.showtime == showtime.id && order.place_state() == Some(PlaceState::Held));
         let held = held.flat_map(|part| part.places.units()).map(|unit| unit.place);
@@ -58,22 +109,57 @@ impl State {
         let was_unchecked = !is_upcoming && self.attendance(showtime.id).attended == 0;
         let came = tickets().any(|ticket| was_unchecked || ticket.admission.is_some());
         let places = tickets().map(|ticket| ticket.place).chain(held).collect();
-        Visit { showtime, order: Some(order), reservation: None, places, came, is_upcoming }
+        Visit { showtime, order: Some(order), reservation: None, places, came, is_upcoming, is_paid: order.was_paid() }
+    }
+
+    fn archived_visit(&self, ArchivedVisit(bits): ArchivedVisit, now_ms: u64) -> Option<Visit<'_>> {
+        let id = self.archived_showtime_id(bits >> ArchivedVisit::FLAG_BITS)?;
+        let showtime = self.showtime(id).filter(|_| bits & ArchivedVisit::HAS_TICKET != 0)?;
+        let is_upcoming = is_upcoming(showtime, now_ms);
+        let came = bits & ArchivedVisit::WAS_SCANNED != 0 || (!is_upcoming && self.attendance(id).attended == 0);
+        Some(Visit { showtime, order: None, reservation: None, places: Vec::new(), came, is_upcoming, is_paid: true })
     }
 
     /// Past and future, sorted by their start. Cancelled showtimes and refunded tickets are left out.
     pub fn visits(&self, id: CustomerId, now_ms: u64) -> Vec<Visit<'_>> {
-        let ordered = self.orders_of_customer(id).flat_map(|order| {
-            let showtimes: BTreeSet<_> = order.parts.iter().map(|part| part.showtime).collect();
-            showtimes.into_iter().filter_map(move |id| Some(self.visit_of_order(order, self.showtime(id)?, now_ms)))
+        self.collect_visits(id, self.orders_of_customer(id), Vec::new(), now_ms)
+    }
+
+    /// As [`Self::visits`], but never reads the archive, so archived visits lack their order and places.
+    pub fn visit_outlines(&self, id: CustomerId, now_ms: u64) -> Vec<Visit<'_>> {
+        let archived = self.records_of_customer(id).into_iter().flat_map(|record| &record.archived_visits);
+        let archived = archived.filter_map(|visit| self.archived_visit(*visit, now_ms)).collect();
+        self.collect_visits(id, self.orders_in_memory_of_customer(id), archived, now_ms)
+    }
+
+    fn collect_visits<'a>(
+        &'a self,
+        id: CustomerId,
+        orders: impl Iterator<Item = &'a Arc<Order>>,
+        mut all: Vec<Visit<'a>>,
+        now_ms: u64,
+    ) -> Vec<Visit<'a>> {
+        let ordered = orders.flat_map(|order| {
+            order
+                .showtimes()
+                .into_iter()
+                .filter_map(move |id| Some(self.visit_of_order(order, self.showtime(id)?, now_ms)))
         });
         let reserved = self.reservations_of_customer(id).filter_map(|reservation| {
             let (hold, showtime) = (self.hold(reservation.hold)?, self.showtime(reservation.showtime)?);
             let places = hold.places.units().map(|unit| unit.place).collect();
-            Some(Visit { showtime, order: None, reservation: Some(hold.id), places, came: false, is_upcoming: true })
+            Some(Visit {
+                showtime,
+                order: None,
+                reservation: Some(hold.id),
+                places,
+                came: false,
+                is_upcoming: true,
+                is_paid: false,
+            })
         });
-        let mut all: Vec<Visit<'_>> = ordered.chain(reserved).collect();
-        all.retain(|visit| !visit.places.is_empty() && visit.showtime.details.state != ShowtimeState::Cancelled);
+        all.extend(ordered.chain(reserved).filter(|visit| !visit.places.is_empty()));
+        all.retain(|visit| visit.showtime.details.state != ShowtimeState::Cancelled);
         all.sort_by_key(|visit| (visit.showtime.details.starts_at_ms, visit.showtime.id));
         all
     }

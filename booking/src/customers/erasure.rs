@@ -1,6 +1,7 @@
 //! Removes customers with all their merged records: on request, or when neither orders nor staff keep them.
 
 use super::{editing, find, update};
+use crate::archive::ArchiveKey;
 use crate::change::Change;
 use crate::command::{Actor, EraseCustomer};
 use crate::holds::{self, HoldState};
@@ -20,7 +21,7 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
     for id in std::mem::take(&mut cx.customers_left) {
         let Some(customer) = state.customer(id).filter(|found| found.maintained_at_ms.is_none()) else { continue };
         let id = customer.id;
-        if state.orders_of_customer(id).next().is_none() && state.reservations_of_customer(id).next().is_none() {
+        if !state.customer_has_orders(id) && state.reservations_of_customer(id).next().is_none() {
             for record in record_ids(state, id) {
                 state.customers.all.remove(&mut cx.journal, record);
             }
@@ -53,8 +54,15 @@ fn end_reservations(state: &mut State, cx: &mut Context, id: CustomerId) {
 
 pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &EraseCustomer) -> Result<Erased, Rejection> {
     find(state, c.organization, c.id)?;
+    state.require_in_memory(state.archive_keys_of_customer(c.id))?;
     end_reservations(state, cx, c.id);
     Ok(erase_orders(state, cx, actor, c.id))
+}
+
+/// The keys of the orders that [`erase_address`] may change.
+pub(crate) fn archive_keys(state: &State, organization: OrganizationId, email: &str) -> Vec<ArchiveKey> {
+    let person = state.customer_by_email(organization, email).filter(|customer| !customer.details.is_institution);
+    person.into_iter().flat_map(|customer| state.archive_keys_of_customer(customer.id)).collect()
 }
 
 /// Takes an e-mail address from its customer. A person who has no other address is erased, except for reservations.

@@ -41,6 +41,14 @@ impl Index<Customer> for CustomerIndex {
         customer.clone()
     }
 
+    fn change(&mut self, before: &Arc<Customer>, after: &Arc<Customer>) {
+        // Archiving changes nothing else.
+        if before.archived_visits == after.archived_visits && before != after {
+            self.set(before, false);
+            self.set(after, true);
+        }
+    }
+
     fn set(&mut self, customer: &Arc<Customer>, is_present: bool) {
         let Customer { id, organization, ref details, .. } = **customer;
         self.by_version.set((organization, customer.version, id), (), is_present);

@@ -49,6 +49,8 @@ pub struct Customer {
     pub maintained_at_ms: Option<u64>,
     /// Log index of the last change.
     pub version: u64,
+    /// One for each showtime of each archived order, sorted.
+    pub archived_visits: Box<[activity::ArchivedVisit]>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::pricing::{self, PlaceIds};
 use super::{Exchange, ExchangeTerms, LowerPrice};
+use crate::archive::ArchiveKey;
 use crate::books::shop;
 use crate::books::tenders::DeskPayment;
 use crate::catalogue::{Showtime, ShowtimeState};
@@ -127,6 +128,7 @@ fn check_buyer_limits(state: &State, order: &Order, old: &[PlaceIds], new: &[Pla
     for showtime in new.iter().map(|ids| ids.showtime).collect::<BTreeSet<_>>() {
         let Some(max) = state.showtime(showtime).and_then(|found| found.details.max_places_per_buyer) else { continue };
         let [given, taken] = [old, new].map(|all| all.iter().filter(|ids| ids.showtime == showtime).count() as u32);
+        state.require_in_memory([ArchiveKey::Showtime(showtime)])?;
         let has = state.places_of_buyer(showtime, &order.buyer.email, order.account).saturating_sub(given);
         if taken > given && has + taken > max {
             return Err(Rejection::TooManyForBuyer { showtime, max, has });

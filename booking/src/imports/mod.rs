@@ -283,7 +283,7 @@ impl State {
 
     /// The number of imported orders whose new tickets could be sent but have not been yet.
     pub fn unnotified_buyers(&self, organization: OrganizationId) -> usize {
-        let orders = self.imports.all.index().unnotified(organization).filter_map(|id| self.order(id));
+        let orders = self.imports.all.index().unnotified(organization).filter_map(|id| self.order_in_memory(id));
         orders.filter(|order| has_tickets_to_send(self, order)).count()
     }
 }

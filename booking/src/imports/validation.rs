@@ -72,7 +72,7 @@ impl State {
             for ticket in &order.tickets {
                 let target =
                     targets.get(usize::from(ticket.showtime)).ok_or(Rejection::NotFound(Resource::Showtime))?;
-                let finding = if self.ticket_of_old_code(c.organization, ticket.code).is_some() {
+                let finding = if self.imports.all.index().by_code.contains(&(c.organization, ticket.code)) {
                     Finding::AlreadyImported
                 } else {
                     target.validate_ticket(ticket, is_buyer_valid, &mut currency, &mut seen)

@@ -74,7 +74,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
         }
     }
     // Every debt in the ledger is either an open refund or the remainder of a bank credit.
-    let owed: i64 = Posting::scan(state).map(|(_, posting)| posting.owed).sum();
+    let owed = Posting::scan(state).map(|(_, posting)| posting.owed).sum::<i64>() + super::archive::owed(state);
     let remainders: i64 = Credit::scan(state).map(|(_, credit)| credit.remainder).sum();
     let refunds: i64 = Order::scan(state).map(|(_, order)| open_refunds(state, order)).sum();
     if state.ledger_complete_since().is_some() && owed != remainders + refunds {
@@ -89,8 +89,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
         }
     }
     for ((organization, month), closed) in ClosedMonth::scan(state) {
-        let postings = state.postings(organization, closed.report.period.time_ms(), u64::MAX);
-        if postings.count() as u64 != closed.report.checks.entries {
+        if state.count_postings(organization, closed.report.period.time_ms()) != closed.report.checks.entries {
             broken.push(format!("the postings of {month} have changed since {organization} closed it"));
         }
     }

@@ -9,7 +9,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     for (id, contact) in Contact::scan(state) {
         let owner_exists = match id {
-            ContactId::Order(order) => state.order(order).is_some(),
+            ContactId::Order(order) => super::archive::is_archived(state, order) || state.order(order).is_some(),
             ContactId::Entry(entry) => state.waitlists.entry(entry).is_some(),
         };
         if !owner_exists {

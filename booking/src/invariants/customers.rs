@@ -18,7 +18,7 @@ fn fault(state: &State, record: &Customer) -> Option<&'static str> {
         return Some("has an e-mail address that leads to somebody else");
     }
     let is_kept = customer.maintained_at_ms.is_some()
-        || state.orders_of_customer(customer.id).next().is_some()
+        || state.customer_has_orders(customer.id)
         || state.reservations_of_customer(customer.id).next().is_some();
     (!is_kept).then_some("should have been removed")
 }

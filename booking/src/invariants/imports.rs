@@ -16,7 +16,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{id} was imported and does not have an old code for each ticket"));
         }
     }
-    if imported != Imported::scan(state).count() {
+    if imported != Imported::scan(state).filter(|(id, _)| !super::archive::is_archived(state, *id)).count() {
         broken.push("there are old codes of orders that were not imported, or are not there".to_owned());
     }
     broken

@@ -20,7 +20,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
         }
     }
     for ((organization, order), _) in Disputes::scan(state) {
-        if !is_online(organization, order) {
+        if !super::archive::is_archived(state, order) && !is_online(organization, order) {
             broken.push(format!("{order} has disputes but no online payment"));
         }
     }

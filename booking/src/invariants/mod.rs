@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::archive::{ArchivedShowtime, ArchivedUses};
 use crate::blocks::Block;
 use crate::catalogue::{Event, Showtime};
 use crate::holds::{Hold, HoldState};
@@ -21,6 +22,7 @@ use crate::vouchers::{Voucher, redemption};
 use crate::waitlist::Waitlist;
 
 mod accounts;
+mod archive;
 mod audit;
 mod booking_references;
 mod books;
@@ -46,12 +48,13 @@ pub fn check(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     let owners = owners(state, &mut broken);
     for (id, inventory) in state.inventories.iter() {
-        check_inventory(*id, inventory, owners.get(id), &mut broken);
+        check_inventory(state, *id, inventory, owners.get(id), &mut broken);
     }
     check_indexes(state, &mut broken);
     check_images(state, &mut broken);
     check_prices(state, &mut broken);
     check_vouchers(state, &mut broken);
+    broken.extend(archive::check(state));
     broken.extend(money::check(state));
     broken.extend(booking_references::check(state));
     broken.extend(books::check(state));
@@ -135,6 +138,10 @@ fn owners(state: &State, broken: &mut Vec<String>) -> BTreeMap<ShowtimeId, Owned
             own(part.showtime, &mut seat.into_iter(), &mut area.into_iter(), PlaceState::Sold, part.serial);
         }
     }
+    for (id, summary) in ArchivedShowtime::scan(state) {
+        let mut areas = summary.areas.counts().map(|(area, count)| (*area, count));
+        own(id, &mut std::iter::empty(), &mut areas, PlaceState::Sold, crate::orders::NO_SERIAL);
+    }
     for (_, block) in Block::scan(state) {
         plans.push((block.showtime, block.plan));
         let mut seats = block.seats.iter().copied();
@@ -157,11 +164,22 @@ fn owners(state: &State, broken: &mut Vec<String>) -> BTreeMap<ShowtimeId, Owned
     all
 }
 
-fn check_inventory(id: ShowtimeId, inventory: &Inventory, owned: Option<&Owned>, broken: &mut Vec<String>) {
+fn check_inventory(
+    state: &State,
+    id: ShowtimeId,
+    inventory: &Inventory,
+    owned: Option<&Owned>,
+    broken: &mut Vec<String>,
+) {
     let empty = Owned::default();
-    let owned = owned.unwrap_or(&empty);
+    let (owned, archived) = (owned.unwrap_or(&empty), state.archived_showtime(id));
     for (seat, cell) in inventory.seats().enumerate() {
-        let expected = owned.seats.get(&(seat as u32)).copied().unwrap_or((PlaceState::Free, 0));
+        let is_archived = archived.is_some_and(|summary| summary.has_seat(seat as u32));
+        let claim = owned.seats.get(&(seat as u32)).copied();
+        if is_archived && claim.is_some() {
+            broken.push(format!("seat {seat} of {id} has two owners"));
+        }
+        let expected = claim.unwrap_or((if is_archived { PlaceState::Sold } else { PlaceState::Free }, 0));
         if (cell.state(), cell.owner()) != expected {
             let shown = (cell.state(), cell.owner());
             broken.push(format!("seat {seat} of {id} shows {shown:?}, its owner says {expected:?}"));
@@ -179,6 +197,7 @@ fn check_inventory(id: ShowtimeId, inventory: &Inventory, owned: Option<&Owned>,
         Inventory::new(id, inventory.plan().clone(), 0),
         (0..inventory.chunks()).filter_map(|c| Some((c, inventory.cells_record(c)?.clone()))),
         inventory.areas_record().cloned(),
+        archived.map_or(&[], |summary| &summary.seats),
         &mut crate::store::table::Journal::default(),
     );
     match &mut fresh {
@@ -268,6 +287,9 @@ fn check_vouchers(state: &State, broken: &mut Vec<String>) {
     let owning = Order::scan(state).filter(|(_, order)| order.place_state().is_some());
     for voucher in owning.flat_map(|(_, order)| redemption::uses(&order.parts)) {
         *ordered.entry(voucher).or_default() += 1;
+    }
+    for ((voucher, buyer), _) in ArchivedUses::scan(state) {
+        *ordered.entry(voucher).or_default() += state.archived_voucher_uses(voucher, buyer);
     }
     for (id, voucher) in Voucher::scan(state) {
         let used = (held.remove(&id).unwrap_or(0), ordered.remove(&id).unwrap_or(0));

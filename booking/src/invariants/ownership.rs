@@ -71,16 +71,23 @@ impl Ownership {
 
     fn take(&mut self, state: &State, owner: RecordKey, Claim { showtime, place, count }: Claim) -> Option<String> {
         let plan = || Some(state.inventory(showtime)?.plan());
+        let archived = state.archived_showtime(showtime);
+        let archived_owner =
+            |seat| archived.filter(|all| all.has_seat(seat)).map(|_| RecordKey::ArchivedShowtime(showtime));
         match place {
-            TicketPlace::Seat(seat) => self.seats.insert((showtime, seat), owner).map(|other| {
-                let label = plan().map_or_else(|| seat.to_string(), |plan| plan.label(seat));
-                format!("seat {label} of {showtime} has two owners, {other:?} and {owner:?}")
-            }),
+            TicketPlace::Seat(seat) => {
+                self.seats.insert((showtime, seat), owner).or(archived_owner(seat)).map(|other| {
+                    let label = plan().map_or_else(|| seat.to_string(), |plan| plan.label(seat));
+                    format!("seat {label} of {showtime} has two owners, {other:?} and {owner:?}")
+                })
+            }
             TicketPlace::Area(area) => {
                 let taken = self.areas.entry((showtime, area)).or_default();
                 *taken += count;
+                let archived = archived.and_then(|summary| summary.areas.counts().find(|(own, _)| **own == area));
+                let taken = *taken + archived.map_or(0, |(_, count)| count);
                 let capacity = plan().and_then(|plan| plan.areas.get(usize::from(area))).map_or(0, |a| a.capacity);
-                (*taken > capacity)
+                (taken > capacity)
                     .then(|| format!("area {area} of {showtime} has {taken} owners for {capacity} places"))
             }
         }

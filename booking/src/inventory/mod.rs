@@ -17,6 +17,7 @@ use crate::store::loader::LoadError;
 use crate::store::record::RecordKey;
 use crate::store::table::Journal;
 
+mod archived;
 mod table;
 
 pub(crate) use table::{Inventories, StoredPlaces};
@@ -76,7 +77,7 @@ impl Cell {
     pub const fn state(self) -> PlaceState {
         PlaceState::from_bits(self.0)
     }
-    /// The owner's serial number; 0 if the seat is free.
+    /// The owner's serial number; 0 if the seat is free, or its order is archived.
     pub const fn owner(self) -> u64 {
         self.0 >> 2
     }
@@ -153,7 +154,7 @@ pub struct Inventory {
     total: Counts,
     by_category: Vec<Counts>,
     by_section: Vec<Counts>,
-    /// A bit set with one bit per seat, set if the seat is free. Derived from the cells.
+    /// A bit set with one bit per seat, set if the seat is free. Derived from the cells and the archived seats.
     free: Vec<u64>,
     layout: Arc<Layout>,
     /// Log index of the last change of a place.
@@ -226,7 +227,7 @@ impl Inventory {
 
     /// Removes all places from the digest and marks their records as touched, for an inventory that is being dropped.
     pub(crate) fn remove_from_journal(&self, journal: &mut Journal) {
-        for (seat, cell) in (0_u32..).zip(self.seats()).filter(|(_, cell)| cell.0 != 0) {
+        for (seat, cell) in (0_u32..).zip(self.stored_cells()).filter(|(_, cell)| cell.0 != 0) {
             journal.digest.remove((self.showtime, seat, cell.0));
         }
         for (number, (counts, area)) in (0_u16..).zip(self.areas.iter().zip(&self.plan.areas)) {
@@ -243,10 +244,12 @@ impl Inventory {
         mut inventory: Self,
         cells: impl IntoIterator<Item = (u32, Arc<Vec<u64>>)>,
         areas: Option<Arc<Vec<AreaCounts>>>,
+        archived_seats: &[u64],
         journal: &mut Journal,
     ) -> Result<Self, LoadError> {
         let showtime = inventory.showtime;
-        let mut any = areas.is_some();
+        let mut any = areas.is_some() || !archived_seats.is_empty();
+        inventory.free.iter_mut().zip(archived_seats).for_each(|(free, archived)| *free &= !archived);
         for (chunk, stored) in cells {
             any = true;
             let slot = inventory.cells.get_mut(chunk as usize).filter(|c| c.len() == stored.len());
@@ -262,7 +265,7 @@ impl Inventory {
             inventory.digest_areas(&mut journal.digest);
         }
         if any {
-            for (seat, cell) in inventory.seats().enumerate() {
+            for (seat, cell) in inventory.stored_cells().enumerate() {
                 if cell.0 != 0 {
                     journal.digest.add((showtime, seat as u32, cell.0));
                 }
@@ -314,7 +317,7 @@ impl Inventory {
     /// The cell of a seat; `None` if the plan has no such seat.
     pub fn seat(&self, seat: u32) -> Option<Cell> {
         let chunk = self.cells.get(seat as usize / CELLS_PER_RECORD)?;
-        chunk.get(seat as usize % CELLS_PER_RECORD).map(|c| Cell(*c))
+        chunk.get(seat as usize % CELLS_PER_RECORD).map(|cell| self.or_archived(seat as usize, Cell(*cell)))
     }
 
     /// Whether the seat exists in the plan and is free.
@@ -375,6 +378,10 @@ impl Inventory {
 
     /// The cells of all seats in plan order.
     pub fn seats(&self) -> impl Iterator<Item = Cell> {
+        self.stored_cells().enumerate().map(|(seat, cell)| self.or_archived(seat, cell))
+    }
+
+    fn stored_cells(&self) -> impl Iterator<Item = Cell> {
         self.cells.iter().flat_map(|chunk| chunk.iter().map(|c| Cell(*c)))
     }
 
@@ -476,17 +483,22 @@ impl Inventory {
 
     /// Gives a seat to an owner, or frees it.
     pub(crate) fn set_seat(&mut self, journal: &mut Journal, index: u64, seat: u32, new: Cell) {
-        let chunk_index = seat as usize / CELLS_PER_RECORD;
-        let slot = self
-            .cells
-            .get_mut(chunk_index)
-            .and_then(|chunk| Arc::make_mut(chunk).get_mut(seat as usize % CELLS_PER_RECORD));
-        let (Some(slot), Some(in_plan)) = (slot, self.plan.seats.get(seat as usize)) else { return };
-        let old = Cell(std::mem::replace(slot, new.0));
+        let old = self.replace_cell(journal, seat, new);
+        let (Some(old), Some(in_plan)) = (old, self.plan.seats.get(seat as usize)) else { return };
         if let Some(word) = self.free.get_mut(seat as usize / 64) {
             let bit = 1 << (seat % 64);
             if new.state() == PlaceState::Free { *word |= bit } else { *word &= !bit }
         }
+        let section = self.plan.section_of(in_plan);
+        self.shift(Some(in_plan.category), section, old.state(), new.state(), 1);
+        self.changed_at = index;
+    }
+
+    /// Changes only what is stored, and returns the old cell.
+    fn replace_cell(&mut self, journal: &mut Journal, seat: u32, new: Cell) -> Option<Cell> {
+        let chunk_index = seat as usize / CELLS_PER_RECORD;
+        let slot = Arc::make_mut(self.cells.get_mut(chunk_index)?).get_mut(seat as usize % CELLS_PER_RECORD)?;
+        let old = Cell(std::mem::replace(slot, new.0));
         if old.0 != 0 {
             journal.digest.remove((self.showtime, seat, old.0));
         }
@@ -497,9 +509,7 @@ impl Inventory {
         if journal.touched.last() != Some(&key) {
             journal.touched.push(key);
         }
-        let section = self.plan.section_of(in_plan);
-        self.shift(Some(in_plan.category), section, old.state(), new.state(), 1);
-        self.changed_at = index;
+        Some(old)
     }
 
     /// Moves places of an area from one state to another. The caller has checked that enough are in the first state.
@@ -552,7 +562,7 @@ impl Inventory {
         }
     }
 
-    /// The record for one chunk of cells; `None` if all its seats are free.
+    /// The record for one chunk of cells; `None` if all its seats are free or archived.
     pub(crate) fn cells_record(&self, chunk: u32) -> Option<&Arc<Vec<u64>>> {
         self.cells.get(chunk as usize).filter(|c| c.iter().any(|cell| *cell != 0))
     }

@@ -29,7 +29,7 @@ impl Inventories {
         self.all.get(showtime)
     }
 
-    fn get_mut(&mut self, showtime: &ShowtimeId) -> Option<&mut Inventory> {
+    pub(super) fn get_mut(&mut self, showtime: &ShowtimeId) -> Option<&mut Inventory> {
         self.all.get_mut(showtime).map(Arc::make_mut)
     }
 
@@ -87,10 +87,11 @@ impl Inventories {
         loading: &mut Loading,
         showtime: ShowtimeId,
         plan: &Arc<Plan>,
+        archived_seats: &[u64],
     ) -> Result<(), LoadError> {
         let stored = loading.places.remove(&showtime).unwrap_or_default();
         let fresh = self.all_free(showtime, plan, 0);
-        let inventory = Inventory::load(fresh, stored.cells, stored.areas, &mut loading.journal)?;
+        let inventory = Inventory::load(fresh, stored.cells, stored.areas, archived_seats, &mut loading.journal)?;
         self.all.insert(showtime, Arc::new(inventory));
         Ok(())
     }

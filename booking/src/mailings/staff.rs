@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use crate::archive::ArchiveKey;
 use crate::command::{SendAnnouncement, SetMessages, StopAnnouncement};
 use crate::ids::{MailingId, MessageId};
 use crate::mailings::sending::begin;
@@ -61,6 +62,7 @@ pub(crate) fn send(state: &mut State, cx: &mut Context, c: &SendAnnouncement) ->
         let max = limits::ANNOUNCEMENTS_PER_SHOWTIME_MAX;
         return Err(Conflict::TooManyAnnouncements { max }.into());
     }
+    state.require_in_memory(further.iter().chain([&c.showtime]).map(|id| ArchiveKey::Showtime(*id)))?;
     let start = (showtime.details.starts_at_ms, c.showtime);
     begin(state, cx, c.id, c.organization, start, MailingKind::Message(Box::new(c.announcement.clone())));
     Ok(c.id)

@@ -124,7 +124,7 @@ impl State {
             let showtimes = order.parts.iter().filter_map(|part| self.showtime(part.showtime));
             showtimes.map(|showtime| showtime.details.starts_at_ms).any(|starts_at_ms| starts_at_ms > over_ms)
         };
-        let newest = self.orders_of_address(email).take(limits::ORDERS_SCANNED_MAX);
+        let newest = self.orders_in_memory_of_address(email).take(limits::ORDERS_SCANNED_MAX);
         let valid = newest.filter(move |order| order.place_state() == Some(PlaceState::Sold) && is_upcoming(order));
         valid.take(limits::ORDER_LOOKUP_RESULTS_MAX)
     }

@@ -10,6 +10,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use sha2::{Digest, Sha256};
 
+use crate::archive::ArchiveKey;
 use crate::ids::{OrderId, OrganizationId, TicketId};
 use crate::orders::{Order, change};
 use crate::state::{Context, State};
@@ -99,7 +100,10 @@ pub(super) fn unused_attempt(state: &State, order: OrderId) -> Option<u8> {
         return None;
     }
     let index = state.orders.all.index();
-    let is_unused = |attempt: &u8| index.with_reference(BookingReference::derive(order, *attempt)).next().is_none();
+    let is_unused = |attempt: &u8| {
+        let reference = BookingReference::derive(order, *attempt);
+        index.with_reference(reference).next().is_none() && !state.may_be_archived(ArchiveKey::Reference(reference))
+    };
     (0..=u8::MAX).find(is_unused).filter(|attempt| *attempt > 0)
 }
 

@@ -5,7 +5,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use itertools::Itertools;
+
 use crate::accounts::User;
+use crate::archive::ArchiveKey;
+use crate::archive::reading::merged;
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, UserId, VoucherId};
 use crate::orders::Order;
 use crate::state::State;
@@ -23,7 +27,20 @@ fn account_key(account: UserId) -> u128 {
 type BuyerKeys = [Option<u128>; 2];
 
 fn keys(order: Option<&Order>) -> BuyerKeys {
-    order.map_or([None; 2], |order| [text::address_key(&order.buyer.email), order.account.map(account_key)])
+    order.map_or([None; 2], Order::buyer_keys)
+}
+
+impl Order {
+    pub(crate) fn buyer_keys(&self) -> BuyerKeys {
+        [text::address_key(&self.buyer.email), self.account.map(account_key)]
+    }
+}
+
+impl User {
+    /// The keys of [`State::orders_of_user`].
+    pub(crate) fn archive_keys(&self) -> impl Iterator<Item = ArchiveKey> {
+        text::address_key(&self.email).into_iter().chain([account_key(self.id)]).map(ArchiveKey::Buyer)
+    }
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -84,6 +101,15 @@ impl BuyerIndex {
     }
 }
 
+fn newest_first<'a>(
+    user: &User,
+    of_account: impl Iterator<Item = &'a Arc<Order>>,
+    of_address: impl Iterator<Item = &'a Arc<Order>>,
+) -> impl Iterator<Item = &'a Arc<Order>> {
+    let of_account = of_account.filter(|order| order.account == Some(user.id));
+    of_account.merge_by(of_address, |one, other| one.id > other.id).dedup_by(|one, other| one.id == other.id)
+}
+
 impl State {
     /// The orders with this e-mail address, ignoring case, newest first.
     pub fn orders_of_address<'a>(&'a self, email: &'a str) -> impl Iterator<Item = &'a Arc<Order>> {
@@ -91,23 +117,39 @@ impl State {
         orders.filter(move |order| text::is_same_address(&order.buyer.email, email))
     }
 
+    /// As [`Self::orders_of_address`], without those in the archive.
+    pub fn orders_in_memory_of_address<'a>(&'a self, email: &'a str) -> impl Iterator<Item = &'a Arc<Order>> {
+        let orders = text::address_key(email).into_iter().flat_map(|key| self.orders_in_memory_by_key(key).rev());
+        orders.filter(move |order| text::is_same_address(&order.buyer.email, email))
+    }
+
+    /// The newest order with this address that is wanted. The archive is read only if memory has none.
+    pub fn latest_order_of_address<'a>(
+        &'a self,
+        email: &'a str,
+        is_wanted: impl Fn(&Order) -> bool,
+    ) -> Option<&'a Arc<Order>> {
+        let in_memory = self.orders_in_memory_of_address(email).find(|order| is_wanted(order));
+        in_memory.or_else(|| self.orders_of_address(email).find(|order| is_wanted(order)))
+    }
+
+    /// As [`Self::orders_of_user`], without those in the archive.
+    pub fn orders_in_memory_of_user<'a>(&'a self, user: &'a User) -> impl Iterator<Item = &'a Arc<Order>> {
+        let of_account = self.orders_in_memory_by_key(account_key(user.id)).rev();
+        newest_first(user, of_account, self.orders_in_memory_of_address(&user.email))
+    }
+
     /// The orders that were bought with the user's account or with the user's e-mail address, newest first.
     pub fn orders_of_user<'a>(&'a self, user: &'a User) -> impl Iterator<Item = &'a Arc<Order>> {
-        let of_account = self.orders_by_key(account_key(user.id)).filter(|order| order.account == Some(user.id));
-        let mut of_account = of_account.peekable();
-        let mut of_address = self.orders_of_address(&user.email).peekable();
-        std::iter::from_fn(move || {
-            let [of_account_next, of_address_next] =
-                [of_account.peek(), of_address.peek()].map(|next| next.map(|o| o.id));
-            if of_account_next == of_address_next {
-                of_account.next();
-            }
-            if of_account_next > of_address_next { of_account.next() } else { of_address.next() }
-        })
+        newest_first(user, self.orders_by_key(account_key(user.id)), self.orders_of_address(&user.email))
     }
 
     fn orders_by_key(&self, key: u128) -> impl Iterator<Item = &Arc<Order>> {
-        let ids = self.orders.all.index().buyers.orders.range((key, OrderId(0))..=(key, OrderId(u128::MAX))).rev();
+        merged(self.orders_in_memory_by_key(key), self.archived(ArchiveKey::Buyer(key))).rev()
+    }
+
+    fn orders_in_memory_by_key(&self, key: u128) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
+        let ids = self.orders.all.index().buyers.orders.range((key, OrderId(0))..=(key, OrderId(u128::MAX)));
         ids.filter_map(|((_, id), ())| self.orders.all.get(id))
     }
 
@@ -136,6 +178,6 @@ impl State {
 
     /// How many times the buyer with this address hash has used a voucher.
     pub(crate) fn voucher_uses_of_buyer(&self, voucher: VoucherId, key: u128) -> u32 {
-        self.orders.all.index().buyers.uses(voucher, key)
+        self.orders.all.index().buyers.uses(voucher, key) + self.archived_voucher_uses(voucher, key)
     }
 }

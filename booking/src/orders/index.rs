@@ -6,9 +6,12 @@ use std::ops::{Bound, Range, RangeInclusive};
 use std::sync::Arc;
 
 use crate::admission::Attendances;
+use crate::archive::ArchiveKey;
+use crate::archive::reading::{merged, within};
 use crate::catalogue::Showtime;
 use crate::customers::linking::{self, ByCustomer};
-use crate::ids::{CustomerId, OrderId, OrganizationId, PlanId, ShowtimeId, TicketId};
+use crate::ids::{CustomerId, OrderId, OrganizationId, PlanId, ShowtimeId, TicketId, time_of};
+use crate::limits::DAY_MS;
 use crate::orders::buyers::BuyerIndex;
 use crate::orders::pending::PendingIndex;
 use crate::orders::takings::Takings;
@@ -122,10 +125,19 @@ pub fn order_ids_around(placed_ms: &Range<u64>) -> RangeInclusive<OrderId> {
     first..=OrderId::mint(placed_ms.end.saturating_add(ID_SKEW_MAX_MS).min(ID_MS_MAX), u128::MAX)
 }
 
+/// The ids with a time in this period, which must not be empty.
+pub fn order_ids_minted(time_ms: &Range<u64>) -> RangeInclusive<OrderId> {
+    OrderId::mint(time_ms.start, 0)..=OrderId::mint(time_ms.end.saturating_sub(1).min(ID_MS_MAX), u128::MAX)
+}
+
 fn misdated_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, OrderId), ())> + Clone {
-    organization_entries(
-        order.filter(|order| crate::ids::time_of(order.id.0).abs_diff(order.placed_at_ms) >= ID_SKEW_MAX_MS),
-    )
+    organization_entries(order.filter(|order| order.is_misdated()))
+}
+
+impl Order {
+    pub(crate) fn is_misdated(&self) -> bool {
+        time_of(self.id.0).abs_diff(self.placed_at_ms) >= ID_SKEW_MAX_MS
+    }
 }
 
 fn top_up_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrderId, u64, OrderId), ())> + Clone {
@@ -164,6 +176,11 @@ pub struct DeadlineCursor(Due<OrderId>);
 
 impl State {
     pub fn order(&self, id: OrderId) -> Option<&Arc<Order>> {
+        self.order_in_memory(id).or_else(|| Some(&self.archived_order(id)?.order))
+    }
+
+    /// Never reads the archive, so it finds every order but the settled ones of past showtimes.
+    pub fn order_in_memory(&self, id: OrderId) -> Option<&Arc<Order>> {
         self.orders.all.get(&id)
     }
 
@@ -185,11 +202,25 @@ impl State {
     }
 
     pub fn orders_len(&self) -> usize {
-        self.orders.all.len()
+        self.orders.all.len() + self.archived_orders_len()
     }
 
     /// An organization's orders within a range of ids, oldest first.
     pub fn orders_of(
+        &self,
+        organization: OrganizationId,
+        ids: RangeInclusive<OrderId>,
+    ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
+        let (first, last) = ids.into_inner();
+        self.scan_steps(organization, time_of(first.0)..time_of(last.0) + 1).flat_map(move |step| {
+            let minted = order_ids_minted(&step);
+            let ids = first.max(*minted.start())..=last.min(*minted.end());
+            let archived = within(self.archived(ArchiveKey::OrderDay(organization, step.start / DAY_MS)), &ids);
+            merged(self.orders_in_memory_of(organization, ids), archived)
+        })
+    }
+
+    pub fn orders_in_memory_of(
         &self,
         organization: OrganizationId,
         ids: RangeInclusive<OrderId>,
@@ -206,7 +237,9 @@ impl State {
         reference: BookingReference,
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         let orders = self.orders.all.index().with_reference(reference).filter_map(|id| self.orders.all.get(&id));
-        orders.filter(move |order| order.organization == organization)
+        let is_in_memory = self.orders.all.index().with_reference(reference).next().is_some();
+        let archived = if is_in_memory { &[] } else { self.archived(ArchiveKey::Reference(reference)) };
+        merged(orders, archived).filter(move |order| order.organization == organization)
     }
 
     /// The booking reference of an order that another record refers to; `None` if the order has been deleted.
@@ -225,10 +258,17 @@ impl State {
         showtime: ShowtimeId,
         ids: RangeInclusive<OrderId>,
     ) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
-        self.order_ids_of_showtime(showtime, ids).filter_map(|id| self.orders.all.get(&id))
+        let is_reached = self.archived_showtime(showtime).is_some_and(|summary| summary.first_order <= *ids.end());
+        let archived = if is_reached { within(self.archived(ArchiveKey::Showtime(showtime)), &ids) } else { &[] };
+        merged(self.order_ids_in_memory(showtime, ids).filter_map(|id| self.orders.all.get(&id)), archived)
     }
 
-    pub(crate) fn order_ids_of_showtime(
+    pub(crate) fn count_orders(&self, showtime: ShowtimeId) -> usize {
+        let archived = self.archived_showtime(showtime).and_then(|summary| usize::try_from(summary.orders).ok());
+        self.order_ids_in_memory(showtime, OrderId::ALL).count() + archived.unwrap_or(0)
+    }
+
+    pub(crate) fn order_ids_in_memory(
         &self,
         showtime: ShowtimeId,
         ids: RangeInclusive<OrderId>,
@@ -243,14 +283,15 @@ impl State {
         self.orders.all.index().misdated.range(range).map(|((_, id), ())| *id)
     }
 
-    /// The orders of one of a customer's records, oldest first.
+    /// The orders in memory of one of a customer's records, oldest first.
     pub(crate) fn orders_of_record(&self, id: CustomerId) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         let ids = self.orders.all.index().by_customer.range((id, OrderId(0))..=(id, OrderId(u128::MAX)));
         ids.filter_map(|((_, id), ())| self.orders.all.get(id))
     }
 
     pub fn order_of_ticket(&self, id: TicketId) -> Option<&Arc<Order>> {
-        self.orders.all.index().by_ticket.get(&id).and_then(|order| self.orders.all.get(order))
+        let in_memory = self.orders.all.index().by_ticket.get(&id).and_then(|order| self.orders.all.get(order));
+        in_memory.or_else(|| Some(&self.archived_one(ArchiveKey::Ticket(id))?.order))
     }
 
     /// The orders that await payment, sorted by deadline and starting after the cursor, if one is given. An order
@@ -266,10 +307,10 @@ impl State {
 
     /// Whether any order's place numbers refer to this plan.
     pub(crate) fn has_orders_on(&self, plan: PlanId) -> bool {
-        self.orders.all.index().by_plan.contains(&plan)
+        self.orders.all.index().by_plan.contains(&plan) || self.has_archived_orders_on(plan)
     }
 
-    /// The ids of an organization's orders that are greater than `after`.
+    /// The ids of an organization's orders in memory that are greater than `after`.
     pub(crate) fn order_ids_after(
         &self,
         organization: OrganizationId,

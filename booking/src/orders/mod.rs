@@ -19,6 +19,8 @@
 //!
 //! Money is handled in `payments` and `refunds`.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
@@ -54,8 +56,8 @@ mod waiver;
 pub use answers::OrderQuestion;
 pub use booking_reference::{BookingReference, ParseReferenceError, TicketNumber};
 pub(crate) use index::Orders;
-pub use index::{DeadlineCursor, order_ids_around};
-pub(crate) use mutations::{add_step, backfill_customer, change, insert, remove};
+pub use index::{DeadlineCursor, order_ids_around, order_ids_minted};
+pub(crate) use mutations::{add_step, backfill_customer, change, insert, remove, set_archived};
 pub use placing::Quote;
 pub use tickets::{Ticket, TicketPlace, TicketState};
 pub use waiver::Waiver;
@@ -257,8 +259,16 @@ impl Order {
         if self.place_state() == Some(PlaceState::Held) {
             return self.parts.iter().filter(is_at_showtime).map(|part| part.places.count()).sum();
         }
-        let part = |ticket: &Ticket| self.parts.get(usize::from(ticket.part)).filter(is_at_showtime);
-        self.tickets.iter().filter(|ticket| ticket.is_valid() && part(ticket).is_some()).count() as u32
+        self.valid_tickets_at(showtime).count() as u32
+    }
+
+    pub fn showtimes(&self) -> BTreeSet<ShowtimeId> {
+        self.parts.iter().map(|part| part.showtime).collect()
+    }
+
+    pub fn valid_tickets_at(&self, showtime: ShowtimeId) -> impl Iterator<Item = &Ticket> {
+        let is_here = move |ticket: &Ticket| self.part_of(ticket).is_some_and(|part| part.showtime == showtime);
+        self.tickets.iter().filter(move |ticket| ticket.is_valid() && is_here(ticket))
     }
 
     /// The payment through the provider, if the order has one.

@@ -9,6 +9,7 @@ use crate::customers::linking::{self, EnteredBy};
 use crate::ids::{CustomerId, OrderId};
 use crate::orders::{Order, OrderStep, Payment, booking_reference};
 use crate::state::{Context, State};
+use crate::store::table::Journal;
 use crate::{imports, limits, merchants, rules_version};
 
 pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> Arc<Order> {
@@ -64,6 +65,14 @@ pub(crate) fn remove(state: &mut State, cx: &mut Context, id: OrderId) {
     cx.customers_left.extend(removed.and_then(|order| *order.customer));
 }
 
+pub(crate) fn set_archived(state: &mut State, journal: &mut Journal, order: &Arc<Order>, is_archived: bool) {
+    if is_archived {
+        state.orders.all.remove(journal, order.id);
+    } else {
+        state.orders.all.insert(journal, order.id, order.clone());
+    }
+}
+
 /// Keeps the order's version and time of change, or programs that ask for changed orders would fetch them all again.
 pub(crate) fn backfill_customer(state: &mut State, cx: &mut Context, id: OrderId, customer: Option<CustomerId>) {
     state.orders.all.update(&mut cx.journal, id, |order| *order.customer = customer);
@@ -78,7 +87,8 @@ impl State {
     /// When the order last changed, as of the version that is passed in, which may be an older copy.
     pub fn updated_at_ms(&self, order: &Order) -> u64 {
         // Copies of the order in replies and change events from before rules version 9 lack the field.
-        let current = || *self.order(order.id).filter(|current| current.version == order.version)?.updated_at_ms;
+        let current =
+            || *self.order_in_memory(order.id).filter(|current| current.version == order.version)?.updated_at_ms;
         order.updated_at_ms.or_else(current).unwrap_or_else(|| last_step_or_scan_ms(order))
     }
 }

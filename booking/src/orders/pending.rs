@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use crate::archive::ArchiveKey;
 use crate::ids::{GiftId, OrderId, OrganizationId, ShowtimeId};
 use crate::limits;
 use crate::orders::{Order, OrderState};
@@ -124,6 +125,15 @@ impl State {
 
     /// The order that a bank transfer's reference code belongs to.
     pub fn order_by_transfer_code(&self, organization: OrganizationId, code: u64) -> Option<&Arc<Order>> {
+        let archived = || Some(&self.archived_one(ArchiveKey::TransferCode(organization, code))?.order);
+        self.order_in_memory_by_transfer_code(organization, code).or_else(archived)
+    }
+
+    pub(crate) fn order_in_memory_by_transfer_code(
+        &self,
+        organization: OrganizationId,
+        code: u64,
+    ) -> Option<&Arc<Order>> {
         let ids = (organization, code, OrderId(0))..=(organization, code, OrderId(u128::MAX));
         let ((.., id), ()) = self.orders.all.index().pending.by_transfer_code.range(ids).next_back()?;
         self.order(*id)

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use crate::archive::ArchiveKey;
 use crate::backups::lost_sales::sources::OrderContents;
 use crate::bank::transfers;
 use crate::catalogue::ShowtimeState;
@@ -43,6 +44,7 @@ pub(crate) fn place(
     ticked.iter().try_for_each(|answer| text::name("buyer.email", &c.buyer.email).and_then(|()| answer.check()))?;
     let customer =
         Added(c.customer.or_else(|| c.holds.iter().find_map(|hold| state.reservation(*hold)?.customer_for(&c.buyer))));
+    state.require_in_memory([ArchiveKey::Order(c.id)])?;
     if state.orders.all.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
     }
@@ -255,6 +257,7 @@ fn check_buyer_limit(
         let limit = state.showtime(showtime).and_then(|found| found.details.max_places_per_buyer);
         let Some(max) = limit else { continue };
         let wanted: u32 = order_holds.iter().filter(|h| h.showtime == showtime).map(|h| h.places.count()).sum();
+        state.require_in_memory([ArchiveKey::Showtime(showtime)])?;
         let has = state.places_of_buyer(showtime, &c.buyer.email, account);
         if has.saturating_add(wanted) > max {
             return Err(Rejection::TooManyForBuyer { showtime, max, has });

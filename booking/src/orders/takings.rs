@@ -59,6 +59,7 @@ impl Order {
 impl State {
     /// The amount paid for the valid tickets of a showtime, including fees and taxes, in minor units.
     pub fn takings(&self, showtime: ShowtimeId) -> i64 {
-        self.orders.all.index().takings.0.get(&showtime).copied().unwrap_or(0)
+        let archived = self.archived_showtime(showtime).map_or(0, |summary| summary.takings);
+        self.orders.all.index().takings.0.get(&showtime).copied().unwrap_or(0) + archived
     }
 }

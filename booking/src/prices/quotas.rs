@@ -22,7 +22,7 @@ fn of_places(showtime: ShowtimeId, places: &PricedPlaces) -> impl Iterator<Item 
 }
 
 /// The places of an order that awaits payment, or else its tickets. A returned ticket may be taken back, so it counts.
-fn of_order(order: Option<&Order>) -> impl Iterator<Item = (TypeKey, u32)> {
+pub(crate) fn of_order(order: Option<&Order>) -> impl Iterator<Item = (TypeKey, u32)> {
     order.into_iter().flat_map(|order| {
         let retyped = order.top_up.iter().flat_map(|top_up| &top_up.retyped);
         let held = order.parts.iter().chain(retyped).filter(|_| order.place_state() == Some(PlaceState::Held));
@@ -83,7 +83,9 @@ impl State {
     pub fn quota_left(&self, showtime: &Showtime, id: &str) -> Option<u32> {
         let quota = (*showtime.details.prices.types_with_quota().find(|limited| *limited.id == *id)?.quota)?;
         let counts = self.held_by_type().at(showtime.id).chain(self.ordered_by_type().at(showtime.id));
-        Some(quota.saturating_sub(self.sum_of_type(id, counts)))
+        let archived = self.archived_showtime(showtime.id).into_iter().flat_map(|summary| summary.types.counts());
+        let archived = archived.map(|(&(prices, tier, kind), count)| ((showtime.id, prices, tier, kind), count));
+        Some(quota.saturating_sub(self.sum_of_type(id, counts.chain(archived))))
     }
 }
 

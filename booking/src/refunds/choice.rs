@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use super::showtime::{self as showtime_refunds, RefundProgress};
+use crate::archive::ArchiveKey;
 use crate::catalogue::showtimes::set_choice;
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::{Actor, NewGift, OfferChoice};
@@ -63,6 +64,7 @@ pub(crate) fn offer(state: &mut State, cx: &mut Context, c: &OfferChoice) -> Res
     } else if showtime.pending.is_some() {
         return Err(Conflict::ChangePending.into());
     }
+    state.require_in_memory([ArchiveKey::Showtime(c.showtime)])?;
     let is_cancelled = showtime.details.state == ShowtimeState::Cancelled;
     if showtime.choice.as_ref().is_none_or(|old| (old.until_ms, old.default) != (c.choice.until_ms, c.choice.default)) {
         set_choice(state, cx, c.showtime, Some(c.choice));

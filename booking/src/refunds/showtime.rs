@@ -6,6 +6,7 @@ use super::{NewRefund, choice};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
+use crate::archive::ArchiveKey;
 use crate::books::shop;
 use crate::catalogue::showtimes::{change_refunding, set_choice};
 use crate::catalogue::{Showtime, ShowtimeState};
@@ -79,6 +80,7 @@ pub(crate) fn begin(
     if showtime.refunding.as_ref().is_some_and(|refunding| refunding.done_at_ms.is_none()) {
         return Err(Conflict::RefundsInProgress.into());
     }
+    state.require_in_memory([ArchiveKey::Showtime(c.showtime)])?;
     let progress = RefundProgress::new(showtime, actor, &c.reason, cx.now_ms);
     if showtime.choice.is_some() {
         set_choice(state, cx, c.showtime, None);

@@ -159,6 +159,9 @@ pub enum Rejection {
         ticket: Option<u16>,
         why: AnswerFault,
     },
+    /// The command needs orders that may be archived. It is proposed again once they have been recalled, so this is not
+    /// recorded under the idempotency key.
+    Archived(Vec<crate::archive::ArchiveKey>),
 }
 
 impl Rejection {

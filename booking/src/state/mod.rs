@@ -151,20 +151,13 @@ impl State {
         self.meta.now_ms = self.meta.now_ms.max(self.time_of_stamp(proposal.at_ms));
         // Idempotency records expire by the stamps, so that setting the time cannot make a retry happen twice.
         let stamp_ms = self.stamp_at(self.meta.now_ms);
-        // Sized for a typical sale, to avoid reallocations.
-        let mut touched = Vec::with_capacity(16);
-        touched.push(RecordKey::Meta);
+        self.archive.reader.set_applying(true);
         let mut cx = Context {
             now_ms: self.meta.now_ms,
             at,
             idempotency_key: request.idempotency.map(|idempotency| idempotency.key),
             changes: Vec::with_capacity(8),
-            journal: Journal {
-                digest: self.digest,
-                legacy_offset: self.legacy_offset(),
-                touched,
-                replaced: Vec::new(),
-            },
+            journal: self.new_journal(),
             tasks_created: 0,
             refunds_created: 0,
             messages_created: 0,
@@ -186,7 +179,8 @@ impl State {
         }
         let drafts = audit::drafts(self, &request.command);
         let reply = restore::check_open(self, &request.command)
-            .and_then(|()| request.command.run(self, &mut cx, request.actor));
+            .and_then(|()| request.command.run(self, &mut cx, request.actor))
+            .map_err(|rejection| self.archive.reader.rejection().unwrap_or(rejection));
         let reply = self.for_rules_in_force(reply);
         top_up::fail_outdated(self, &mut cx);
         // A seller who wants a place back comes before the waitlist, which may itself free places.
@@ -194,6 +188,9 @@ impl State {
         allocation::run_scheduled(self, &mut cx);
         resale::settle(self, &mut cx);
         order_postings::post_changes(self, &mut cx, request.actor, &request.command);
+        if let Err(Rejection::Archived(_)) = reply {
+            return self.finish_proposal(cx, reply, false);
+        }
         for draft in drafts {
             audit::write(self, &mut cx, request, draft, &reply);
         }
@@ -211,6 +208,13 @@ impl State {
             self.idempotency_records.record(&mut cx.journal, idempotency.key, record);
         }
         self.finish_proposal(cx, reply, false)
+    }
+
+    pub(crate) fn new_journal(&self) -> Journal {
+        // Sized for a typical sale, to avoid reallocations.
+        let mut touched = Vec::with_capacity(16);
+        touched.push(RecordKey::Meta);
+        Journal { digest: self.digest, legacy_offset: self.legacy_offset(), touched, replaced: Vec::new() }
     }
 
     /// Removes a few records that are no longer needed.
@@ -233,6 +237,7 @@ impl State {
         customers::erasure::remove_unused(self, &mut cx);
         change_feed::record_changes(self, &mut cx);
         self.commit_digest(&cx.journal);
+        self.archive.reader.set_applying(false);
         let touched_all = cx.journal.legacy_offset.is_some() && self.legacy_offset().is_none();
         Applied { reply, replayed, changes: cx.changes, touched: cx.journal.touched, touched_all }
     }

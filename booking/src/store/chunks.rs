@@ -246,6 +246,8 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
                 chunk.first = *k;
                 if entries.len() < Self::CAPACITY / 4 {
                     self.merge_with_next(at);
+                    // Archiving removes keys in ascending order, so the next chunk is still full.
+                    self.merge_with_next(at.saturating_sub(1));
                 }
             }
         }
@@ -428,5 +430,13 @@ mod tests {
         map.insert(50_000, 1);
         let copied = map.chunks.iter().zip(&clone.chunks).filter(|(a, b)| !Arc::ptr_eq(&a.entries, &b.entries)).count();
         assert_eq!(copied, 1);
+    }
+
+    #[test]
+    fn the_entries_that_an_ascending_removal_leaves_share_chunks() {
+        let mut map = ChunkMap::<u64, u64>::default();
+        (0..100_000).for_each(|key| map.set(key, key, true));
+        (0..100_000).filter(|key| key % 100 != 0).for_each(|key| map.set(key, key, false));
+        assert!(map.len() == 1_000 && map.chunks.len() <= 5, "{}", map.chunks.len());
     }
 }

@@ -78,7 +78,8 @@ impl Loader {
         let showtimes: Vec<_> = state.showtimes().map(|showtime| (showtime.id, showtime.details.plan)).collect();
         for (id, plan) in showtimes {
             let plan = state.plan(plan).cloned().ok_or(LoadError::PlanMissing(id))?;
-            state.inventories.finish_loading(&mut loading, id, &plan)?;
+            let archived = state.archived_showtime(id).cloned().unwrap_or_default();
+            state.inventories.finish_loading(&mut loading, id, &plan, &archived.seats)?;
         }
         if let Some(id) = loading.places.keys().next() {
             return Err(LoadError::ShowtimeMissing(*id));
@@ -107,7 +108,7 @@ fn deduplicate(state: &State, record: &mut Record) {
         }
     } else if let Record::IdempotencyRecord(idempotency_record) = record {
         match &mut Arc::make_mut(idempotency_record).reply {
-            Ok(Reply::Order(order)) => share_order(order, state.order(order.id)),
+            Ok(Reply::Order(order)) => share_order(order, state.order_in_memory(order.id)),
             Ok(Reply::Hold(hold)) => share_hold(hold, state.hold(hold.id)),
             Ok(_) | Err(_) => {}
         }
@@ -117,7 +118,7 @@ fn deduplicate(state: &State, record: &mut Record) {
         // One command can create several change events with the same version of an order, such as "placed" and "paid".
         match state.last_change_event().map(|last| &last.object) {
             Some(Object::Order(last)) if last == order => *order = last.clone(),
-            _ => share_order(order, state.order(order.id)),
+            _ => share_order(order, state.order_in_memory(order.id)),
         }
     }
 }

@@ -289,4 +289,10 @@ records! {
     CustomerSettings(id: OrganizationId) => customers: customers::settings::CustomerSettings,
     /// An archive segment, without its records.
     ArchiveSegment(id: archive::SegmentId) => archive: archive::ArchiveSegment,
+    /// There is at most one such record.
+    OrderArchive(only: ()) => archive: archive::OrderArchive,
+    ArchivedShowtime(id: ShowtimeId) => archive: archive::ArchivedShowtime,
+    ArchivedDay(organization: OrganizationId, day: u64) => archive: archive::ArchivedDay,
+    ArchivedUses(voucher: VoucherId, buyer: u128) => archive: archive::ArchivedUses,
+    ArchivedReferences(bucket: u16) => archive: archive::ArchivedReferences,
 }

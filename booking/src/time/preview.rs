@@ -53,11 +53,15 @@ impl State {
         let payments: BTreeSet<_> = super::running_payments(self).collect();
         let deadlines_moved = holds::running(self, to_ms).count() + payments.len();
         if to_ms < self.now_ms() {
-            let postings = self.organizations().flat_map(|owner| self.postings(owner.id, to_ms..u64::MAX, u64::MAX));
+            let midnight_ms = to_ms.next_multiple_of(crate::limits::DAY_MS);
+            let postings = self.organizations().map(|owner| {
+                let later = self.count_postings(owner.id, midnight_ms..u64::MAX) as usize;
+                self.postings(owner.id, to_ms..midnight_ms, u64::MAX).count() + later
+            });
             let months = ClosedMonth::scan(self).filter(|(_, month)| month.report.period.ends_at_ms > to_ms);
             return Preview {
                 deadlines_moved,
-                postings_ahead: postings.count(),
+                postings_ahead: postings.sum(),
                 invoices_ahead: Invoice::scan(self).filter(|(_, invoice)| invoice.issued_at_ms > to_ms).count(),
                 closed_months_ahead: months.count(),
                 ..Preview::default()

@@ -140,3 +140,16 @@ fn past_showtimes_do_not_count_against_the_limit() {
         assert_eq!(later.apply(one_more.clone(), None).reply.is_ok(), fits);
     }
 }
+
+#[test]
+fn the_expired_replies_of_a_rush_ask_for_ticks() {
+    let mut fixture = Fixture::new();
+    for key in 0..2_000 {
+        fixture.apply(Command::Tick, Some(booking::Idempotency { key, fingerprint: key, minted: true }));
+    }
+    assert!(!fixture.state.has_purge_backlog());
+    advance(&mut fixture, DAY_MS);
+    assert!(fixture.state.has_purge_backlog());
+    (0..20).for_each(|_| advance(&mut fixture, 1));
+    assert!(!fixture.state.has_purge_backlog());
+}

@@ -21,6 +21,9 @@ use booking::prices::{PriceTier, Prices, TicketType};
 use booking::refunds::RefundRule;
 use booking::{Actor, Added, Applied, Command, Idempotency, Position, Proposal, RULES_VERSION, Request, State};
 
+#[path = "archived_twin.rs"]
+pub(crate) mod archived_twin;
+
 /// The organization that owns the fixture's API key, venue, event and showtimes.
 pub(crate) const SHOP: OrganizationId = OrganizationId(1);
 /// The API key of `SHOP`, with the scope `Sell`.
@@ -312,7 +315,12 @@ impl Fixture {
         self.index += 1;
         let request = Request { actor, idempotency, command, origin: None };
         let proposal = Proposal { at_ms: self.now_ms, request };
-        self.state.apply(Position { index: self.index, offset: 0 }, &proposal)
+        let at = Position { index: self.index, offset: 0 };
+        // Benchmarks and fuzzers share this file.
+        if env!("CARGO_CRATE_NAME") == "rules" {
+            archived_twin::compare(&self.state, at, &proposal);
+        }
+        self.state.apply(at, &proposal)
     }
 
     /// Applies a command, and panics if it is rejected.

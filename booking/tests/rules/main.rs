@@ -6,6 +6,7 @@ mod accounts;
 mod added_fields;
 mod alerts;
 mod archive;
+mod archived_orders;
 mod audit;
 mod best_seats;
 mod blocks;

@@ -83,6 +83,29 @@ pub async fn copy_files(
     Ok(all - copied)
 }
 
+/// Recalls the orders of the segments that `other` does not have in the same form, so that every order in which the two
+/// can differ is in memory. Blocks.
+pub async fn recall_differences(
+    repository: &Repository,
+    history: &History,
+    state: &mut DetachedState,
+    other: &State,
+) -> Result<(), Error> {
+    let all = state.state().order_segments(0..u64::MAX);
+    let differing: Vec<_> = all.filter(|one| other.order_segment(one.number()) != Some(one)).cloned().collect();
+    if differing.is_empty() {
+        return Ok(());
+    }
+    let shipped = repository.files(&history.id).await?;
+    for segment in differing {
+        let name = shipped.get(&repository.file_tag(&segment.file));
+        let name = name.ok_or_else(|| Error::Damaged("a file of the archive is missing".to_owned()))?;
+        let file = repository.file(&history.id, name).await?;
+        state.recall_segment(&segment, &file).map_err(|error| Error::Damaged(error.to_string()))?;
+    }
+    Ok(())
+}
+
 /// What is known about the messages that wait in a backup.
 #[derive(Clone, Copy)]
 pub enum WaitingMessages<'a> {
@@ -132,7 +155,8 @@ pub struct LaterOrder<'a> {
 
 /// The sales and refunds that `later` has and `restored` lacks, oldest first in each organization.
 pub fn later_orders<'a>(restored: &State, later: &'a State) -> Vec<LaterOrder<'a>> {
-    let all = later.organizations().flat_map(|owner| later.orders_of(owner.id, OrderId(0)..=OrderId(u128::MAX)));
+    let all =
+        later.organizations().flat_map(|owner| later.orders_in_memory_of(owner.id, OrderId(0)..=OrderId(u128::MAX)));
     all.filter(|order| order.was_paid())
         .filter_map(|order| {
             let known = restored.order(order.id).filter(|known| known.was_paid());

@@ -121,7 +121,7 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
 
 pub(super) fn missing_segments_warning(count: usize) -> Option<String> {
     (count > 0)
-        .then(|| format!("It lacks {count} files of the archive, with parts of the audit log or the change feed."))
+        .then(|| format!("It lacks {count} files of the archive, with old orders, audit entries or change events."))
 }
 
 /// Writes a node's data to a backup, and prints what may be missing from it.

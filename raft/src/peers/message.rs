@@ -42,7 +42,7 @@ pub enum ControlRequest {
     Rules,
     /// An application-level query, opaque to this crate.
     App(Vec<u8>),
-    /// Asks how many archive segments the node lacks once it has applied this index. Only sent if there are any.
+    /// Asks which archive segments the node lacks once it has applied this index. Only sent if there are any.
     MissingSegments {
         applied: u64,
     },
@@ -94,7 +94,7 @@ pub enum ControlResponse {
     NotLeader,
     /// The request failed with this error message.
     Refused(String),
-    MissingSegments(u64),
+    MissingSegments(Vec<storage::FileHash>),
 }
 
 /// Queues the response to a forwarded request.

@@ -366,7 +366,7 @@ async fn handle_request(node: &Arc<Node>, message: ControlRequest) -> Result<Con
         ControlRequest::MissingSegments { applied } => {
             let wait = raft.wait(Some(Duration::from_secs(1)));
             wait.applied_index_at_least(Some(applied), "counting segments").await.map_err(|e| e.to_string())?;
-            node.count_missing_segments().await.map(ControlResponse::MissingSegments).map_err(|e| e.to_string())
+            node.missing_segments().await.map(ControlResponse::MissingSegments).map_err(|e| e.to_string())
         }
         ControlRequest::App(query) => {
             let handler = node.app_handler.get().ok_or("this node's program answers nothing")?;

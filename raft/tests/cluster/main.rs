@@ -4,11 +4,17 @@
 #[cfg(test)]
 mod archive;
 #[cfg(test)]
+mod archive_index;
+#[cfg(test)]
 mod chaos;
 #[cfg(test)]
 mod faults;
 #[cfg(test)]
 mod files;
+#[cfg(test)]
+#[path = "../../../booking/tests/rules/fixture.rs"]
+#[expect(dead_code, reason = "only its builders are used")]
+mod fixture;
 #[cfg(test)]
 mod harness;
 #[cfg(test)]

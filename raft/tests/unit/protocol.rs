@@ -149,7 +149,7 @@ fn control_responses() -> Vec<ControlResponse> {
         ControlResponse::LastLog(None),
         ControlResponse::Rules(1),
         ControlResponse::App(vec![1, 2]),
-        ControlResponse::MissingSegments(2),
+        ControlResponse::MissingSegments(vec![[2; 32]]),
         ControlResponse::NotLeader,
         ControlResponse::Refused("no".to_owned()),
     ];

@@ -77,12 +77,12 @@ struct Inner {
     has_marker: bool,
 }
 
-fn cache_error(message: impl std::fmt::Display) -> Error {
+pub(crate) fn cache_error(message: impl std::fmt::Display) -> Error {
     Error::State(message.to_string())
 }
 
 /// Turns a panic into an error, because sled may panic on damaged files.
-fn catch_sled_panic<T>(act: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
+pub(crate) fn catch_sled_panic<T>(act: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
     catch_unwind(AssertUnwindSafe(act)).unwrap_or_else(|panic| {
         let message = panic.downcast_ref::<&str>().copied().or(panic.downcast_ref::<String>().map(String::as_str));
         Err(cache_error(format!("sled panicked: {}", message.unwrap_or("no message"))))
@@ -344,10 +344,10 @@ fn scan(db: &sled::Db, visit: &mut dyn FnMut(&[u8], &[u8])) -> Result<Totals, Er
     if expected == 0 { Ok(totals) } else { Err(cache_error("part of a value is missing")) }
 }
 
-fn open_db(path: &Path) -> Result<sled::Db, Error> {
+pub(crate) fn open_db(path: &Path, cache_bytes: u64) -> Result<sled::Db, Error> {
     let config = sled::Config::new()
         .path(path)
-        .cache_capacity(CACHE_BYTES)
+        .cache_capacity(cache_bytes)
         .mode(sled::Mode::HighThroughput)
         .flush_every_ms(Some(FLUSH_PERIOD_MS));
     let mut tries = 0;
@@ -370,7 +370,7 @@ fn is_locked(error: &sled::Error) -> bool {
 }
 
 /// Drops a suspect store on a separate thread, because sled waits for ever if one of its threads has panicked.
-fn discard(db: Option<sled::Db>) {
+pub(crate) fn discard(db: Option<sled::Db>) {
     let dropping = thread::Builder::new().name("state-discard".to_owned()).spawn(move || drop(db));
     if let Err(error) = dropping {
         tracing::warn!(%error, "cannot start a thread to drop the copy of the state");
@@ -380,7 +380,7 @@ fn discard(db: Option<sled::Db>) {
 /// Opens an existing store and verifies its contents against its marker. The marker and totals are `None` if the store
 /// has no marker.
 fn open_checked(path: &Path) -> Result<(sled::Db, Option<(CacheMarker, Totals)>), Error> {
-    let db = open_db(path)?;
+    let db = open_db(path, CACHE_BYTES)?;
     match catch_sled_panic(|| check(&db)) {
         Ok(found) => Ok((db, found)),
         Err(error) => {
@@ -405,7 +405,7 @@ fn create_generation(folder: &Path, generation: u64) -> Result<sled::Db, Error> 
     if path.exists() {
         fs::remove_dir_all(&path)?;
     }
-    let db = catch_sled_panic(|| open_db(&path))?;
+    let db = catch_sled_panic(|| open_db(&path, CACHE_BYTES))?;
     // Sync everything once now, including the configuration file, which sled never syncs later.
     sync_all_below(&path)?;
     File::open(folder)?.sync_all()?;

@@ -18,7 +18,8 @@ use crate::run::{member_machines, until};
 const REPAIRED_WITHIN: Duration = Duration::from_mins(2);
 
 pub(crate) fn make_eager(options: &mut Options) {
-    options.archive = ArchivePolicy { age_ms: 1_000, span_ms: 10_000, records_max: 100 };
+    options.archive =
+        ArchivePolicy { age_ms: 1_000, span_ms: 3_000, records_max: 100, order_age_ms: 500, recall_grace_ms: 200 };
     (options.archive_every, options.scrub_every) = (Duration::from_millis(500), Duration::from_secs(3));
 }
 
@@ -49,7 +50,7 @@ pub(crate) async fn damage_files(machines: Arc<Machines>, workload: Arc<Workload
 
 async fn is_whole(node: &Cluster) -> bool {
     let (state, mut entries) = (node.detach(), Vec::<Arc<AuditEntry>>::new());
-    for segment in state.state().archive_segments() {
+    for segment in state.state().archive_segments().filter(|segment| segment.id.stream != Stream::Orders) {
         let mut offsets = Vec::new();
         for record in node.read_segment(segment).await.unwrap_or_default() {
             match record {
@@ -73,7 +74,8 @@ pub(crate) async fn verify(machines: &Machines) {
     for i in member_machines(machines) {
         let Some(running) = machines.running(i) else { continue };
         let files: Vec<_> = running.node.state().files().collect();
-        if !until(REPAIRED_WITHIN, || files.iter().all(|file| is_intact(machines, i, file))).await {
+        let is_sound = |file| is_intact(machines, i, file) || !running.node.state().references_file(file);
+        if !until(REPAIRED_WITHIN, || files.iter().all(is_sound)).await {
             machines.trace.violation(format!("n{i} has not repaired its archive"));
         } else if !is_whole(&running.node).await {
             machines.trace.violation(format!("the archive of n{i} lacks records"));

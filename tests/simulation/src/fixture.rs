@@ -126,17 +126,19 @@ fn voucher() -> Command {
     Command::CreateVouchers(Box::new(CreateVouchers { first: VoucherId(1), organization: SHOP, codes, details }))
 }
 
-/// The commands that create the catalogue, in order.
-pub(crate) fn setup_commands() -> Vec<Command> {
-    let venue = VenueDetails {
+fn venue_details() -> VenueDetails {
+    VenueDetails {
         name: "House".into(),
         address: "Hill 1".into(),
         city: "Town".into(),
         country: "DE".into(),
         zone: "Europe/Berlin".into(),
         ..VenueDetails::default()
-    };
-    let event = EventDetails {
+    }
+}
+
+fn event_details() -> EventDetails {
+    EventDetails {
         title: "Play".into(),
         summary: "".into(),
         description: "".into(),
@@ -154,14 +156,18 @@ pub(crate) fn setup_commands() -> Vec<Command> {
         timed_entry: Added(None),
         exchanges: Added(None),
         resale: Added(None),
-    };
+    }
+}
+
+/// The commands that create the catalogue, in order.
+pub(crate) fn setup_commands() -> Vec<Command> {
     let mut commands = vec![
         Command::CreateOrganization(CreateOrganization { id: SHOP, name: "Shop".into() }),
-        Command::CreateVenue(CreateVenue { id: VenueId(1), organization: SHOP, details: venue }),
+        Command::CreateVenue(CreateVenue { id: VenueId(1), organization: SHOP, details: venue_details() }),
         Command::CreateEvent(CreateEvent {
             id: EventId(1),
             organization: SHOP,
-            details: event,
+            details: event_details(),
             intervals: Added(None),
         }),
         Command::ImportPlan(Arc::new(plan())),
@@ -172,4 +178,23 @@ pub(crate) fn setup_commands() -> Vec<Command> {
     }));
     commands.push(voucher());
     commands
+}
+
+/// The commands that create a second organization. All ids are `id`.
+pub(crate) fn museum_commands(id: u128) -> Vec<Command> {
+    let (organization, venue, event) = (OrganizationId(id), VenueId(id), EventId(id));
+    let plan = Plan { id: PlanId(id), organization, venue, ..plan() };
+    vec![
+        Command::CreateOrganization(CreateOrganization { id: organization, name: "Museum".into() }),
+        Command::CreateVenue(CreateVenue { id: venue, organization, details: venue_details() }),
+        Command::CreateEvent(CreateEvent { id: event, organization, details: event_details(), intervals: Added(None) }),
+        Command::ImportPlan(Arc::new(plan)),
+    ]
+}
+
+/// A showtime of the organization from [`museum_commands`].
+pub(crate) fn museum_showtime(museum: u128, id: ShowtimeId, starts_at_ms: u64) -> Command {
+    let (organization, event) = (OrganizationId(museum), EventId(museum));
+    let details = ShowtimeDetails { plan: PlanId(museum), starts_at_ms, ..showtime() };
+    Command::CreateShowtime(CreateShowtime { id, organization, event, details, plan: None }.into())
 }

@@ -17,7 +17,7 @@
 //! - `waitlist`: people who wait for released seats.
 //! - `accounts`: sessions and OAuth grants.
 //! - `credentials`: second factors, passkeys and API keys.
-//! - `archive`: damage to the files of the archive.
+//! - `archive`, `archived_orders`: damage to the files of the archive, and changes to the orders in them.
 //! - `provider`: the payment provider, which is outside the cluster, and its ledger.
 //! - `oracle`, `time`, `viewer`: the checks of results and states, of cluster time, and of feeds.
 //! - `trace`: the record of what happened.
@@ -37,6 +37,7 @@
 
 mod accounts;
 mod archive;
+mod archived_orders;
 mod buyers;
 mod cashier;
 mod clock;

@@ -11,6 +11,7 @@ use storage::Keep;
 use tokio::time::Instant;
 
 use crate::accounts::{self, AccountClient, USERS};
+use crate::archived_orders::PastSales;
 use crate::buyers::{self, Client, Workload};
 use crate::cashier::Cashier;
 use crate::credentials::CredentialsClient;
@@ -107,7 +108,9 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
     machines.tasks.spawn(CredentialsClient::new(&workload, Rng::new(options.seed, 4_000)).run());
     machines.tasks.spawn(StaffClient::new(&workload, Rng::new(options.seed, 3_000)).run());
     machines.tasks.spawn(WaitlistClient::new(&workload, Rng::new(options.seed, 4_000)).run());
+    let past_sales = Arc::new(PastSales::default());
     if is_extended {
+        machines.tasks.spawn(Arc::clone(&past_sales).run(Arc::clone(&workload), Rng::new(options.seed, 8_000)));
         machines.tasks.spawn(QueueClient::new(&workload, Rng::new(options.seed, 5_000)).run());
         machines.tasks.spawn(Cashier::new(&workload, Rng::new(options.seed, 6_000)).run());
         machines.tasks.spawn(archive::damage_files(
@@ -130,6 +133,7 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
     recover(options, machines, &workload, rules).await;
     if is_extended {
         archive::verify(machines).await;
+        past_sales.verify(machines).await;
     }
 }
 

@@ -80,6 +80,7 @@ fn queues_hold_changes_and_the_books_hold_under_faults() {
         "customers merged",
         "merges undone",
         "archive files damaged",
+        "archived orders changed",
         "leader changes",
     ];
     // Some of these are rare, so further seeds run until each has happened.

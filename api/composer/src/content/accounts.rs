@@ -12,7 +12,8 @@ use crate::{Composer, Links};
 /// with the same e-mail address, if there is one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the caller passes only messages about an account")]
 pub(super) fn content(composer: &Composer, state: &State, message: &Message, links: Links) -> Option<EmailContent> {
-    let language = state.orders_of_address(&message.to).next().and_then(|order| order.buyer.language.as_deref());
+    let language =
+        state.latest_order_of_address(&message.to, |_| true).and_then(|order| order.buyer.language.as_deref());
     let texts = translations::for_language(language).messages;
     let notice = |email: EmailText| EmailContent {
         language: texts.language,

@@ -21,7 +21,7 @@ const EVENING_MS: u64 = 72_000_000;
 
 /// The organization's newest order with sold tickets. Only the last `ORDERS_SCANNED_MAX` orders are searched.
 pub fn newest_sold_order(state: &State, organization: OrganizationId) -> Option<OrderId> {
-    let newest = state.orders_of(organization, OrderId::ALL).rev().take(ORDERS_SCANNED_MAX);
+    let newest = state.orders_in_memory_of(organization, OrderId::ALL).rev().take(ORDERS_SCANNED_MAX);
     newest.filter(|order| order.place_state() == Some(PlaceState::Sold)).map(|order| order.id).next()
 }
 

@@ -86,7 +86,7 @@ impl OrderContext<'_> {
         let has_showtime = |order: &&Arc<Order>| order.parts.iter().any(|part| part.showtime == item.showtime);
         let orders = self
             .state
-            .orders_of_address(to)
+            .orders_in_memory_of_address(to)
             .take(ORDERS_SCANNED_MAX)
             .filter(has_showtime)
             .take(ORDER_LOOKUP_RESULTS_MAX);

@@ -10,7 +10,7 @@ use super::EmailContent;
 use crate::Composer;
 
 fn texts_for(state: &State, to: &str) -> &'static Messages {
-    let language = state.orders_of_address(to).next().and_then(|order| order.buyer.language.as_deref());
+    let language = state.latest_order_of_address(to, |_| true).and_then(|order| order.buyer.language.as_deref());
     super::texts_and_formatter(language).0
 }
 

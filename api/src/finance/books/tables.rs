@@ -1,7 +1,5 @@
 //! Reports and the journal as tables for a spreadsheet.
 
-use std::convert::Infallible;
-
 use axum::body::Body;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
@@ -9,6 +7,7 @@ use booking::State;
 use booking::books::ledger::PostingId;
 use booking::books::report::{GroupBy, Payments};
 use booking::ids::OrganizationId;
+use booking::limits::DAY_MS;
 use booking::money::{Currency, Money};
 use documents::accounting::journal::Journal;
 use documents::spreadsheet::{Cell, Locale, Table};
@@ -203,17 +202,21 @@ impl JournalExport {
     /// Streams the journal as CSV, so that memory does not grow with the period.
     pub(super) fn stream(self, name: &str) -> Response {
         let head = self.empty_table().csv();
-        let rest = stream::unfold((Box::new(self), None), |(export, after)| async move {
+        let rest = stream::try_unfold((Box::new(self), None), |(mut export, after)| async move {
             // A fast client must not starve other requests on this thread.
             tokio::task::yield_now().await;
-            let (text, last) = export.chunk(after)?;
-            Some((text, (export, Some(last))))
+            let chunk = raft::check_archive_reads_sync(|| export.chunk(after))?;
+            // Within a day, the next chunk would read the same orders again.
+            if chunk.as_ref().map(|(_, last)| last.at_ms / DAY_MS) != after.map(|id| id.at_ms / DAY_MS) {
+                export.state.trim_archive_cache();
+            }
+            Ok::<_, raft::Error>(chunk.map(|(text, last)| (text, (export, Some(last)))))
         });
         let headers = [
             (header::CONTENT_TYPE, "text/csv; charset=utf-8; header=present".to_owned()),
             (header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}.csv\"")),
             (header::CACHE_CONTROL, "no-store".to_owned()),
         ];
-        (headers, Body::from_stream(stream::iter([head]).chain(rest).map(Ok::<_, Infallible>))).into_response()
+        (headers, Body::from_stream(stream::iter([Ok(head)]).chain(rest))).into_response()
     }
 }

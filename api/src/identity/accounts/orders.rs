@@ -43,9 +43,10 @@ pub(super) fn orders_page(
     after: Option<OrderId>,
     limit: usize,
 ) -> Result<(Vec<OrderWithShowtimes>, u64), Problem> {
-    let state = app.cluster.state();
+    let copy = app.cluster.detach();
+    let state = copy.state();
     let own_orders = state.orders_of_user(user).filter(|order| after.is_none_or(|a| order.id < a));
-    let with_showtimes = own_orders.take(limit).map(|order| Some((order_showtimes(&state, order)?, order.clone())));
+    let with_showtimes = own_orders.take(limit).map(|order| Some((order_showtimes(state, order)?, order.clone())));
     let orders = with_showtimes.collect::<Option<Vec<_>>>().ok_or_else(|| Kind::Internal.problem())?;
-    Ok((orders, state.index()))
+    Ok((orders, copy.index()))
 }

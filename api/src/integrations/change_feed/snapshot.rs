@@ -81,8 +81,9 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
         query.cursor.as_deref().map(|text| parse_cursor(text).ok_or_else(malformed)).transpose()?.unzip();
     let organization = authorize_feed(&app, &request, query.consistency).await?;
     let (page, more, after, index) = {
-        let state = app.cluster.state();
-        let mut rest = objects(&state, organization, last);
+        let copy = app.cluster.detach();
+        let state = copy.state();
+        let mut rest = objects(state, organization, last);
         let (mut page, mut weight) = (Vec::new(), 0);
         while page.len() < limit
             && weight < WEIGHT_MAX
@@ -91,8 +92,8 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
             weight += view::weight(&object);
             page.push(object);
         }
-        let now = Cursor { point: FeedPosition::end_of(state.index()), epoch: Some(state.meta().epoch) };
-        (page, rest.next().is_some(), after.unwrap_or(now), state.index())
+        let now = Cursor { point: FeedPosition::end_of(copy.index()), epoch: Some(state.meta().epoch) };
+        (page, rest.next().is_some(), after.unwrap_or(now), copy.index())
     };
     let next_cursor = page.last().filter(|_| more).map(|last| format!("{after}.{}", view::ids(last).0));
     let items = page.iter().map(|object| view::data_json(&app, object)).collect();

@@ -137,7 +137,7 @@ conditions! {
         "When your work on it is done, put it back under System health, or with `usher cluster drain NODE --undo`."
     ArchiveIncomplete "archive_incomplete" WARNING Other UsherArchiveIncomplete
         "A node lacks part of the archive"
-        "Sales continue. Older parts of the audit log or the change feed may be unreadable."
+        "Sales continue. Old orders, reports and parts of the audit log or the change feed may be unreadable."
         "Start any node that is down, and check for free disk space. If no node has the files, copy the files/ \
          folder from a restored backup."
     DiskLow "disk_low" WARNING Other UsherDiskLow

@@ -213,6 +213,7 @@ fn write_state(page: &mut Scrape, app: &App) {
         (state.holds_len() as u64, state.orders_len() as u64, state.idempotency_records_len() as u64)
     };
     page.gauge("usher_archive_bytes", "Size of the archive in bytes.", app.cluster.state().archive_bytes());
+    page.gauge("usher_archive_orders", "Orders in the archive.", app.cluster.state().archived_orders_len() as u64);
     page.gauge("usher_state_holds", "Holds in memory, including ended ones.", holds);
     page.gauge("usher_state_orders", "Orders.", orders);
     page.gauge("usher_state_answers", "Responses recorded for repeated requests.", idempotency_records);

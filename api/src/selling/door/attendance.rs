@@ -31,7 +31,7 @@ struct AttendanceJson<'a> {
     inside: u32,
     tiers: Vec<TierJson<'a>>,
     /// By gate, busiest first, up to 100.
-    gates: Vec<GateJson<'a>>,
+    gates: Vec<GateJson>,
 }
 
 /// Attendance by price tier.
@@ -48,9 +48,9 @@ struct TierJson<'a> {
 /// People who came in at a gate. Those who left and came back are counted at their latest gate.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = GateAttendance)]
-struct GateJson<'a> {
+struct GateJson {
     /// Name of the gate; empty if the scans did not name one.
-    gate: &'a str,
+    gate: String,
     came: u32,
     inside: u32,
 }
@@ -80,13 +80,14 @@ fn attendance<'a>(state: &'a State, showtimes: &BTreeSet<ShowtimeId>) -> Attenda
             }
         }
         for counts in state.gates(showtime.id) {
-            let sum = gates.entry(&counts.name).or_insert(GateJson { gate: &counts.name, came: 0, inside: 0 });
+            let sum =
+                gates.entry(counts.name.clone()).or_insert(GateJson { gate: counts.name.into(), came: 0, inside: 0 });
             sum.came += counts.attended;
             sum.inside += counts.inside;
         }
     }
     json.gates = gates.into_values().collect();
-    json.gates.sort_unstable_by(|a, b| b.came.cmp(&a.came).then(a.gate.cmp(b.gate)));
+    json.gates.sort_unstable_by(|a, b| b.came.cmp(&a.came).then(a.gate.cmp(&b.gate)));
     json.gates.truncate(GATES_MAX);
     json
 }

@@ -1,7 +1,6 @@
 //! `GET /api/v1/orders.csv`: streams all orders that match a search as CSV. The format here is for API clients, so
 //! new columns go at the end. The format for people is in `spreadsheet`; accounting exports are in `finance::books`.
 
-use std::convert::Infallible;
 use std::sync::Arc;
 
 use axum::body::Body;
@@ -102,7 +101,7 @@ fn order_line(order: &Order, showtimes: &[ShowtimeView], method: &str) -> String
 
 fn machine_readable_line(app: &App, order: &Order) -> String {
     let state = app.cluster.state();
-    let method = state.payee(order.id).map_or(app.payment_method(), |_| STRIPE);
+    let method = order.payee.map_or(app.payment_method(), |_| STRIPE);
     let is_answered = order.questions.iter().any(|question| !question.answers.is_empty());
     let showtimes = if is_answered { order_showtimes(&state, order) } else { None };
     drop(state);
@@ -112,6 +111,8 @@ fn machine_readable_line(app: &App, order: &Order) -> String {
 /// A running export: the orders that remain to be written.
 pub(crate) struct Export {
     app: App,
+    /// A copy, so that reading the archive delays no sale.
+    state: Box<booking::State>,
     organization: OrganizationId,
     pub(crate) filter: Arc<OrderFilter>,
     /// The orders of the current batch that have not been written yet.
@@ -125,15 +126,18 @@ impl Export {
     pub(crate) async fn start(app: App, organization: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
         query.reject_pagination()?;
         ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-        let filter = Arc::new(OrderFilter::from_query(&app, organization, query)?);
-        let OrderPage { orders, next, index } = filter.find(&app, organization, None, BATCH_LEN);
-        Ok(Self { app, organization, filter, batch: orders.into_iter(), after: next, index })
+        let copy = app.cluster.detach();
+        let (state, index) = (Box::new(copy.state().clone()), copy.index());
+        let filter = Arc::new(OrderFilter::from_query(&state, organization, query)?);
+        let OrderPage { orders, next } = filter.find(&state, organization, None, BATCH_LEN);
+        Ok(Self { app, state, organization, filter, batch: orders.into_iter(), after: next, index })
     }
 
     /// The next chunk of the file. `None` at the end.
     fn next_chunk(&mut self, lines: impl Fn(&App, &Order) -> String) -> Option<String> {
         if self.batch.as_slice().is_empty() {
-            let page = self.filter.find(&self.app, self.organization, Some(self.after?), BATCH_LEN);
+            self.state.trim_archive_cache();
+            let page = self.filter.find(&self.state, self.organization, Some(self.after?), BATCH_LEN);
             (self.batch, self.after) = (page.orders.into_iter(), page.next);
         }
         let mut chunk = String::new();
@@ -153,12 +157,13 @@ impl Export {
         lines: impl Fn(&App, &Order) -> String + Send + 'static,
     ) -> Response {
         let index = self.index;
-        let rest = stream::unfold((self, lines), |(mut export, lines)| async move {
+        let rest = stream::try_unfold((self, lines), |(mut export, lines)| async move {
             // A fast client must not starve other requests on this thread.
             tokio::task::yield_now().await;
-            Some((export.next_chunk(&lines)?, (export, lines)))
+            let chunk = raft::check_archive_reads_sync(|| export.next_chunk(&lines))?;
+            Ok::<_, raft::Error>(chunk.map(|chunk| (chunk, (export, lines))))
         });
-        let chunks = stream::iter([head]).chain(rest).map(Ok::<_, Infallible>);
+        let chunks = stream::iter([Ok(head)]).chain(rest);
         let mut response = Response::new(Body::from_stream(chunks));
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-8; header=present"));

@@ -300,8 +300,13 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let query: ListQuery = request.query()?;
     ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (limit, after) = (query.limit()?, query.after::<OrderId>()?);
-    let OrderPage { orders, next, index } =
-        OrderFilter::from_query(&app, organization, &query)?.find(&app, organization, after, limit);
+    let copy = app.cluster.detach();
+    let index = copy.index();
+    let search = move || {
+        let filter = OrderFilter::from_query(copy.state(), organization, &query);
+        filter.map(|filter| filter.find(copy.state(), organization, after, limit))
+    };
+    let OrderPage { orders, next } = Box::pin(app.customers.pool.run(search)).await??;
     let found = {
         let state = app.cluster.state();
         let with_showtimes = orders.into_iter().map(|order| Some((order_showtimes(&state, &order)?, order)));

@@ -1,13 +1,13 @@
 //! `GET /api/v1/sales`: orders, tickets and takings for each day of a period.
 
 use std::collections::BTreeMap;
-use std::ops::{Range, RangeInclusive};
+use std::ops::Range;
 
 use axum::extract::State as AxumState;
 use booking::State;
-use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId};
+use booking::ids::{EventId, OrganizationId, ShowtimeId, time_of};
 use booking::money::Currency;
-use booking::orders::{Order, order_ids_around};
+use booking::orders::{Order, order_ids_around, order_ids_minted};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -17,7 +17,6 @@ use crate::app::App;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
-use crate::http::scan::CHUNK_LEN;
 use crate::json::money::MoneyJson;
 use crate::json::time::{date_in_query, zone_in_query};
 
@@ -101,20 +100,15 @@ impl SalesQuery {
         }
     }
 
-    /// Counts the first chunk of these orders, so that writes do not wait long for the state. Returns the ID to
-    /// continue from.
-    fn count_chunk(
-        &self,
-        state: &State,
-        organization: OrganizationId,
-        ids: RangeInclusive<OrderId>,
-        days: &mut [Day],
-    ) -> Option<OrderId> {
-        let mut orders = state.orders_of(organization, ids);
-        for order in orders.by_ref().take(CHUNK_LEN) {
-            self.count(state, order, days);
+    fn count_all(&self, state: &State, organization: OrganizationId, placed_ms: &Range<u64>, days: &mut [Day]) {
+        let ids = order_ids_around(placed_ms);
+        let misdated = state.misdated_orders(organization).filter(|id| !ids.contains(id));
+        misdated.filter_map(|id| state.order(id)).for_each(|order| self.count(state, order, days));
+        let mut copy = state.clone();
+        for step in state.scan_steps(organization, time_of(ids.start().0)..time_of(ids.end().0) + 1) {
+            copy.orders_of(organization, order_ids_minted(&step)).for_each(|order| self.count(&copy, order, days));
+            copy.trim_archive_cache();
         }
-        orders.next().map(|order| order.id)
     }
 }
 
@@ -140,20 +134,12 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
     let span = days.first().zip(days.last()).map(|(first, last)| [first.span_ms.start, last.span_ms.end]);
     let [from_ms, until_ms] = span.unwrap_or_default().map(|at_ms| at_ms.max(0).cast_unsigned());
-    let ids = order_ids_around(&(from_ms..until_ms));
-    let index = {
-        let state = app.cluster.state();
-        for order in state.misdated_orders(organization).filter(|id| !ids.contains(id)).filter_map(|id| state.order(id))
-        {
-            query.count(&state, order, &mut days);
-        }
-        state.index()
+    let copy = app.cluster.detach();
+    let index = copy.index();
+    let count = move || {
+        query.count_all(copy.state(), organization, &(from_ms..until_ms), &mut days);
+        SalesJson { time_zone: query.zone().to_owned(), days: days.into_iter().map(Day::view).collect() }
     };
-    let mut next = Some(*ids.start());
-    while let Some(from) = next {
-        next = query.count_chunk(&app.cluster.state(), organization, from..=*ids.end(), &mut days);
-        tokio::task::yield_now().await;
-    }
-    let sales = SalesJson { time_zone: query.zone().to_owned(), days: days.into_iter().map(Day::view).collect() };
+    let sales = app.finance.report_pool.run(count).await?;
     Ok(ApiResponse::ok(&sales)?.at_index(index).with_body_etag())
 }

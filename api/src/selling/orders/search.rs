@@ -1,15 +1,15 @@
-//! Finds orders for staff, page by page. Orders are scanned in the state itself; the search index holds only events.
+//! Finds orders for staff, page by page. Orders are scanned in a copy of the state; the search index holds only events.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use booking::State;
 use booking::ids::{CustomerId, EventId, OrderId, OrganizationId, ShowtimeId};
-use booking::orders::{BookingReference, Order, OrderState, Payment, order_ids_around};
+use booking::orders::{BookingReference, Order, OrderState, Payment, TicketPlace, order_ids_around};
 use search::names::NameQuery;
 
 use super::view::state_name;
-use crate::app::App;
 use crate::http::pagination::{ListQuery, Sort};
 use crate::http::problem::Problem;
 use crate::json::{people, places};
@@ -17,8 +17,6 @@ use crate::json::{people, places};
 /// The most orders scanned for one page, which bounds the cost of a request. At the limit, the page ends early with a
 /// cursor.
 const SCAN_MAX: usize = 5_000;
-/// Orders read from the state per chunk. Bounds how long the state is held.
-const CHUNK_LEN: usize = 250;
 
 /// The query parameters that the list of orders supports.
 pub(super) const FILTERS: [&str; 13] = [
@@ -46,12 +44,12 @@ const STATES: [OrderState; 6] = [
     OrderState::Failed,
 ];
 
+type Orders<'a> = Box<dyn Iterator<Item = &'a Arc<Order>> + 'a>;
+
 pub(super) struct OrderPage {
     pub(super) orders: Vec<Arc<Order>>,
     /// The ID after which to continue. `None` at the end of the list.
     pub(super) next: Option<OrderId>,
-    /// The page reflects at least all log entries up to this index.
-    pub(super) index: u64,
 }
 
 /// The parsed filters and sort order of an order search.
@@ -75,7 +73,7 @@ pub(crate) struct OrderFilter {
     sort: Sort,
 }
 
-fn state(name: &str) -> Result<OrderState, Problem> {
+fn parse_state(name: &str) -> Result<OrderState, Problem> {
     let found = STATES.into_iter().find(|state| state_name(*state) == name);
     found.ok_or_else(|| {
         let names = STATES.map(state_name).join(", ");
@@ -89,34 +87,41 @@ fn old_number(order: &Order) -> Option<&str> {
 }
 
 /// The serial number of the hold or order part that currently owns a seat.
-fn owner(app: &App, organization: OrganizationId, showtime: Option<ShowtimeId>, place: &str) -> Result<u64, Problem> {
+fn owner(
+    state: &State,
+    organization: OrganizationId,
+    showtime: Option<ShowtimeId>,
+    place: &str,
+) -> Result<u64, Problem> {
     let id =
         showtime.ok_or_else(|| Problem::malformed("query", "place", "to search by seat, name its showtime too"))?;
-    let state = app.cluster.state();
     let is_own = state.showtime(id).is_some_and(|showtime| showtime.organization == organization);
-    let inventory = state.inventory(id).filter(|_| is_own);
     // Another organization's showtime matches no orders, and reveals nothing about its seats.
-    inventory.map_or(Ok(0), |inventory| Ok(places::cell(inventory, place)?.owner()))
+    let Some(inventory) = state.inventory(id).filter(|_| is_own) else { return Ok(0) };
+    let (cell, seat) = (places::cell(inventory, place)?, inventory.plan().seat_number(place).map(TicketPlace::Seat));
+    let serial = |order: &Arc<Order>| {
+        Some(order.part_of(order.valid_tickets_at(id).find(|ticket| Some(ticket.place) == seat)?)?.serial)
+    };
+    // The seat of an archived order does not name its owner.
+    Ok(if cell.owner() == 0 { state.orders_of_showtime(id).find_map(serial).unwrap_or(0) } else { cell.owner() })
 }
 
 /// The orders whose booking reference or ticket number was typed. Any other text matches no order.
-fn referenced_orders(app: &App, organization: OrganizationId, typed: &str) -> Vec<OrderId> {
+fn referenced_orders(state: &State, organization: OrganizationId, typed: &str) -> Vec<OrderId> {
     let Ok(reference) = typed.parse::<BookingReference>() else { return Vec::new() };
-    let state = app.cluster.state();
     state.orders_by_reference(organization, reference).map(|order| order.id).collect()
 }
 
-fn orders_of_customer(app: &App, organization: OrganizationId, id: CustomerId) -> BTreeSet<OrderId> {
-    let state = app.cluster.state();
-    let own = crate::customers::own(&state, organization, id);
+fn orders_of_customer(state: &State, organization: OrganizationId, id: CustomerId) -> BTreeSet<OrderId> {
+    let own = crate::customers::own(state, organization, id);
     own.into_iter().flat_map(|customer| state.orders_of_customer(customer.id)).map(|order| order.id).collect()
 }
 
 impl OrderFilter {
-    pub(super) fn from_query(app: &App, organization: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
+    pub(super) fn from_query(state: &State, organization: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
         query.allow_only(&FILTERS)?;
         let showtime = ListQuery::filter("showtime", query.showtime.as_ref())?;
-        let lookup = |typed: &str| referenced_orders(app, organization, typed);
+        let lookup = |typed: &str| referenced_orders(state, organization, typed);
         let by_reference = query.booking_reference.as_deref().map(lookup);
         // Staff have one search field, so `buyer` may hold a booking reference instead of a name.
         let by_buyer =
@@ -131,14 +136,15 @@ impl OrderFilter {
         let mut referenced = by_reference.or(by_buyer);
         if let Some(customer) = ListQuery::filter("customer", query.customer.as_ref())? {
             let is_wanted = |id: &OrderId| referenced.as_ref().is_none_or(|ids| ids.contains(id));
-            referenced = Some(orders_of_customer(app, organization, customer).into_iter().filter(is_wanted).collect());
+            referenced =
+                Some(orders_of_customer(state, organization, customer).into_iter().filter(is_wanted).collect());
         }
         Ok(Self {
             referenced,
             showtime,
-            owner: query.place.as_deref().map(|place| owner(app, organization, showtime, place)).transpose()?,
-            event_showtimes: event.map(|id| app.cluster.state().showtimes_of(id).map(|showtime| showtime.id).collect()),
-            state: query.state.as_deref().map(state).transpose()?,
+            owner: query.place.as_deref().map(|place| owner(state, organization, showtime, place)).transpose()?,
+            event_showtimes: event.map(|id| state.showtimes_of(id).map(|showtime| showtime.id).collect()),
+            state: query.state.as_deref().map(parse_state).transpose()?,
             buyer: buyer.as_deref().map(NameQuery::new),
             note: query.note.as_deref().map(NameQuery::new),
             email: query.email.as_deref().map(|typed| [people::email_for_lookup(typed), typed.trim().into()]),
@@ -154,7 +160,7 @@ impl OrderFilter {
             && self.event_showtimes.as_ref().is_none_or(|showtimes| showtimes.contains(&id))
     }
 
-    fn matches(&self, app: &App, order: &Order) -> bool {
+    fn matches(&self, state: &State, order: &Order) -> bool {
         let buyer = &order.buyer;
         let has_email = |email: &str| buyer.email.trim().to_lowercase() == email.to_lowercase();
         order.top_up.is_none()
@@ -173,63 +179,51 @@ impl OrderFilter {
                 .event_showtimes
                 .as_ref()
                 .is_none_or(|value| order.parts.iter().any(|part| value.contains(&part.showtime)))
-            && self.changed_since_ms.is_none_or(|since_ms| app.cluster.state().updated_at_ms(order) >= since_ms)
+            && self.changed_since_ms.is_none_or(|since_ms| state.updated_at_ms(order) >= since_ms)
     }
 
     /// Up to `limit` of the organization's matching orders after the order `after`.
     pub(super) fn find(
         &self,
-        app: &App,
+        state: &State,
         organization: OrganizationId,
         after: Option<OrderId>,
         limit: usize,
     ) -> OrderPage {
         let ids = order_ids_around(&(self.placed_ms.0..self.placed_ms.1));
-        let mut rest = after.map_or_else(|| ids.clone(), |id| self.range_after(id, &ids));
-        let mut page = OrderPage { orders: Vec::new(), next: None, index: app.cluster.state().index() };
-        for _ in 0..SCAN_MAX / CHUNK_LEN {
-            let chunk = self.next_chunk(app, organization, &rest);
-            let is_last_chunk = chunk.len() < CHUNK_LEN;
-            for order in chunk {
-                let id = order.id;
-                if page.orders.len() >= limit {
-                    return page;
-                }
-                page.next = Some(id);
-                if self.matches(app, &order) {
-                    page.orders.push(order);
-                }
-                rest = self.range_after(id, &rest);
-            }
-            if is_last_chunk {
-                page.next = None;
+        let rest = after.map_or_else(|| ids.clone(), |id| self.range_after(id, &ids));
+        let mut page = OrderPage { orders: Vec::new(), next: None };
+        for (scanned, order) in self.candidates(state, organization, rest).enumerate() {
+            if page.orders.len() >= limit || scanned == SCAN_MAX {
                 return page;
             }
+            page.next = Some(order.id);
+            page.orders.extend(self.matches(state, order).then(|| order.clone()));
         }
-        page
+        OrderPage { next: None, ..page }
     }
 
-    /// The next chunk of candidates. The filters are applied later, because no log entry can be applied while the state
-    /// is held.
-    fn next_chunk(&self, app: &App, organization: OrganizationId, rest: &RangeInclusive<OrderId>) -> Vec<Arc<Order>> {
-        if rest.is_empty() {
-            return Vec::new();
-        }
-        let state = app.cluster.state();
-        if let Some(ids) = &self.referenced {
-            return self.take_chunk(ids.iter().filter(|id| rest.contains(*id)).filter_map(|id| state.order(*id)));
-        }
-        match self.showtime {
-            Some(id) if state.showtime(id).is_none_or(|showtime| showtime.organization != organization) => Vec::new(),
-            Some(id) => self.take_chunk(state.orders_of_showtime_within(id, rest.clone())),
-            None => self.take_chunk(state.orders_of(organization, rest.clone())),
+    fn candidates<'a>(
+        &'a self,
+        state: &'a State,
+        organization: OrganizationId,
+        ids: RangeInclusive<OrderId>,
+    ) -> Orders<'a> {
+        let is_foreign = |id| state.showtime(id).is_none_or(|showtime| showtime.organization != organization);
+        match (&self.referenced, self.showtime) {
+            _ if ids.is_empty() || self.showtime.is_some_and(is_foreign) => Box::new(std::iter::empty()),
+            (Some(all), _) => {
+                self.sorted(all.iter().filter(move |id| ids.contains(*id)).filter_map(|id| state.order(*id)))
+            }
+            (None, Some(id)) => self.sorted(state.orders_of_showtime_within(id, ids)),
+            (None, None) => self.sorted(state.orders_of(organization, ids)),
         }
     }
 
-    fn take_chunk<'a>(&self, orders: impl DoubleEndedIterator<Item = &'a Arc<Order>>) -> Vec<Arc<Order>> {
+    fn sorted<'a>(&self, orders: impl DoubleEndedIterator<Item = &'a Arc<Order>> + 'a) -> Orders<'a> {
         match self.sort {
-            Sort::Oldest => orders.take(CHUNK_LEN).cloned().collect(),
-            Sort::Newest => orders.rev().take(CHUNK_LEN).cloned().collect(),
+            Sort::Oldest => Box::new(orders),
+            Sort::Newest => Box::new(orders.rev()),
         }
     }
 

@@ -22,6 +22,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::archive::ArchiveKey;
 use crate::books::require_organization;
 use crate::books::tenders::DeskPayment;
 use crate::command::{Actor, AddLostSale, NewGift, PaymentEvent, ReportPayment};
@@ -96,6 +97,7 @@ pub enum RefundPaid {
 
 pub(crate) fn add(state: &mut State, cx: &mut Context, AddLostSale(found): &AddLostSale) -> Result<(), Rejection> {
     require_organization(state, found.organization)?;
+    state.require_in_memory([ArchiveKey::Order(found.id)])?;
     let Some(mut found) = state.unknown_part(found.clone()) else { return Ok(()) };
     if let Some(report) = found.order.as_ref().and_then(|lost| state.capture_report(&lost.order)) {
         reports::report(state, cx, Actor::Node, &report)?;

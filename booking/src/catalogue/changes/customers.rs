@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{Preview, PreviewRequest, Row, ShowtimeEdit};
+use crate::archive::ArchiveKey;
 use crate::command::{CancellationRefunds, Command, DecideShowtimeChange, Request};
 use crate::contacts::Channel;
 use crate::ids::{HoldId, ShowtimeId};
@@ -92,6 +93,7 @@ impl Preview {
         let complete = DecideShowtimeChange { organization, change: index + 1, is_undone: false };
         let commands = [Command::ChangeShowtimes(alone.command().into()), Command::DecideShowtimeChange(complete)];
         let (mut copy, mut fallback) = (state.clone(), None);
+        copy.recall_in_copy(&[ArchiveKey::Showtime(id)]).ok()?;
         for (index, command) in
             (index + 1..).zip(commands.into_iter().chain(std::iter::repeat_n(Command::Tick, TICKS_MAX)))
         {

@@ -62,6 +62,7 @@ fn customer() -> Customer {
         not_duplicates: vec![CustomerId(6)],
         maintained_at_ms: Some(7),
         version: 8,
+        archived_visits: [booking::customers::activity::ArchivedVisit(9)].into(),
     }
 }
 

@@ -35,6 +35,7 @@ pub(super) fn rejections() -> Vec<Rejection> {
         Rejection::Violating(Violation::TooLong { member: "m".into(), max: 2 }),
         Rejection::BadPlan(PlanDefect::NothingToSell),
         Rejection::BadAnswer { event: EVENT, question: "q".into(), ticket: Some(1), why: AnswerFault::Required },
+        Rejection::Archived(vec![booking::archive::ArchiveKey::Showtime(SHOW)]),
     ]
 }
 

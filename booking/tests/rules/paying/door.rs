@@ -134,7 +134,7 @@ fn attendance_is_counted_by_tier_and_by_last_entry_gate() {
         scan_at(&mut shop, ticket, 1, 0, direction, gate, None);
     }
     let gates = |shop: &Shop| {
-        let mut gates: Vec<Gate> = shop.fixture.state.gates(ShowtimeId(1)).cloned().collect();
+        let mut gates: Vec<Gate> = shop.fixture.state.gates(ShowtimeId(1)).collect();
         gates.sort_by(|a, b| a.name.cmp(&b.name));
         gates
     };

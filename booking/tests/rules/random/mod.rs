@@ -524,6 +524,7 @@ fn run(seed: u64, focus: Option<Focus>) -> Tally {
         let at = Position { index, offset: step % 4_096 };
         let before_ms = first.now_ms();
         let proposal = Proposal { at_ms, request };
+        crate::fixture::archived_twin::compare(&first, at, &proposal);
         let applied = first.apply(at, &proposal);
         assert_eq!(applied, second.apply(at, &proposal), "seed {seed}, step {step}: replicas answer differently");
         assert_eq!(first.digest(), second.digest(), "seed {seed}, step {step}: replicas differ");

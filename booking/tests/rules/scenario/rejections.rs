@@ -20,6 +20,7 @@ impl Runner {
             Rejection::BadPlan(reason) => format!("invalid-plan: {reason}"),
             Rejection::Violating(reason) => format!("rule-violated: {reason}"),
             Rejection::IdempotencyKeyReused => "idempotency-key-reused".to_owned(),
+            Rejection::Archived(_) => "archived".to_owned(),
             Rejection::PlanChanged => "plan-changed".to_owned(),
             Rejection::VoucherInvalid => "voucher-invalid".to_owned(),
             Rejection::VoucherUsedUp { by_buyer: false } => "voucher-used-up".to_owned(),

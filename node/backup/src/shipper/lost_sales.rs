@@ -74,8 +74,9 @@ async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &L
 async fn add_sales(shipper: &Shipper, settings: &BackupSettings, history: History) -> Result<(), Error> {
     let own = shipper.cluster.detach();
     let work = async move |repository, scratch: PathBuf| {
-        let later = Box::pin(restore::rebuild(&repository, &history, None, &scratch, &|_| {})).await?;
-        Ok(own.state().lost_sales_in(later.state.state()))
+        let mut later = Box::pin(restore::rebuild(&repository, &history, None, &scratch, &|_| {})).await?;
+        Box::pin(restore::recall_differences(&repository, &history, &mut later.state, own.state())).await?;
+        Ok(raft::check_archive_reads_sync(|| own.state().lost_sales_in(later.state.state()))?)
     };
     let failed = || Error::Damaged("the rules failed while they replayed it".to_owned());
     for command in shipper.replay_on_thread(settings, work).await?.ok_or_else(failed)? {

@@ -4,17 +4,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backup::Intervals;
-use backup::restore::{WaitingMessages, commands, copy_files, later_orders};
+use backup::restore::{WaitingMessages, commands, copy_files, later_orders, recall_differences};
 use booking::Command;
 use booking::backups::restore::SET_ASIDE;
-use booking::command::{AddImage, MarkRestored, ReportMessage};
-use booking::ids::{ImageId, MessageId, OrderId};
+use booking::command::{AddImage, MarkRestored, RefundOrder, ReportMessage};
+use booking::ids::{ImageId, MessageId, OrderId, PlanId, RefundId, ShowtimeId};
 use booking::images::ImageFile;
 use booking::limits::DAY_MS;
 use raft::network::MemNetwork;
 use storage::{Files, MemDisk};
 
-use crate::fixture::SHOP;
+use crate::fixture::{self, SHOP};
 use crate::harness::{FAST, Node, Site, wait_for};
 
 async fn add_picture(node: &Node, site: &Site, bytes: &'static [u8]) -> [u8; 32] {
@@ -176,4 +176,35 @@ async fn the_archive_is_shipped_once_and_restored_and_its_loss_is_found() {
     assert_eq!(site.verify().await.problems, [""; 0]);
     std::fs::remove_file(&shipped[0]).unwrap();
     assert!(site.verify().await.problems.concat().contains("a file of the archive is missing"));
+}
+
+#[tokio::test]
+async fn a_later_refund_of_an_archived_order_is_listed_and_its_neighbours_are_not() {
+    let site = Site::new().await;
+    let node = site.shipping_node().await;
+    let orders = [0, 1].map(|nth| OrderId::mint(node.cluster.now_ms(), nth));
+    for (seat, order) in (0..).zip(orders) {
+        node.must(fixture::place_hold(order.0, ShowtimeId(1), PlanId(1), &[seat])).await;
+        node.must(fixture::sell(order.0, order.0)).await;
+    }
+    site.clock.advance(140 * DAY_MS);
+    node.next_day(&site).await;
+    node.cluster.archive_now().await.unwrap();
+    node.wait_until_shipped().await;
+    let archived_ms = node.sell(0..0).await;
+    let (id, order, organization) = (RefundId(1), orders[0], Some(SHOP));
+    let (tickets, keeps_fees, reason, gift) = Default::default();
+    node.must(Command::RefundOrder(RefundOrder { id, order, organization, tickets, keeps_fees, reason, gift }.into()))
+        .await;
+    node.wait_until_shipped().await;
+
+    let history = site.repository.choose_history(None, None).await.unwrap();
+    let (mut early, mut last) =
+        (site.rebuild(Some(archived_ms)).await.unwrap().state, site.rebuild(None).await.unwrap().state);
+    assert_eq!(early.state().archived_orders_len(), 2);
+    recall_differences(&site.repository, &history, &mut last, early.state()).await.unwrap();
+    recall_differences(&site.repository, &history, &mut early, last.state()).await.unwrap();
+    let later = later_orders(early.state(), last.state());
+    assert_eq!(later.iter().map(|later| (later.order.id, later.is_sale_lost)).collect::<Vec<_>>(), [(order, false)]);
+    assert_eq!(site.verify().await.problems, [""; 0]);
 }

@@ -15,7 +15,7 @@ const LEAD_WEEKS: u64 = 10;
 const ORDERS_PER_SHOWTIME: u64 = 167;
 const ORDERS_PER_CUSTOMER: u64 = 10;
 const PLAN_ROWS: u32 = 4;
-const CONNECTIONS: usize = 64;
+const CONNECTIONS: usize = 192;
 const DAY_MS: u64 = 86_400_000;
 
 #[derive(Clone, Copy)]
@@ -83,7 +83,10 @@ pub(super) async fn build(
         let showtimes = setup::create_event(&mut rest, &plan, &["All"], starts.map(timestamp)).await?;
         let sample = sell_week(target, rest.seen_index(), &showtimes, size, week).await?;
         samples.push(Sample { month: timestamp(today_ms).chars().take(7).collect(), ..sample });
-        clock.advance(&mut rest, days_ago - 7).await?;
+        // A longer step would be a leap, after which nothing expires for a while.
+        for days in [2, 4, 6, 7] {
+            clock.advance(&mut rest, days_ago - days).await?;
+        }
         if (week + 1) % 4 == 0 {
             output.print_line(format!("{} of {} orders", (week + 1) * size.orders_per_week(), size.orders()));
         }

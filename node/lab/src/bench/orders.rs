@@ -231,7 +231,7 @@ async fn read_log_counters(target: &Target) -> anyhow::Result<LogCounters> {
     Ok(sum)
 }
 
-async fn metrics(node: &Address) -> anyhow::Result<String> {
+pub(super) async fn metrics(node: &Address) -> anyhow::Result<String> {
     let mut connection = Connection::new(node.clone());
     let response = connection.call(Method::GET, "/metrics", &HeaderMap::new(), b"", Duration::from_secs(5)).await?;
     Ok(String::from_utf8_lossy(response.body).into_owned())

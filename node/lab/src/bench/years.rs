@@ -10,6 +10,7 @@ use tokio::time::Instant;
 use super::history::{self, HistorySize, Sample};
 use super::load::{self, Placement, Timing};
 use super::machine::resident_bytes;
+use super::orders::metrics;
 use super::setup::Target;
 use super::{Latency, histogram, memory, ratio, us};
 use crate::local::clock::LaggingClock;
@@ -17,6 +18,11 @@ use crate::local::{LocalCluster, LocalNode};
 
 const CONNECTIONS: usize = 64;
 const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(30);
+/// Longer than the pause between the leader's rounds of archiving.
+const REST_INTERVAL: Duration = Duration::from_secs(8);
+/// The replies to the last requests have expired by then.
+const REST_MIN: Duration = Duration::from_secs(75);
+const COPY_LAG_MAX: u64 = 20;
 const SAMPLES_MAX: usize = 30;
 
 type Figures = Vec<(&'static str, f64)>;
@@ -42,11 +48,14 @@ pub(super) async fn run(
     output.print_line("measuring the empty cluster …");
     let empty = measure(target, cluster, timing).await?;
     let samples = history::build(target, &LaggingClock::in_folder(cluster.folder()), size, output).await?;
+    output.print_line("waiting for the archive and the copies of the state …");
+    let archived = wait_until_at_rest(target).await?;
     output.print_line("measuring with the history …");
     let queries = time_queries(target, &samples).await?;
     let full = measure(target, cluster, timing).await?;
     let object = |figures: &Figures| figures.iter().copied().collect::<Value>();
     let value = json!({
+        "archived_orders": archived,
         "orders": size.orders(), "showtimes": size.showtimes(), "customers": size.customers(),
         "empty": object(&empty), "with_history": object(&full),
         "queries": queries.iter().map(|(name, latency)| (*name, json!(latency))).collect::<Value>(),
@@ -55,10 +64,34 @@ pub(super) async fn run(
         let row = |name: &str, one: f64, other: f64| vec![name.to_owned(), format!("{one:.2}"), format!("{other:.2}")];
         let nodes: Vec<_> = empty.iter().zip(&full).map(|(empty, full)| row(empty.0, empty.1, full.1)).collect();
         let queries: Vec<_> = queries.iter().map(|(name, took)| row(name, took.p50_ms, took.max_ms)).collect();
-        let nodes = table(&["", "empty", &format!("{} orders", size.orders())], &nodes);
+        let nodes = table(&["", "empty", &format!("{} orders, {archived} archived", size.orders())], &nodes);
         format!("{nodes}\n\n{}", table(&["query", "p50 ms", "slowest ms"], &queries))
     });
     Ok(())
+}
+
+/// Years have passed in minutes, so the nodes are behind with the work that they do in quiet hours. Returns the number
+/// of archived orders.
+async fn wait_until_at_rest(target: &Target) -> anyhow::Result<u64> {
+    let (began, mut before) = (Instant::now(), Vec::new());
+    loop {
+        let (mut archived, mut is_busy) = (Vec::new(), began.elapsed() < REST_MIN);
+        for node in &target.nodes {
+            let page = metrics(node).await?;
+            let value = |name: &str| {
+                let found = page.lines().find_map(|line| line.strip_prefix(name)?.trim().parse::<u64>().ok());
+                found.with_context(|| format!("no metric {name}"))
+            };
+            archived.push(value("usher_archive_orders")?);
+            is_busy |= value("usher_copied_index")? + COPY_LAG_MAX < value("usher_log_applied_index")?;
+        }
+        if !is_busy && archived == before {
+            return Ok(archived.into_iter().min().unwrap_or(0));
+        }
+        anyhow::ensure!(began.elapsed() < CATCH_UP_TIMEOUT, "the nodes do not come to rest");
+        before = archived;
+        tokio::time::sleep(REST_INTERVAL).await;
+    }
 }
 
 async fn time_queries(target: &Target, samples: &[Sample]) -> anyhow::Result<Vec<(&'static str, Latency)>> {

@@ -87,11 +87,14 @@ impl Restoration {
         scratch: &Path,
     ) -> anyhow::Result<Self> {
         let progress = progress_printer();
-        let Rebuilt { state, mut warnings } =
+        let Rebuilt { mut state, mut warnings } =
             restore::rebuild(&repository, &history, to_ms, scratch, &progress).await?;
         let is_earlier = to_ms.is_some_and(|to_ms| to_ms < history.until_ms);
-        let later =
-            if is_earlier { latest(&repository, &history, scratch, &progress, &mut warnings).await? } else { None };
+        let later = if is_earlier {
+            latest(&repository, &history, &mut state, scratch, &progress, &mut warnings).await?
+        } else {
+            None
+        };
         Ok(Self { repository, history, state, is_earlier, later, warnings })
     }
 
@@ -144,11 +147,18 @@ impl Restoration {
 async fn latest(
     repository: &Repository,
     history: &History,
+    restored: &mut DetachedState,
     scratch: &Path,
     progress: OnProgress<'_>,
     warnings: &mut Vec<String>,
 ) -> anyhow::Result<Option<Rebuilt>> {
-    match restore::rebuild(repository, history, None, scratch, progress).await {
+    let comparable = async {
+        let mut later = restore::rebuild(repository, history, None, scratch, progress).await?;
+        restore::recall_differences(repository, history, &mut later.state, restored.state()).await?;
+        restore::recall_differences(repository, history, restored, later.state.state()).await?;
+        Ok(later)
+    };
+    match Box::pin(comparable).await {
         Err(backup::Error::Damaged(_)) => {
             warnings.push("the later sales cannot be listed, because the rest of the backup is damaged".to_owned());
             Ok(None)

@@ -9,6 +9,7 @@ use booking::command::{BalanceEntry, BalanceEntryKind, ImportBalance};
 use booking::ids::OrderId;
 use booking::merchants::AccountId;
 use booking::money::{Currency, Money};
+use booking::orders::{Order, order_ids_minted};
 use booking::{Added, Command, Request, State, rules_version};
 use effects::{CallError, OpenAccountError};
 use raft::Cluster;
@@ -47,13 +48,17 @@ struct Page {
 
 /// Imports whenever this node is the leader, until the future is dropped.
 pub(super) async fn run(cluster: &Cluster, open: impl Fn(AccountId) -> Result<Arc<Stripe>, OpenAccountError>) {
+    let mut first_orders = BTreeMap::new();
     loop {
         cluster.wait_for_leadership(true).await;
         // A copy, because finding an account's first order takes too long to hold the lock.
         let state = State::clone(&cluster.state());
         let is_supported = state.meta().rules_version >= rules_version::CORRECTIONS;
         let accounts = state.merchant_accounts().filter(|_| is_supported);
-        let starts: Vec<_> = accounts.filter_map(|(id, _)| Some((id, start_ms(&state, id)?))).collect();
+        let mut starts = Vec::new();
+        for id in accounts.map(|(id, _)| id).collect::<Vec<_>>() {
+            starts.extend(start_ms(&state, id, &mut first_orders).await.map(|from_ms| (id, from_ms)));
+        }
         drop(state);
         for (account, from_ms) in starts {
             let Ok(stripe) = open(account) else { continue };
@@ -66,13 +71,31 @@ pub(super) async fn run(cluster: &Cluster, open: impl Fn(AccountId) -> Result<Ar
 }
 
 /// Where the next import starts: after the previous one, or at the account's first order. `None` if it has no order.
-fn start_ms(state: &State, account: AccountId) -> Option<u64> {
-    state.balance_imported_until(account).or_else(|| {
-        let first = state
-            .orders_of(account.organization, OrderId(0)..=OrderId(u128::MAX))
-            .find(|order| *order.payee == Some(account.number))?;
-        Some(first.placed_at_ms / SLOT_MS * SLOT_MS)
-    })
+/// `first_orders` remembers when these were placed, so that the archive is searched only once for each account.
+async fn start_ms(
+    state: &State,
+    account: AccountId,
+    first_orders: &mut BTreeMap<AccountId, Option<u64>>,
+) -> Option<u64> {
+    if let Some(until_ms) = state.balance_imported_until(account) {
+        return Some(until_ms);
+    }
+    let placed_ms = move |order: &Arc<Order>| (*order.payee == Some(account.number)).then_some(order.placed_at_ms);
+    let first = if let Some(known) = first_orders.get(&account) {
+        known.or_else(|| state.orders_in_memory_of(account.organization, OrderId::ALL).find_map(placed_ms))
+    } else {
+        let (mut copy, mut first) = (Box::new(state.clone()), None);
+        let mut steps = state.scan_steps(account.organization, 0..u64::MAX).collect::<Vec<_>>().into_iter();
+        while let Some(step) = steps.next().filter(|_| first.is_none()) {
+            let search = || copy.orders_of(account.organization, order_ids_minted(&step)).find_map(placed_ms);
+            first = raft::check_archive_reads_sync(search).ok()?;
+            copy.trim_archive_cache();
+            tokio::task::yield_now().await;
+        }
+        first
+    };
+    first_orders.insert(account, first);
+    Some(first? / SLOT_MS * SLOT_MS)
 }
 
 /// The next period to import, if one is due. It ends at least one slot ago, because a new transaction may not be listed

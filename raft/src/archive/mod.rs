@@ -1,13 +1,22 @@
 //! Writes and reads the files of the archive. `booking::archive` decides what goes into them, and `files` replicates
 //! them.
+//!
+//! - `mod`: the leader's task, audit entries and change events
+//! - `orders`: archiving and recalling orders
+//! - `store`: reading them, and the index
+//! - `checked`: refusing the results of queries that could not read them
+
+pub(crate) mod checked;
+pub(crate) mod orders;
+pub(crate) mod store;
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use booking::archive::{ArchiveSegment, Stream, StreamRecord};
 use booking::command::ArchiveRecords;
 use booking::{Payload, Record, RecordKey, Request};
+use storage::FileHash;
 use storage::archive::{SegmentWriter, read_segment};
 
 use crate::blocking::run_blocking;
@@ -21,18 +30,30 @@ use crate::peers::{ControlRequest, ControlResponse};
 const PAUSE: Duration = Duration::from_millis(20);
 /// A promotion waits this long for the learner to copy the archive, which is enough for a small one.
 const COPY_TIMEOUT: Duration = Duration::from_secs(8);
+const MISSING_LISTED_MAX: usize = 100;
 const COPY_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
+/// Each has its own task, so that a backlog of one does not hold up the other.
+#[derive(Clone, Copy)]
+pub(crate) enum ArchiveJob {
+    Streams,
+    Orders,
+}
+
 /// The background task that archives what is due while this node is the leader.
-pub(crate) async fn run(node: Arc<Node>) {
-    let mut leadership = node.leadership.subscribe();
+pub(crate) async fn run(node: Arc<Node>, job: ArchiveJob) {
+    let (mut leadership, mut searched_at_ms) = (node.leadership.subscribe(), None);
     loop {
         tokio::time::sleep(node.options.archive_every).await;
         let me = node.own_ids().node_id;
         if leadership.wait_for(|now| now.leader == Some(me)).await.is_err() {
             return;
         }
-        match archive_due(&node).await {
+        let result = match job {
+            ArchiveJob::Streams => archive_streams(&node).await,
+            ArchiveJob::Orders => move_orders(&node, &mut searched_at_ms).await,
+        };
+        match result {
             Ok(()) => {}
             Err(Error::Stopped) => return,
             Err(error) => tracing::warn!(%error, "cannot archive old records; will retry"),
@@ -40,7 +61,7 @@ pub(crate) async fn run(node: Arc<Node>) {
     }
 }
 
-async fn archive_due(node: &Arc<Node>) -> Result<(), Error> {
+async fn archive_streams(node: &Arc<Node>) -> Result<(), Error> {
     let streams: Vec<Stream> = node.replica.read().streams().collect();
     for stream in streams {
         while node.is_leader() && archive_next(node, stream).await? {
@@ -48,6 +69,19 @@ async fn archive_due(node: &Arc<Node>) -> Result<(), Error> {
         }
     }
     Ok(())
+}
+
+/// `searched_at_ms` is when orders to archive were last looked for, which costs too much for every round.
+async fn move_orders(node: &Arc<Node>, searched_at_ms: &mut Option<u64>) -> Result<(), Error> {
+    let recalled = node.recall_due().await;
+    let now_ms = node.replica.read().now_ms();
+    searched_at_ms
+        .take_if(|at_ms| matches!(recalled, Ok(true)) || now_ms.abs_diff(*at_ms) >= node.options.archive.age_ms);
+    if searched_at_ms.is_none() {
+        node.archive_orders().await?;
+        *searched_at_ms = Some(now_ms);
+    }
+    recalled.map(drop)
 }
 
 /// Returns whether a segment was added.
@@ -66,7 +100,7 @@ async fn archive_next(node: &Arc<Node>, stream: Stream) -> Result<bool, Error> {
 fn encode(stream: Stream, mut records: Vec<StreamRecord>) -> (Vec<u8>, ArchiveRecords) {
     let (mut writer, mut buffer) = (SegmentWriter::default(), Vec::new());
     let last = records.iter().position(|one| {
-        writer.add(codec::encode_record(&mut buffer, &one.key, &one.record));
+        writer.add(codec::encode_record(&mut buffer, &one.key, &one.record), []);
         writer.is_full()
     });
     records.truncate(last.map_or(usize::MAX, |last| last + 1));
@@ -80,11 +114,11 @@ fn no_thread() -> Error {
 }
 
 impl Node {
-    /// How many segments this node's disk lacks.
-    pub(crate) async fn count_missing_segments(self: &Arc<Self>) -> Result<u64, Error> {
+    /// The first of the segments that this node's disk lacks.
+    pub(crate) async fn missing_segments(self: &Arc<Self>) -> Result<Vec<FileHash>, Error> {
         let referenced = self.replica.read().archive_files().clone();
         let local = self.local_files().await?;
-        Ok(referenced.hashes().filter(|hash| !local.contains(hash)).count() as u64)
+        Ok(referenced.hashes().filter(|hash| !local.contains(hash)).take(MISSING_LISTED_MAX).collect())
     }
 
     /// Whether a learner has copied the archive. Otherwise, replacing the nodes one by one could lose its last copy.
@@ -95,8 +129,9 @@ impl Node {
         }
         let (link, request) = (self.control_link(learner), ControlRequest::MissingSegments { applied });
         // A segment that is lost everywhere must not keep the cluster from growing.
-        let lost = || self.counters.segments_missing.load(Ordering::Relaxed);
-        let has_all = |response| matches!(response, ControlResponse::MissingSegments(missing) if missing <= lost());
+        let lost = self.missing_segments().await?;
+        let is_lost = |hash| lost.contains(&hash);
+        let has_all = |response| matches!(response, ControlResponse::MissingSegments(missing) if missing.iter().copied().all(is_lost));
         let copied = async {
             while !link.call(self, &request).await.is_ok_and(has_all) {
                 tokio::time::sleep(COPY_POLL_INTERVAL).await;
@@ -109,10 +144,12 @@ impl Node {
 impl Cluster {
     /// On the leader, archives what is due without waiting for the next round.
     pub async fn archive_now(&self) -> Result<(), Error> {
-        archive_due(self.node()).await
+        archive_streams(self.node()).await?;
+        move_orders(self.node(), &mut None).await
     }
 
-    /// The records of an archive segment, oldest first. A missing or damaged file is fetched from another node.
+    /// The audit entries or change events of a segment, oldest first. A missing or damaged file is fetched from another
+    /// node.
     pub async fn read_segment(&self, segment: &ArchiveSegment) -> Result<Vec<(RecordKey, Record)>, Error> {
         let node = self.node();
         let bytes = node.read_file(segment.file).await?.ok_or(Error::SegmentMissing)?;

@@ -1,0 +1,140 @@
+//! Staff do not notice that an order has been archived.
+
+use std::sync::Arc;
+
+use booking::Request;
+use booking::command::ReportMessage;
+use booking::ids::MessageId;
+use booking::limits::DAY_MS;
+use raft::ManualClock;
+use serde_json::{Value, json};
+
+use crate::support::{Fixture, Node, TestResponse, id, showtime};
+
+async fn get(node: &Node, path: &str) -> TestResponse {
+    node.staff("GET", &format!("/api/v1/{path}"), &Value::Null).await
+}
+
+async fn post(node: &Node, path: &str, body: Value) -> TestResponse {
+    node.staff("POST", &format!("/api/v1/{path}"), &body).await
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap()
+}
+
+/// Six orders from January and February for a showtime in February, and one for 2099. It is May now.
+async fn past_season() -> (Node, Arc<ManualClock>, String, Vec<Value>) {
+    let clock = Arc::new(ManualClock::new(1_800_000_000_000));
+    let node = Node::start_at(clock.clone()).await;
+    let fixture = Fixture::build(&node).await;
+    let mut past = showtime(&fixture.plan);
+    past["starts_at"] = json!("2027-02-20T19:00:00Z");
+    let past = id(&post(&node, &format!("events/{}/showtimes", fixture.event), past).await.expect(201));
+    let mut orders = Vec::new();
+    for nth in 0..7 {
+        let (showtime, name) = (if nth == 3 { &fixture.showtime } else { &past }, ["ada", "ben"][nth % 2]);
+        let places = json!({"places": [format!("1-{}", nth + 1), format!("2-{}", nth + 1)]});
+        let hold = post(&node, &format!("showtimes/{showtime}/holds"), places).await.expect(201);
+        let order = json!({
+            "holds": [id(&hold)], "buyer": {"name": name, "email": format!("{name}@example.org")},
+            "payment": {"method": "box_office", "kind": "cash"},
+        });
+        orders.push(post(&node, "orders", order).await.expect(201));
+        clock.advance(nth as u64 % 2 * 9 * DAY_MS + 1);
+    }
+    post(&node, &format!("showtimes/{past}/scans"), json!({"ticket": orders[0]["tickets"][0]["id"]})).await.expect(200);
+    clock.advance(90 * DAY_MS);
+    let messages: Vec<_> = node.cluster.state().messages_from(MessageId(0)).map(|message| message.id).collect();
+    for id in messages {
+        node.cluster.propose(None, Request::from_node(ReportMessage { id, error: None })).await.unwrap();
+    }
+    (node, clock, past, orders)
+}
+
+async fn archive(node: &Node) {
+    node.cluster.archive_now().await.unwrap();
+    assert_eq!(node.cluster.state().archived_orders_len(), 6);
+}
+
+#[tokio::test]
+async fn every_answer_stays_the_same() {
+    let (node, _, past, orders) = past_season().await;
+    let (order, index) = (&orders[0], node.cluster.applied());
+    let mut paths = vec![
+        format!("orders?booking_reference={}", text(&order["booking_reference"])),
+        format!("orders?showtime={past}&place=1-2"),
+        format!("orders?limit=2&cursor={}", id(&orders[1])),
+        format!("customers/{}", text(&order["customer"])),
+        format!("tickets/{}/scans", id(&order["tickets"][0])),
+        format!("reports?by=day&index={index}"),
+        format!("reports?showtime={past}&index={index}"),
+        format!("reports?index={}", orders[2]["version"]),
+        format!("ledger?index={index}"),
+    ];
+    paths.extend(["", "/payments", "/receipts", "/invoices"].map(|rest| format!("orders/{}{rest}", id(order))));
+    paths.extend(["attendance", "guest-list"].map(|rest| format!("showtimes/{past}/{rest}")));
+    let lists = "orders?sort=newest orders?buyer=ben orders.csv tickets.csv customers?visits=1 customer-export \
+        sales?from=2027-01-01&until=2027-03-01 months/2027-01 months/2027-02 months/2027-03";
+    paths.extend(lists.split(' ').map(str::to_owned));
+    let read = async |path: &str| {
+        let response = get(&node, path).await;
+        let body = String::from_utf8_lossy(&response.body);
+        assert_eq!(response.status, 200, "{path}: {body}");
+        let without_index = |mut json: Value| {
+            json["index"].take();
+            json
+        };
+        serde_json::from_str(&body).map_or_else(|_| json!(body), without_index)
+    };
+    let mut before = Vec::new();
+    for path in &paths {
+        before.push(read(path).await);
+    }
+    archive(&node).await;
+    for (path, before) in paths.iter().zip(before) {
+        assert_eq!(read(path).await, before, "{path}");
+    }
+}
+
+#[tokio::test]
+async fn a_late_refund_brings_only_its_order_back() {
+    let (node, _, _, orders) = past_season().await;
+    archive(&node).await;
+    let refunded = post(&node, &format!("orders/{}/refunds", id(&orders[1])), json!({})).await.expect(201);
+    assert_eq!((text(&refunded["state"]), node.cluster.state().archived_orders_len()), ("refunded", 5));
+    assert_eq!(booking::invariants::check(&node.cluster.state()), [""; 0]);
+}
+
+#[tokio::test]
+async fn erasure_reaches_the_files() {
+    let (node, clock, _, orders) = past_season().await;
+    let stored = async || {
+        archive(&node).await;
+        let files: Vec<_> = node.cluster.state().order_segments(0..u64::MAX).map(|segment| segment.file).collect();
+        let read = |file| node.disk.contents(&format!("files/{}", hex::encode(file))).unwrap();
+        format!("{:?}", files.iter().map(|file| raft::decode_orders(&read(file))).collect::<Vec<_>>())
+    };
+    assert!(stored().await.contains("ada@example.org"));
+    clock.advance(DAY_MS);
+    let erasures = format!("organizations/{}/erasures", text(&orders[0]["organization"]));
+    assert_eq!(post(&node, &erasures, json!({"email": "ada@example.org"})).await.expect(200)["orders"], 4);
+    let stored = stored().await;
+    assert!(stored.contains("ben@example.org") && !stored.contains("ada@example.org"));
+}
+
+#[tokio::test]
+async fn a_lost_file_gives_errors_instead_of_wrong_answers_and_current_orders_still_work() {
+    let (node, _, _, orders) = past_season().await;
+    archive(&node).await;
+    let file = format!("files/{}", hex::encode(node.cluster.state().order_segment(1).unwrap().file));
+    let (sound, order) = (node.disk.contents(&file).unwrap(), format!("orders/{}", id(&orders[0])));
+    storage::Disk::remove(&node.disk, &file).unwrap();
+    for path in [&*order, "orders", "reports", "months/2027-01"] {
+        get(&node, path).await.problem(503, "node-behind");
+    }
+    assert!(post(&node, &format!("{order}/refunds"), json!({})).await.status.is_server_error());
+    post(&node, &format!("orders/{}/refunds", id(&orders[3])), json!({})).await.expect(201);
+    node.cluster.store_file(sound.into()).await.unwrap();
+    assert_eq!(get(&node, &order).await.expect(200)["state"], "paid");
+}
