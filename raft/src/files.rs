@@ -26,6 +26,8 @@ const TRANSFER_TIMEOUT: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// How long to wait before retrying files that could not be fetched.
 const FETCH_RETRY_DELAY: Duration = Duration::from_secs(5);
+/// On a full disk, every attempt to make the archive's index fails.
+const INDEX_RETRY_DELAY: Duration = Duration::from_secs(15);
 /// A file is kept for this long after it was stored or last referenced, or the node started, because a command that
 /// references it may be in flight, or a backup may still be reading it.
 const UNREFERENCED_GRACE: Duration = Duration::from_hours(1);
@@ -161,25 +163,32 @@ impl Node {
 pub(crate) async fn run_file_sync(node: Arc<Node>) {
     let started = Instant::now();
     let (mut seen, mut next_check) = (None, started);
-    let mut kept = BTreeSet::new();
+    let (mut kept, mut next_rebuild) = (BTreeSet::new(), started);
     node.refresh_archive_index().await;
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;
         node.replica.trim_archive_cache();
-        if node.repair_suspects().await || node.order_store.get().is_some_and(|store| store.is_index_damaged()) {
+        let is_index_damaged = node.order_store.get().is_some_and(|store| store.is_index_damaged());
+        if node.repair_suspects().await || (is_index_damaged && Instant::now() >= next_rebuild) {
             node.refresh_archive_index().await;
+            next_rebuild = Instant::now() + INDEX_RETRY_DELAY;
         }
         let referenced = node.replica.read().files_digest();
         if !node.lacks_file.swap(false, Ordering::Relaxed) && seen == Some(referenced) && Instant::now() < next_check {
             continue;
         }
         match reconcile(&node, started, &mut kept).await {
-            Ok(0) => {
+            Ok(missing) if missing.is_empty() => {
                 // Nothing is missing. Check again occasionally, to delete unreferenced files after their grace period.
                 (seen, next_check) = (Some(referenced), Instant::now() + UNREFERENCED_GRACE / 4);
             }
             Ok(missing) => {
-                tracing::warn!(missing, "some files could not be fetched from any node; will retry");
+                let first = missing.first().map(storage::file_name);
+                tracing::warn!(
+                    missing = missing.len(),
+                    first,
+                    "some files could not be fetched from any node; will retry"
+                );
                 (seen, next_check) = (Some(referenced), Instant::now() + FETCH_RETRY_DELAY);
             }
             Err(Error::Stopped) => return,
@@ -205,15 +214,24 @@ pub(crate) async fn run_scrub(node: Arc<Node>) {
     }
 }
 
-/// Fetches missing files and deletes unreferenced ones. Updates `referenced`, and returns how many are still missing.
-async fn reconcile(node: &Arc<Node>, started: Instant, referenced: &mut BTreeSet<FileHash>) -> Result<usize, Error> {
+/// Fetches missing files and deletes unreferenced ones. Updates `referenced`, and returns those still missing.
+async fn reconcile(
+    node: &Arc<Node>,
+    started: Instant,
+    referenced: &mut BTreeSet<FileHash>,
+) -> Result<Vec<FileHash>, Error> {
     let before = std::mem::replace(referenced, node.replica.read().files().collect());
     lock(&node.recent_files).extend(before.difference(referenced).map(|hash| (*hash, Instant::now())));
+    let damaged = node.files()?.list_damaged();
+    for hash in &damaged {
+        // An operator may have put a good copy in its place.
+        drop(node.read_local_file(*hash).await);
+    }
     let local = node.local_files().await?;
-    let (mut missing, mut segments_missing) = (0, 0);
+    let (mut missing, mut segments_missing) = (Vec::new(), 0);
     for hash in referenced.difference(&local) {
         if node.fetch(*hash).await?.is_none_or(|(_, stored)| !stored) {
-            missing += 1;
+            missing.push(*hash);
             segments_missing += u64::from(node.replica.read().archive_files().contains(hash));
         }
     }
@@ -224,7 +242,11 @@ async fn reconcile(node: &Arc<Node>, started: Instant, referenced: &mut BTreeSet
         let mut fresh = lock(&node.recent_files);
         fresh.retain(|_, stored_at| now - *stored_at < UNREFERENCED_GRACE);
         let grace_over = now - started >= UNREFERENCED_GRACE;
-        local.difference(referenced).filter(|hash| grace_over && !fresh.contains_key(*hash)).copied().collect()
+        local
+            .union(&damaged)
+            .filter(|hash| !referenced.contains(*hash) && grace_over && !fresh.contains_key(*hash))
+            .copied()
+            .collect()
     };
     if !unreferenced.is_empty() {
         let (files, count) = (node.files()?, unreferenced.len());

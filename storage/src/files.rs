@@ -1,9 +1,10 @@
 //! Content-addressed files, such as pictures, stored outside the log and named by their SHA-256. A file is either
 //! complete and durable under its name, or absent. Replication between nodes is in `raft`.
 
+use std::collections::BTreeSet;
 use std::io;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use sha2::{Digest, Sha256};
 
@@ -27,7 +28,7 @@ pub fn file_hash(bytes: &[u8]) -> FileHash {
     Sha256::digest(bytes).into()
 }
 
-fn name(hash: &FileHash) -> String {
+pub fn file_name(hash: &FileHash) -> String {
     hex::encode(hash)
 }
 
@@ -42,6 +43,8 @@ pub struct Files {
     disk: Arc<dyn Disk>,
     /// A counter that gives concurrent writes distinct temporary names.
     next: Arc<AtomicU64>,
+    /// The files that did not match their hash when they were last read.
+    damaged: Arc<Mutex<BTreeSet<FileHash>>>,
 }
 
 impl Files {
@@ -51,7 +54,15 @@ impl Files {
         for leftover in disk.list(FOLDER)?.iter().filter(|name| name.starts_with(TEMP_PREFIX)) {
             disk.remove(&format!("{FOLDER}/{leftover}"))?;
         }
-        Ok(Self { disk, next: Arc::default() })
+        Ok(Self { disk, next: Arc::default(), damaged: Arc::default() })
+    }
+
+    fn damaged(&self) -> MutexGuard<'_, BTreeSet<FileHash>> {
+        self.damaged.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub fn list_damaged(&self) -> BTreeSet<FileHash> {
+        self.damaged().clone()
     }
 
     /// Stores a file durably. An existing file is verified, and rewritten if it is damaged or unreadable. Fails if the
@@ -77,6 +88,7 @@ impl Files {
             return Err(error.into());
         }
         self.disk.sync_folder(FOLDER)?;
+        self.damaged().remove(&hash);
         Ok(hash)
     }
 
@@ -86,8 +98,8 @@ impl Files {
         file.sync_all()
     }
 
-    /// Reads a file, or returns `None` if it is missing. A file that does not match its hash is deleted and counts as
-    /// missing.
+    /// Reads a file, or returns `None` if it is missing. A file that does not match its hash counts as missing. It
+    /// stays until it is replaced, because it may be the only copy of what is still readable in it.
     pub fn get(&self, hash: &FileHash) -> Result<Option<Vec<u8>>, Error> {
         let file = match self.disk.read(&path(hash)) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
@@ -95,10 +107,15 @@ impl Files {
         };
         let bytes = if file.len()? > FILE_BYTES_MAX as u64 { Vec::new() } else { read_all(file.as_ref())? };
         if file_hash(&bytes) == *hash {
+            self.damaged().remove(hash);
             return Ok(Some(bytes));
         }
-        tracing::warn!(file = name(hash), "deleted a damaged file; it will be fetched from another node");
-        self.remove(hash)?;
+        if self.damaged().insert(*hash) {
+            tracing::warn!(
+                file = file_name(hash),
+                "a file is damaged; it is replaced as soon as another node sends it"
+            );
+        }
         Ok(None)
     }
 
@@ -107,14 +124,21 @@ impl Files {
         Ok(self.disk.read(&path(hash))?)
     }
 
-    /// The hashes of all stored files.
+    /// The hashes of all stored files, except those known to be damaged.
     pub fn list(&self) -> Result<Vec<FileHash>, Error> {
-        Ok(self.disk.list(FOLDER)?.iter().filter_map(|name| parse(name)).collect())
+        Ok(self
+            .disk
+            .list(FOLDER)?
+            .iter()
+            .filter_map(|name| parse(name))
+            .filter(|hash| !self.damaged().contains(hash))
+            .collect())
     }
 
     /// Removes a file if it exists. The removal is not synced; a file that reappears after a crash is removed again
     /// later.
     pub fn remove(&self, hash: &FileHash) -> Result<(), Error> {
+        self.damaged().remove(hash);
         match self.disk.remove(&path(hash)) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error.into()),
             _ => Ok(()),
@@ -123,7 +147,7 @@ impl Files {
 }
 
 fn path(hash: &FileHash) -> String {
-    format!("{FOLDER}/{}", name(hash))
+    format!("{FOLDER}/{}", file_name(hash))
 }
 
 #[cfg(test)]
@@ -157,8 +181,9 @@ mod tests {
         assert!(disk.flip_bit(&path(&hash), 3, 1));
         assert_eq!(files.get(&hash).unwrap(), None);
         assert_eq!(files.list().unwrap(), Vec::<FileHash>::new());
-        disk.set_contents(&path(&hash), b"a pXster");
+        assert!(disk.contents(&path(&hash)).is_some(), "the only copy is kept");
         files.put(b"a poster").unwrap();
+        assert_eq!(files.list().unwrap(), [hash]);
         assert_eq!(files.get(&hash).unwrap().as_deref(), Some(&b"a poster"[..]));
     }
 
@@ -171,7 +196,7 @@ mod tests {
         disk.power_loss(Keep::Nothing);
         let files = open(&disk);
         assert_eq!(files.get(&hash).unwrap().as_deref(), Some(&b"a poster"[..]));
-        assert_eq!(disk.list(FOLDER).unwrap(), [name(&hash)], "nothing unfinished is left");
+        assert_eq!(disk.list(FOLDER).unwrap(), [file_name(&hash)], "nothing unfinished is left");
     }
 
     #[test]

@@ -116,7 +116,8 @@ type Names = (Option<Box<str>>, Option<Box<str>>, Option<PerformanceJson>);
 /// does not delay writes.
 fn entries_json(app: &App, entries: &[Arc<AuditEntry>]) -> Vec<AuditEntryJson> {
     let names: Vec<Names> = {
-        let state = app.cluster.state();
+        // A copy, because each entry may name an archived order.
+        let state = State::clone(&app.cluster.state());
         entries
             .iter()
             .map(|entry| {
@@ -367,8 +368,9 @@ async fn csv_response(app: App, log: AuditLog, query: &ListQuery) -> Result<Resp
             // The error breaks the download off, so that nobody takes a part of the log for all of it.
             Err(problem) => return Some((Err(std::io::Error::other(problem.message())), (app, filter, None))),
         };
-        let lines: String = entries_json(&app, &matched.entries).iter().map(csv_line).collect();
-        Some((Ok(lines.into()), (app, filter, matched.next.map(Some))))
+        let entries = raft::check_archive_reads_sync(|| entries_json(&app, &matched.entries));
+        let lines = entries.map(|entries| entries.iter().map(csv_line).collect::<String>().into());
+        Some((lines.map_err(std::io::Error::other), (app, filter, matched.next.map(Some))))
     });
     let mut response = Response::new(Body::from_stream(futures_util::StreamExt::chain(head, lines)));
     let headers = response.headers_mut();

@@ -326,5 +326,6 @@ async fn backup(file: &Path, globals: &Globals) -> anyhow::Result<()> {
         Some(warning) => format!("{name}: {bytes} bytes, up to index {index}. {warning}"),
         None => format!("{name}: {bytes} bytes, all data up to index {index}, verified"),
     });
+    anyhow::ensure!(missing == 0, NegativeResult(format!("{name} was written, but is incomplete")));
     Ok(())
 }

@@ -82,6 +82,7 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
     raft::unpack_archive(&args.from, &disk)?;
     let stored: BTreeSet<_> = Files::open(disk.clone())?.list()?.into_iter().collect();
     let missing_files = backup.state().files().filter(|hash| !stored.contains(hash)).count();
+    let segments_missing = backup.state().archive_files().hashes().filter(|hash| !stored.contains(hash)).count();
     let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: args.closed };
     let waiting = if args.send_waiting { WaitingMessages::Unsent } else { WaitingMessages::Unknown };
     let commands = backup::restore::commands(backup.state(), mark, waiting);
@@ -92,17 +93,17 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
     let cluster = format!("{cluster_id:032x}");
     let value = json!({
         "cluster": cluster, "index": index, "epoch": epoch, "sales_closed": is_closed,
-        "messages_set_aside": set_aside, "missing_files": missing_files,
+        "messages_set_aside": set_aside, "missing_files": missing_files, "segments_missing": segments_missing,
     });
     globals.output().result(&value, || {
         let mut lines = vec![format!(
             "{data} now holds a one-node cluster, {cluster}, with all data up to index {index} (epoch {epoch}).\nStart \
              the node, then let the others join with empty data folders."
         )];
+        lines.extend(missing_segments_warning(segments_missing).map(|warning| format!("WARNING: {warning}")));
         if missing_files > 0 {
-            lines.push(format!(
-                "{missing_files} picture or archive files are missing: copy the old files/ folder into {data}."
-            ));
+            let pictures = missing_files - segments_missing;
+            lines.push(format!("{pictures} picture files are missing. Copy the old files/ folder into {data}."));
         }
         if set_aside > 0 {
             lines.push(format!(
@@ -120,8 +121,7 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
 }
 
 pub(super) fn missing_segments_warning(count: usize) -> Option<String> {
-    (count > 0)
-        .then(|| format!("It lacks {count} files of the archive, with old orders, audit entries or change events."))
+    (count > 0).then(|| format!("The backup lacks {count} files of the archive, which may have old orders."))
 }
 
 /// Writes a node's data to a backup, and prints what may be missing from it.

@@ -120,7 +120,9 @@ impl OrderStore {
             let is_current = |range: &&IndexedRange| {
                 let is_new = |segment: &&&ArchiveSegment| !range.segments.contains(&segment.number());
                 range.numbers == numbers
-                    && segments.iter().filter(is_new).all(|segment| self.files.open_unverified(&segment.file).is_err())
+                    && segments.iter().filter(is_new).all(|segment| {
+                        self.files.open_unverified(&segment.file).and_then(|file| read_entries(&*file)).is_err()
+                    })
                     && (range.segments.len() <= segments.len()
                         || state.now_ms().abs_diff(range.made_at_ms) < RUN_KEPT_MS)
             };

@@ -1,5 +1,6 @@
 //! `usher backup restore` and `usher backup secret`.
 
+use std::collections::BTreeSet;
 use std::fs::OpenOptions;
 use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
@@ -128,8 +129,12 @@ impl Restoration {
         let Self { repository, history, state, is_earlier, later, .. } = self;
         let files = Files::open(disk.clone())?;
         let missing = restore::copy_files(&repository, &history, state.state(), &files, &progress_printer()).await?;
+        let stored: BTreeSet<_> = files.list()?.into_iter().collect();
+        let segments = state.state().archive_files().hashes().filter(|hash| !stored.contains(hash)).count();
+        warnings.extend(offline::missing_segments_warning(segments));
+        let pictures = missing.saturating_sub(segments);
         warnings
-            .extend((missing > 0).then(|| format!("{missing} picture or archive files are missing: copy an old files/ folder, or upload the pictures again")));
+            .extend((pictures > 0).then(|| format!("{pictures} picture files are missing: upload the pictures again")));
         let unknown = if is_earlier { WaitingMessages::Unknown } else { WaitingMessages::Unsent };
         let waiting = later.as_ref().map_or(unknown, |later| WaitingMessages::AsIn(later.state.state()));
         let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: true };
