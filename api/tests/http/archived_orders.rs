@@ -61,6 +61,7 @@ async fn archive(node: &Node) {
 async fn every_answer_stays_the_same() {
     let (node, _, past, orders) = past_season().await;
     let (order, index) = (&orders[0], node.cluster.applied());
+    let third_sale = node.cluster.state().order(id(&orders[2]).parse().unwrap()).unwrap().version;
     let mut paths = vec![
         format!("orders?booking_reference={}", text(&order["booking_reference"])),
         format!("orders?showtime={past}&place=1-2"),
@@ -69,7 +70,7 @@ async fn every_answer_stays_the_same() {
         format!("tickets/{}/scans", id(&order["tickets"][0])),
         format!("reports?by=day&index={index}"),
         format!("reports?showtime={past}&index={index}"),
-        format!("reports?index={}", orders[2]["version"]),
+        format!("reports?index={third_sale}"),
         format!("ledger?index={index}"),
     ];
     paths.extend(["", "/payments", "/receipts", "/invoices"].map(|rest| format!("orders/{}{rest}", id(order))));

@@ -1,6 +1,7 @@
 //! Repeats the commands of all other tests on a twin whose settled orders are archived. A rule that forgets to ask for
 //! the orders that it needs fails here.
 
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -15,6 +16,11 @@ use super::SHOP;
 /// Larger states take too long.
 const ORDERS_MAX: usize = 100;
 const SHOWTIMES_MAX: usize = 20;
+
+thread_local! {
+    /// Each test has a thread. Those that explore many states would otherwise take minutes.
+    static COMPARISONS_LEFT: Cell<u32> = const { Cell::new(500) };
+}
 
 /// One segment, with a block for each order.
 struct Segment(Vec<(ArchivedOrder, BTreeSet<u64>)>);
@@ -101,6 +107,9 @@ pub(crate) fn compare(state: &State, at: Position, proposal: &Proposal) {
     // Only a sample of the commands of long runs is repeated.
     let is_sampled = at.index < 100 || (at.index < 3_000 && at.index.is_multiple_of(at.index / 50));
     if !is_small || !is_sampled || is_archiving || is_for_future || !state.follows(booking::rules_version::ARCHIVE) {
+        return;
+    }
+    if COMPARISONS_LEFT.replace(COMPARISONS_LEFT.get().saturating_sub(1)) == 0 {
         return;
     }
     let mut plain = state.clone();
