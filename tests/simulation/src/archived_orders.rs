@@ -73,7 +73,9 @@ impl PastSales {
     async fn sell_and_change(&self, workload: &Workload, rng: &mut Rng) -> Option<()> {
         let machines = &workload.machines;
         for command in museum_commands(ID) {
-            submit(workload, rng, command).await?;
+            if let Err(rejection) = submit(workload, rng, command).await?.outcome {
+                machines.trace.violation(format!("the museum was not set up: {rejection:?}"));
+            }
         }
         for seat in 0..SEATS {
             let id = HoldId(ID | u128::from(seat));

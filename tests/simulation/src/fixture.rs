@@ -183,7 +183,8 @@ pub(crate) fn setup_commands() -> Vec<Command> {
 /// The commands that create a second organization. All ids are `id`.
 pub(crate) fn museum_commands(id: u128) -> Vec<Command> {
     let (organization, venue, event) = (OrganizationId(id), VenueId(id), EventId(id));
-    let plan = Plan { id: PlanId(id), organization, venue, ..plan() };
+    let mut plan = Plan { id: PlanId(id), organization, venue, ..plan() };
+    plan.build_index();
     vec![
         Command::CreateOrganization(CreateOrganization { id: organization, name: "Museum".into() }),
         Command::CreateVenue(CreateVenue { id: venue, organization, details: venue_details() }),
