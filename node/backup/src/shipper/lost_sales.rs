@@ -4,14 +4,14 @@
 use std::convert::Infallible;
 use std::path::PathBuf;
 
-use booking::Request;
 use booking::backups::BackupSettings;
 use booking::backups::lost_sales::search::{LostSalesSearch, Source};
 use booking::command::{ChangeLostSalesSearch, SearchChange};
+use booking::{Command, Payload, Request};
 use tokio::time::{Instant, sleep};
 
 use super::Shipper;
-use crate::{Error, History, names, restore};
+use crate::{Error, History, Repository, names, restore};
 
 pub(super) async fn run(shipper: &Shipper) -> Infallible {
     let Shipper { cluster, intervals, .. } = shipper;
@@ -48,22 +48,24 @@ async fn record(shipper: &Shipper, change: SearchChange) -> Result<(), Error> {
 async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &LostSalesSearch) -> Result<bool, Error> {
     let cluster = &shipper.cluster;
     let (repository, own) = (shipper.open(settings).await?, names::cluster(cluster.status().cluster_id));
-    let restored_at_ms = cluster.state().last_restore().map_or(0, |restore| restore.restored_at_ms);
     let mut has_grown = false;
     for (id, snapshots) in repository.snapshots().await?.into_iter().filter(|(id, _)| names::cluster_of(id) != own) {
         let (Some(newest), read) = (snapshots.last(), search.histories.get(&*id).copied().unwrap_or(0)) else {
             continue;
         };
-        let tip = repository.segments_after(&id, newest.index.max(read)).await?.pop();
-        let (index, until_ms) = tip.map_or((newest.index, newest.at_ms), |tip| (tip.last, tip.at_ms));
+        let newest = (newest.index, newest.at_ms);
+        let (index, until_ms) = read_tip(shipper, &repository, &id, newest, read).await?;
         if index <= read {
             continue;
         }
-        if until_ms > restored_at_ms && !search.has_seen_other_cluster {
-            record(shipper, SearchChange::OtherClusterSeen).await?;
-        }
         if until_ms >= search.since_ms {
-            add_sales(shipper, settings, History { id: id.clone(), from_ms: 0, until_ms, snapshots }).await?;
+            let history = History { id: id.clone(), from_ms: 0, until_ms, snapshots };
+            let sales = find_sales(shipper, settings, history).await?;
+            // The replay has gone further if the history grew meanwhile, and no sale may be listed before that is known.
+            read_tip(shipper, &repository, &id, newest, index).await?;
+            for command in sales {
+                cluster.propose_untyped(None, &Request::from_node(command)).await?;
+            }
         }
         record(shipper, SearchChange::HistoryRead { history: id.into(), index }).await?;
         has_grown = true;
@@ -71,7 +73,26 @@ async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &L
     Ok(has_grown)
 }
 
-async fn add_sales(shipper: &Shipper, settings: &BackupSettings, history: History) -> Result<(), Error> {
+/// The index and time of a history's last entry after `read`, or else those of its snapshot. Records if its cluster has
+/// run since the restore.
+async fn read_tip(
+    shipper: &Shipper,
+    repository: &Repository,
+    history: &str,
+    snapshot: (u64, u64),
+    read: u64,
+) -> Result<(u64, u64), Error> {
+    let tip = repository.segments_after(history, snapshot.0.max(read)).await?.pop();
+    let (index, at_ms) = tip.map_or(snapshot, |tip| (tip.last, tip.at_ms));
+    let restored_at_ms = shipper.cluster.state().last_restore().map_or(0, |restore| restore.restored_at_ms);
+    let is_known = shipper.cluster.state().lost_sales_search().is_some_and(|search| search.has_seen_other_cluster);
+    if index > read && at_ms > restored_at_ms && !is_known {
+        record(shipper, SearchChange::OtherClusterSeen).await?;
+    }
+    Ok((index, at_ms))
+}
+
+async fn find_sales(shipper: &Shipper, settings: &BackupSettings, history: History) -> Result<Vec<Command>, Error> {
     let own = shipper.cluster.detach();
     let work = async move |repository, scratch: PathBuf| {
         let mut later = Box::pin(restore::rebuild(&repository, &history, None, &scratch, &|_| {})).await?;
@@ -79,8 +100,6 @@ async fn add_sales(shipper: &Shipper, settings: &BackupSettings, history: Histor
         Ok(raft::check_archive_reads_sync(|| own.state().lost_sales_in(later.state.state()))?)
     };
     let failed = || Error::Damaged("the rules failed while they replayed it".to_owned());
-    for command in shipper.replay_on_thread(settings, work).await?.ok_or_else(failed)? {
-        shipper.cluster.propose(None, Request::from_node(command)).await?;
-    }
-    Ok(())
+    let sales = shipper.replay_on_thread(settings, work).await?.ok_or_else(failed)?;
+    Ok(sales.into_iter().map(Payload::into_command).collect())
 }
