@@ -16,7 +16,7 @@ pub struct CustomerDetails {
     pub phone: Box<str>,
     pub postal_address: Box<str>,
     pub access_needs: Box<str>,
-    pub tags: Box<[Box<str>]>,
+    pub tags: Vec<Box<str>>,
     pub notes: Box<str>,
 }
 
@@ -86,9 +86,6 @@ impl CustomerDetails {
     pub(super) fn absorb(&mut self, other: &Self) -> Self {
         let is_institution = other.is_institution && !self.is_institution;
         self.is_institution |= is_institution;
-        let mut tags = self.tags.to_vec();
-        let new_tags = extend(&mut tags, &other.tags);
-        self.tags = tags.into();
         Self {
             name: fill(&mut self.name, &other.name),
             is_institution,
@@ -96,7 +93,7 @@ impl CustomerDetails {
             phone: fill(&mut self.phone, &other.phone),
             postal_address: fill(&mut self.postal_address, &other.postal_address),
             access_needs: append_lines(&mut self.access_needs, &other.access_needs),
-            tags: new_tags.into(),
+            tags: extend(&mut self.tags, &other.tags),
             notes: append_lines(&mut self.notes, &other.notes),
         }
     }
@@ -106,7 +103,7 @@ impl CustomerDetails {
         let Self { name, is_institution, emails, phone, postal_address, access_needs, tags, notes } = self;
         *is_institution &= !added.is_institution;
         emails.retain(|email| !added.has_email(email));
-        *tags = tags.iter().filter(|tag| !added.tags.contains(tag)).cloned().collect();
+        tags.retain(|tag| !added.tags.contains(tag));
         for (own, added) in [(name, &added.name), (phone, &added.phone), (postal_address, &added.postal_address)] {
             if own == added {
                 *own = Box::default();

@@ -2,13 +2,13 @@
 //! it does not cover is searched by the entries in its own file.
 
 use std::collections::BTreeSet;
-use std::ops::{Range, RangeInclusive};
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, RwLock};
 
 use booking::State;
-use booking::archive::{ArchiveKey, ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
+use booking::archive::{ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
 use storage::archive::{ArchiveIndex, IndexEntry, Run, read_block, read_entries, run_ranges};
 use storage::{DiskFile, FileHash, Files};
 
@@ -29,8 +29,6 @@ struct IndexedRange {
     /// A state that has removed this many segments has no others in the range.
     complete_from: u64,
     made_at_ms: u64,
-    /// Includes the times of all its segments.
-    time_ms: RangeInclusive<u64>,
 }
 
 #[derive(Clone)]
@@ -159,26 +157,22 @@ impl OrderStore {
             });
             index.write_run(run_id(&numbers, &segments), entries)?
         };
-        let times = segments.iter().flat_map(|segment| [*segment.time_ms.start(), *segment.time_ms.end()]);
-        let time_ms = times.clone().min().unwrap_or(0)..=times.max().unwrap_or(0);
         let segments = Arc::new(segments.iter().map(|segment| segment.number()).collect());
-        Ok(IndexedRange { numbers, run, segments, complete_from, made_at_ms: state.now_ms(), time_ms })
+        Ok(IndexedRange { numbers, run, segments, complete_from, made_at_ms: state.now_ms() })
     }
 
     /// Returns the state's segments that the index does not cover.
     fn locate_in_index<'a>(
         &self,
         state: &'a State,
-        key: ArchiveKey,
+        hash: u64,
         blocks: &mut BTreeSet<BlockAddress>,
     ) -> Vec<&'a Arc<ArchiveSegment>> {
         let removed = state.order_archive().map_or(0, |progress| progress.segments_removed);
         // The lock keeps the runs from being deleted meanwhile.
         let (open, mut unindexed, mut next) = (read(&self.index), Vec::new(), 0);
         for (index, range) in open.iter().flat_map(|open| open.ranges.iter().map(|range| (&open.index, range))) {
-            let may_have = key.id_time_ms().is_none_or(|at_ms| range.time_ms.contains(&at_ms));
-            let found = if may_have { index.find(range.run, key.index_hash()) } else { Ok(Vec::new()) };
-            let Ok(entries) = found.inspect_err(|error| self.note_damage(error)) else { break };
+            let Ok(entries) = index.find(range.run, hash).inspect_err(|error| self.note_damage(error)) else { break };
             let address = |entry: IndexEntry| BlockAddress {
                 segment: range.numbers.start + entry.position(),
                 offset: entry.offset(),
@@ -194,8 +188,8 @@ impl OrderStore {
 }
 
 impl ArchiveStore for OrderStore {
-    fn locate(&self, state: &State, key: ArchiveKey, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable> {
-        let (hash, unindexed) = (key.index_hash(), self.locate_in_index(state, key, blocks));
+    fn locate(&self, state: &State, hash: u64, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable> {
+        let unindexed = self.locate_in_index(state, hash, blocks);
         if self.has_index() && unindexed.len() > UNINDEXED_MAX {
             return Err(Unreadable);
         }
@@ -206,10 +200,6 @@ impl ArchiveStore for OrderStore {
             blocks.extend(matching.map(|entry| BlockAddress { segment: segment.number(), offset: entry.offset() }));
         }
         result
-    }
-
-    fn blocks(&self, segment: &ArchiveSegment) -> Result<BTreeSet<u32>, Unreadable> {
-        Ok(self.read_part(segment, read_entries)?.into_iter().map(IndexEntry::offset).collect())
     }
 
     fn read(&self, segment: &ArchiveSegment, offset: u32) -> Result<Vec<ArchivedOrder>, Unreadable> {
