@@ -61,7 +61,7 @@ async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &L
         if until_ms >= search.since_ms {
             let history = History { id: id.clone(), from_ms: 0, until_ms, snapshots };
             let sales = find_sales(shipper, settings, history).await?;
-            // The replay has gone further if the history grew meanwhile, and no sale may be listed before that is known.
+            // The history may have grown during the replay, which must be known before its sales are listed.
             read_tip(shipper, &repository, &id, newest, index).await?;
             for command in sales {
                 cluster.propose_untyped(None, &Request::from_node(command)).await?;
