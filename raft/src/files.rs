@@ -162,7 +162,7 @@ impl Node {
 /// The background task that keeps this node's files in line with those that the state references.
 pub(crate) async fn run_file_sync(node: Arc<Node>) {
     let started = Instant::now();
-    let (mut seen, mut next_check) = (None, started);
+    let (mut seen, mut indexed, mut next_check) = (None, None, started);
     let (mut kept, mut next_rebuild) = (BTreeSet::new(), started);
     node.refresh_archive_index().await;
     loop {
@@ -174,10 +174,20 @@ pub(crate) async fn run_file_sync(node: Arc<Node>) {
             next_rebuild = Instant::now() + INDEX_RETRY_DELAY;
         }
         let referenced = node.replica.read().files_digest();
-        if !node.lacks_file.swap(false, Ordering::Relaxed) && seen == Some(referenced) && Instant::now() < next_check {
+        let is_due = node.lacks_file.swap(false, Ordering::Relaxed) || Instant::now() >= next_check;
+        if !is_due && seen == Some(referenced) {
             continue;
         }
-        match reconcile(&node, started, &mut kept).await {
+        // Listing years of segments costs too much for each new file, which has usually arrived ahead of its command.
+        if note_references(&node, &mut kept).await && !is_due {
+            seen = Some(referenced);
+            let segments = node.replica.read().order_archive().map(|all| (all.segments_made, all.segments_removed));
+            if std::mem::replace(&mut indexed, segments) != segments {
+                node.refresh_archive_index().await;
+            }
+            continue;
+        }
+        match reconcile(&node, started, &kept).await {
             Ok(missing) if missing.is_empty() => {
                 // Nothing is missing. Check again occasionally, to delete unreferenced files after their grace period.
                 (seen, next_check) = (Some(referenced), Instant::now() + UNREFERENCED_GRACE / 4);
@@ -214,14 +224,22 @@ pub(crate) async fn run_scrub(node: Arc<Node>) {
     }
 }
 
-/// Fetches missing files and deletes unreferenced ones. Updates `referenced`, and returns those still missing.
+/// Updates `referenced`, and returns whether this node has all files that are new in it.
+async fn note_references(node: &Arc<Node>, referenced: &mut BTreeSet<FileHash>) -> bool {
+    let before = std::mem::replace(referenced, node.replica.read().files().collect());
+    lock(&node.recent_files).extend(before.difference(referenced).map(|hash| (*hash, Instant::now())));
+    let new: Vec<FileHash> = referenced.difference(&before).copied().collect();
+    let Ok(files) = node.files() else { return false };
+    let has_all = move || new.iter().all(|hash| files.open_unverified(hash).is_ok());
+    run_blocking(&node.deps.executor, "file-check", has_all).await == Some(true)
+}
+
+/// Fetches missing files and deletes unreferenced ones. Returns those still missing.
 async fn reconcile(
     node: &Arc<Node>,
     started: Instant,
-    referenced: &mut BTreeSet<FileHash>,
+    referenced: &BTreeSet<FileHash>,
 ) -> Result<Vec<FileHash>, Error> {
-    let before = std::mem::replace(referenced, node.replica.read().files().collect());
-    lock(&node.recent_files).extend(before.difference(referenced).map(|hash| (*hash, Instant::now())));
     let damaged = node.files()?.list_damaged();
     for hash in &damaged {
         // An operator may have put a good copy in its place.

@@ -8,6 +8,7 @@
 //! - `recovery`: turns one node's data into a backup after the majority is lost
 //! - `detached`: a copy of the state outside a node, for writing, replaying and restoring backups
 //! - `routing`, `overload`, `proposer`: routing a request to the leader, load shedding, and batching
+//! - `failover`: an early election when the leader's process has ended
 //! - `reads`: linearizable reads
 //! - `state_machine`, `replica`, `feed`: applying entries, the applied state, and broadcasting its changes
 //! - `files`: replication of the files that the state references
@@ -36,6 +37,7 @@ mod codec;
 mod command_result;
 mod detached;
 mod error;
+mod failover;
 mod feed;
 mod files;
 #[cfg(feature = "fuzz")]

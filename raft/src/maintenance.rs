@@ -148,8 +148,9 @@ async fn compact(node: Arc<Node>, raft: Raft) {
                 age >= node.options.snapshot_every
             })
         };
+        let is_wanted = snapshot.unwrap_or(0) < node.counters.cache.snapshot_wanted.load(Ordering::Relaxed);
         if snapshot.is_none_or(|index| index < applied)
-            && (is_long || is_old())
+            && (is_long || is_wanted || is_old())
             && raft.trigger().snapshot().await.is_err()
         {
             return;

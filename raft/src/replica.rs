@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, RwLock, RwLockReadGuard};
 use std::time::Duration;
 
 use booking::archive::ArchiveStore;
-use booking::{Change, Position, Proposal, Request, State};
+use booking::{Applied, Change, Position, Proposal, Request, State};
 use tokio::sync::oneshot;
 
 use crate::error::Error;
@@ -112,6 +112,11 @@ pub struct Replica {
     pub(crate) requests: AtomicU64,
 }
 
+fn run(state: &mut State, id: LogId, at_ms: u64, requests: Vec<Request>) -> Vec<Applied> {
+    let apply = |(offset, request)| state.apply(Position { index: id.index, offset }, &Proposal { at_ms, request });
+    (0_u32..).zip(requests).map(apply).collect()
+}
+
 impl Replica {
     pub fn new(track_touched: bool) -> Self {
         Self {
@@ -151,31 +156,51 @@ impl Replica {
 
     /// Applies the requests of one entry.
     pub fn apply(&self, id: LogId, at_ms: u64, requests: Vec<Request>) -> Outcomes {
-        let mut list = Vec::with_capacity(requests.len());
-        let mut changes: Vec<Change> = Vec::with_capacity(3 * requests.len());
-        let count = requests.len() as u64;
+        self.note_activity(id, &requests);
+        self.publish(id, at_ms, |state| run(state, id, at_ms, requests))
+    }
+
+    /// Like [`Self::apply`], but on a copy, so that readers keep the old state meanwhile. Blocks.
+    pub fn apply_on_copy(&self, id: LogId, at_ms: u64, requests: Vec<Request>) -> Outcomes {
+        self.note_activity(id, &requests);
+        let mut copy = State::clone(&self.read());
+        let results = run(&mut copy, id, at_ms, requests);
+        self.publish(id, at_ms, |state| {
+            // The old state is dropped after the lock.
+            std::mem::swap(state, &mut copy);
+            results
+        })
+    }
+
+    fn note_activity(&self, id: LogId, requests: &[Request]) {
         if requests.iter().any(|request| !request.command.is_tick()) {
             self.last_activity_index.store(id.index, Ordering::Relaxed);
         }
-        {
-            let mut current = write(&self.current);
+    }
+
+    fn publish(&self, id: LogId, at_ms: u64, change: impl FnOnce(&mut State) -> Vec<Applied>) -> Outcomes {
+        let mut current = write(&self.current);
+        let results = change(&mut current.state);
+        if self.track_touched {
             // Locked together with the state, so that the cache writer gets a state and keys that match.
-            let mut touched = self.track_touched.then(|| lock(&self.touched));
-            for (offset, request) in (0_u32..).zip(requests) {
-                let position = Position { index: id.index, offset };
-                let applied = current.state.apply(position, &Proposal { at_ms, request });
-                list.push(Outcome { replayed: applied.replayed, reply: applied.reply });
-                changes.extend(applied.changes);
-                if let Some(touched) = &mut touched {
-                    touched.record(&applied.touched);
-                    if applied.touched_all {
-                        touched.require_rebuild();
-                    }
+            let mut touched = lock(&self.touched);
+            for applied in &results {
+                touched.record(&applied.touched);
+                if applied.touched_all {
+                    touched.require_rebuild();
                 }
             }
-            current.applied = Some(id);
-            self.time_offset_ms.store(current.state.time_offset_ms(), Ordering::Release);
-            self.record_digest(&current);
+        }
+        current.applied = Some(id);
+        self.time_offset_ms.store(current.state.time_offset_ms(), Ordering::Release);
+        self.record_digest(&current);
+        drop(current);
+        let count = results.len() as u64;
+        let mut list = Vec::with_capacity(results.len());
+        let mut changes: Vec<Change> = Vec::with_capacity(3 * results.len());
+        for applied in results {
+            list.push(Outcome { replayed: applied.replayed, reply: applied.reply });
+            changes.extend(applied.changes);
         }
         self.entries.fetch_add(1, Ordering::Relaxed);
         self.requests.fetch_add(count, Ordering::Relaxed);

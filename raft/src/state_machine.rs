@@ -4,7 +4,7 @@
 use std::io;
 use std::sync::Arc;
 
-use booking::Command;
+use booking::{Command, Request};
 use futures_util::{Stream, TryStreamExt};
 use openraft::RaftSnapshotBuilder;
 use openraft::storage::{EntryResponder, RaftStateMachine};
@@ -54,9 +54,18 @@ impl StateMachine {
         })
     }
 
-    fn apply_one(&self, id: LogId, payload: Payload) -> io::Result<Outcomes> {
+    /// Applies an entry on its own thread, so that this one goes on serving reads and heartbeats.
+    async fn apply_long(&self, id: LogId, at_ms: u64, requests: Vec<Request>) -> io::Result<Outcomes> {
+        let node = Arc::clone(&self.node);
+        let applied = run_blocking(&self.node.deps.executor, "apply-long", move || {
+            let _abort_on_panic = AbortOnPanic(&node, id);
+            node.replica.apply_on_copy(id, at_ms, requests)
+        });
+        applied.await.ok_or_else(|| io::Error::other(format!("cannot apply entry {} on a thread", id.index)))
+    }
+
+    async fn apply_one(&self, id: LogId, payload: Payload) -> io::Result<Outcomes> {
         let node = &*self.node;
-        let _abort_on_panic = AbortOnPanic(node, id);
         let outcomes = match payload {
             Payload::Blank => {
                 node.replica.apply_empty(id, None);
@@ -80,7 +89,16 @@ impl StateMachine {
                 }
                 node.time.record_applied(at_ms);
                 let began = node.timeline.now();
-                let outcomes = node.replica.apply(id, at_ms, requests);
+                let is_long = {
+                    let state = node.replica.read();
+                    requests.iter().any(|request| request.command.may_take_long(&state))
+                };
+                let outcomes = if is_long {
+                    self.apply_long(id, at_ms, requests).await?
+                } else {
+                    let _abort_on_panic = AbortOnPanic(node, id);
+                    node.replica.apply(id, at_ms, requests)
+                };
                 node.timeline.record_apply(id.index, began);
                 outcomes
             }
@@ -106,7 +124,7 @@ impl RaftStateMachine<Types> for StateMachine {
         S: Stream<Item = Result<EntryResponder<Types>, io::Error>> + Unpin + Send,
     {
         while let Some((entry, responder)) = entries.try_next().await? {
-            let outcomes = self.apply_one(entry.log_id, entry.payload)?;
+            let outcomes = self.apply_one(entry.log_id, entry.payload).await?;
             if let Some(responder) = responder {
                 responder.send(outcomes);
             }

@@ -4,6 +4,9 @@
 //!
 //! Under heavy load the writer pauses, and the cache stays valid but stale. A restart then uses the newest snapshot and
 //! replays more of the log. When the load drops, the cache catches up, or is rebuilt if too much has changed.
+//!
+//! A large state has no cache: sled would take minutes and hundreds of MB to rebuild it, and is slower to read than a
+//! snapshot. The writer then asks for a snapshot in the first quiet moment after many changes.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -39,6 +42,13 @@ const NICE: i32 = 19;
 const QUIET_KEYS_PER_S: f64 = 2_000.0;
 /// Records per batch when the cache is rebuilt.
 const REBUILD_BATCH_RECORDS: usize = 2_000;
+/// A state with this many orders and customers in memory is large.
+const LARGE_FROM: usize = 100_000;
+/// This many changed keys take about half a second to replay.
+const SNAPSHOT_KEYS_MIN: usize = 100_000;
+/// A snapshot waits until fewer keys than this have changed per second for `IDLE_MIN`.
+const IDLE_KEYS_PER_S: f64 = 200.0;
+const IDLE_MIN: Duration = Duration::from_secs(10);
 
 /// The cache's progress, for status and metrics.
 #[derive(Default)]
@@ -47,6 +57,8 @@ pub struct CacheProgress {
     pub index: AtomicU64,
     /// The cache's size on disk, as of the last checkpoint.
     pub(crate) bytes: AtomicU64,
+    /// The index that a snapshot should reach, in place of the cache.
+    pub snapshot_wanted: AtomicU64,
 }
 
 /// A handle to the writer thread. Dropping the handle makes the thread finish.
@@ -92,6 +104,10 @@ pub struct CacheWriter {
     pub drained_at: Instant,
     written: Option<storage::LogId>,
     checkpoint_at: Instant,
+    pub large_from: usize,
+    /// The keys that have changed since a snapshot was last asked for. `None` unless the state is large.
+    unsaved: Option<usize>,
+    pub busy_at: Instant,
 }
 
 impl CacheWriter {
@@ -113,6 +129,9 @@ impl CacheWriter {
             working_since: Instant::now(),
             drained_at: Instant::now(),
             written: None,
+            large_from: LARGE_FROM,
+            unsaved: None,
+            busy_at: Instant::now(),
             checkpoint_at: Instant::now() + CHECKPOINT_INTERVAL,
         }
     }
@@ -126,7 +145,7 @@ impl CacheWriter {
             if let Err(error) = self.drain(stopped, last) {
                 self.invalidate(&error);
                 pause = (pause * 4).min(PAUSE_AFTER_FAILURE_MAX);
-            } else if !self.needs_rebuild {
+            } else if !self.needs_rebuild || self.unsaved.is_some() {
                 pause = PAUSE_MIN;
             }
             if last {
@@ -157,6 +176,13 @@ impl CacheWriter {
         let elapsed_s = self.drained_at.elapsed().as_secs_f64().max(0.001);
         self.drained_at = Instant::now();
         let rate = f64::from(u32::try_from(changes).unwrap_or(u32::MAX)) / elapsed_s;
+        if rate >= IDLE_KEYS_PER_S {
+            self.busy_at = Instant::now();
+        }
+        if self.is_state_large() {
+            return self.leave_to_snapshots(changes);
+        }
+        self.unsaved = None;
         // Under load, do not even clone the state: the state is copy-on-write, so while a clone exists, changes have to
         // copy the chunks that they touch.
         if rate < QUIET_KEYS_PER_S || last {
@@ -170,6 +196,28 @@ impl CacheWriter {
             self.progress.bytes.store(bytes, Ordering::Relaxed);
             self.needs_rebuild |= bytes > self.bytes_max;
         }
+        Ok(())
+    }
+
+    fn is_state_large(&self) -> bool {
+        let state = self.replica.read();
+        state.orders_len() - state.archived_orders_len() + state.customer_records_len() >= self.large_from
+    }
+
+    fn leave_to_snapshots(&mut self, changes: usize) -> Result<(), storage::Error> {
+        // A cache that was up to date may have been far ahead of the last snapshot.
+        let mut unsaved = changes + self.unsaved.unwrap_or(if self.needs_rebuild { 0 } else { SNAPSHOT_KEYS_MIN });
+        if self.unsaved.is_none() {
+            self.store.clear()?;
+            self.needs_rebuild = true;
+            self.progress.index.store(0, Ordering::Relaxed);
+            self.progress.bytes.store(0, Ordering::Relaxed);
+        }
+        if unsaved >= SNAPSHOT_KEYS_MIN && self.busy_at.elapsed() >= IDLE_MIN {
+            self.progress.snapshot_wanted.store(self.replica.applied(), Ordering::Relaxed);
+            unsaved = 0;
+        }
+        self.unsaved = Some(unsaved);
         Ok(())
     }
 

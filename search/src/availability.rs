@@ -14,8 +14,8 @@ use booking::ids::{PlanId, ShowtimeId};
 use booking::inventory::{Inventory, PlaceState};
 use booking::plan::{Plan, attribute};
 
-/// Beyond this many showtimes, the cache is cleared.
-const CACHED_MAX: usize = 200_000;
+use crate::rows::ShowtimeRow;
+
 /// Beyond this many layouts, those that no showtime uses are dropped.
 const LAYOUTS_MAX: usize = 10_000;
 /// Showtimes read per lock of the state.
@@ -128,40 +128,34 @@ pub type ReadState = Arc<dyn Fn(&mut StateCallback<'_>) + Send + Sync>;
 /// A showtime, and the `changed_at` of its inventory when a result was calculated.
 pub(crate) type InventoryVersion = (ShowtimeId, u64);
 
-/// An inventory's `changed_at`, the layout, and the availability calculated from them.
-type CachedAvailability = (u64, Arc<SaleLayout>, Availability);
+/// An inventory's version, the layout, and the availability calculated from them.
+type CachedAvailability = (InventoryVersion, Arc<SaleLayout>, Availability);
 
 #[derive(Default)]
 pub(crate) struct AvailabilityCache {
-    entries: Mutex<HashMap<ShowtimeId, CachedAvailability>>,
+    /// By the number of the showtime's row, which another showtime may get later.
+    entries: Mutex<Vec<Option<CachedAvailability>>>,
 }
 
 impl AvailabilityCache {
     /// The inventory version and the current availability of each showtime.
-    pub(crate) fn current(
-        &self,
-        read_state: &ReadState,
-        of: &[(ShowtimeId, &Arc<SaleLayout>)],
-    ) -> Vec<(u64, Availability)> {
+    pub(crate) fn current(&self, read_state: &ReadState, of: &[&ShowtimeRow]) -> Vec<(u64, Availability)> {
         let mut found = Vec::with_capacity(of.len());
         for batch in of.chunks(BATCH) {
             let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
-            if entries.len() > CACHED_MAX {
-                entries.clear();
-            }
+            let len = batch.iter().map(|row| row.number as usize + 1).fold(entries.len(), usize::max);
+            entries.resize(len, None);
             read_state(&mut |_, state| {
-                for (id, layout) in batch {
-                    let Some(inventory) = state.inventory(*id) else {
-                        found.push((0, Availability::default()));
-                        continue;
-                    };
-                    let changed_at = inventory.changed_at();
-                    let cached = entries.get(id).filter(|(at, of, _)| *at == changed_at && Arc::ptr_eq(of, layout));
-                    let places = cached.map_or_else(|| layout.availability(inventory), |(_, _, places)| *places);
-                    if cached.is_none() {
-                        entries.insert(*id, (changed_at, (*layout).clone(), places));
-                    }
-                    found.push((changed_at, places));
+                // In separate loops, the processor waits for many inventories at once.
+                let inventories: Vec<_> = batch.iter().map(|row| state.inventory(row.id)).collect();
+                let versions: Vec<_> = inventories.iter().map(|one| one.map_or(0, |one| one.changed_at())).collect();
+                for ((row, inventory), changed_at) in batch.iter().zip(inventories).zip(versions) {
+                    let places = inventory.zip(entries.get_mut(row.number as usize)).map(|(inventory, entry)| {
+                        let version = (row.id, changed_at);
+                        entry.take_if(|(cached, layout, _)| *cached != version || !Arc::ptr_eq(layout, &row.layout));
+                        entry.get_or_insert_with(|| (version, row.layout.clone(), row.layout.availability(inventory))).2
+                    });
+                    found.push((changed_at, places.unwrap_or_default()));
                 }
             });
         }

@@ -7,11 +7,12 @@ use std::sync::Arc;
 
 use booking::State;
 use booking::catalogue::{Event, EventState, Showtime, ShowtimeState, Venue, Visibility};
-use booking::ids::{EventId, OrganizationId};
+use booking::ids::EventId;
 use booking::plan::Plan;
 
 use crate::analyzer::Analyzer;
 use crate::availability::{SaleLayout, SaleLayouts};
+use crate::rows::Rows;
 
 /// A showtime with its venue and precomputed search data.
 #[derive(Debug, Clone)]
@@ -56,13 +57,6 @@ pub struct IndexedEvent {
     pub(crate) stamp: u64,
     /// Whether the event is visible to everybody.
     pub(crate) public: bool,
-}
-
-impl IndexedEvent {
-    /// Whether a caller may see the event: it is public, or the caller is staff of its organization.
-    pub(crate) fn is_visible_to(&self, staff_of: Option<OrganizationId>) -> bool {
-        self.public || staff_of == Some(self.event.organization)
-    }
 }
 
 /// An event's records, cloned from the state. Cloning is cheap, so the state is locked only briefly.
@@ -186,43 +180,30 @@ impl Lexicon {
     }
 }
 
-/// All events by document number. Cloning costs one pointer per event.
+/// All events by document number. A clone copies the rows and shares the records.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct EventTable {
-    entries: Vec<Option<Arc<IndexedEvent>>>,
+    pub(crate) rows: Rows,
     pub(crate) lexicon: Lexicon,
     len: usize,
 }
 
 impl EventTable {
     pub(crate) fn get(&self, number: u32) -> Option<&Arc<IndexedEvent>> {
-        self.entries.get(number as usize)?.as_ref()
-    }
-
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Arc<IndexedEvent>> {
-        self.entries.iter().flatten()
+        self.rows.get(number).map(|row| &row.entry)
     }
 
     pub(crate) fn len(&self) -> usize {
         self.len
     }
 
-    /// The first document number that has never been used.
-    pub(crate) fn next_number(&self) -> u32 {
-        u32::try_from(self.entries.len()).unwrap_or(u32::MAX)
-    }
-
     /// Stores the event with this document number, or removes it if `entry` is `None`. Returns the previous event.
     pub(crate) fn set(&mut self, number: u32, entry: Option<Arc<IndexedEvent>>) -> Option<Arc<IndexedEvent>> {
-        let at = number as usize;
-        if self.entries.len() <= at {
-            self.entries.resize(at + 1, None);
-        }
         if let Some(entry) = &entry {
             self.lexicon.update_counts(entry, true);
             self.len += 1;
         }
-        let old = std::mem::replace(self.entries.get_mut(at)?, entry);
+        let old = self.rows.set(number, entry);
         if let Some(old) = &old {
             self.lexicon.update_counts(old, false);
             self.len -= 1;

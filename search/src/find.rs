@@ -4,9 +4,10 @@
 //! three different ones. Facets count the events that pass all filters. Showtimes that have started are excluded unless
 //! `from` includes them, with the current time rounded down to the minute.
 
+use std::ops::Range;
 use std::sync::Arc;
 
-use booking::catalogue::{EventState, Showtime, ShowtimeState};
+use booking::catalogue::Showtime;
 use booking::ids::OrganizationId;
 
 use crate::analyzer::Analyzer;
@@ -15,6 +16,7 @@ use crate::event_table::{IndexedEvent, IndexedShowtime, Lexicon, NameKind};
 use crate::highlight::{self, TextFragment};
 use crate::matching::QueryTerm;
 use crate::query::{Cursor, Point, Query, Sort};
+use crate::rows::{EventRow, Rows, ShowtimeRow, slice};
 
 /// How many of a facet's most frequent values are returned.
 const FACET_VALUES: usize = 20;
@@ -73,9 +75,16 @@ pub(crate) struct Viewer {
 
 /// A matching event, before sorting and paging.
 struct Candidate<'a> {
-    entry: &'a Arc<IndexedEvent>,
-    showtime_indexes: Vec<usize>,
+    row: &'a EventRow,
+    /// Its part of the list of all matching showtimes.
+    showtimes: Range<u32>,
     rank: u64,
+}
+
+impl Candidate<'_> {
+    fn records(&self, matching: &[&ShowtimeRow]) -> impl Iterator<Item = &IndexedShowtime> {
+        slice(matching, &self.showtimes).iter().filter_map(|row| self.row.entry.showtimes.get(row.index as usize))
+    }
 }
 
 /// A filter on an interned name.
@@ -127,12 +136,11 @@ impl Filters {
         }
     }
 
-    fn matches_event(&self, entry: &IndexedEvent) -> bool {
-        let language = self.language.as_ref().is_none_or(|any| any.iter().any(|l| entry.languages.contains(l)));
-        self.organization.is_none_or(|id| entry.event.organization == id)
-            && self.category.matches(|number| entry.category == Some(number))
-            && self.tag.matches(|number| entry.tags.contains(&number))
-            && language
+    fn matches_event(&self, rows: &Rows, row: &EventRow) -> bool {
+        self.organization.is_none_or(|id| row.organization == id)
+            && self.category.matches(|number| row.category == Some(number))
+            && self.tag.matches(|number| rows.names(&row.tags).contains(&number))
+            && self.language.as_ref().is_none_or(|any| rows.names(&row.languages).iter().any(|own| any.contains(own)))
     }
 }
 
@@ -140,6 +148,7 @@ pub(crate) struct SearchContext<'a> {
     pub(crate) query: &'a Query,
     pub(crate) viewer: Viewer,
     pub(crate) lexicon: &'a Lexicon,
+    pub(crate) rows: &'a Rows,
     pub(crate) read_state: &'a ReadState,
     pub(crate) availability: &'a AvailabilityCache,
 }
@@ -173,31 +182,37 @@ impl<'a> SearchContext<'a> {
     /// `None` if there are more than `dependencies_max`.
     pub(crate) fn build_results(
         &self,
-        matches: impl Iterator<Item = (&'a Arc<IndexedEvent>, f32)>,
+        matches: impl Iterator<Item = (&'a EventRow, f32)>,
         terms: &[QueryTerm],
         dependencies_max: usize,
     ) -> (ResultPage, Option<Vec<InventoryVersion>>) {
         let filters = Filters::new(self.query, self.lexicon);
-        let mut candidates: Vec<Candidate<'a>> = Vec::new();
-        for (entry, score) in matches {
-            if entry.is_visible_to(self.viewer.staff_of) && filters.matches_event(entry) {
-                let showtimes: Vec<usize> = self.matching_showtimes(&filters, entry);
-                if !showtimes.is_empty() || self.matches_without_showtimes(entry) {
-                    candidates.push(Candidate { entry, showtime_indexes: showtimes, rank: u64::from(score.to_bits()) });
+        let (mut candidates, mut matching) = (Vec::new(), Vec::new());
+        for (row, score) in matches {
+            if (row.is_public || self.is_staff_of(row)) && filters.matches_event(self.rows, row) {
+                let start = matching.len() as u32;
+                matching
+                    .extend(self.rows.showtimes(row).iter().filter(|one| self.matches_showtime(&filters, row, one)));
+                let showtimes = start..matching.len() as u32;
+                if !showtimes.is_empty() || self.matches_without_showtimes(row) {
+                    candidates.push(Candidate { row, showtimes, rank: u64::from(score.to_bits()) });
                 }
             }
         }
-        let dependencies = self.filter_by_availability(&mut candidates, dependencies_max);
-        let (facets, months) = self.facets(&candidates);
+        let dependencies = self.filter_by_availability(&mut candidates, &mut matching, dependencies_max);
+        let (facets, months) = self.facets(&candidates, &matching);
+        for candidate in &mut candidates {
+            candidate.rank = self.rank(candidate, &matching, !terms.is_empty());
+        }
         let total = candidates.len();
-        let (page, next_cursor) = self.page(candidates, !terms.is_empty());
+        let (page, next_cursor) = self.page(candidates);
         let analyzer = &mut Analyzer::new();
-        let hits = page.into_iter().map(|candidate| self.hit(analyzer, &candidate, terms)).collect();
+        let hits = page.into_iter().map(|candidate| self.hit(analyzer, &candidate, &matching, terms)).collect();
         (ResultPage { hits, total, partial: false, facets, months, next_cursor }, dependencies)
     }
 
     /// Whether an event without visible showtimes matches, which it does only if the query has no showtime filters.
-    fn matches_without_showtimes(&self, entry: &IndexedEvent) -> bool {
+    fn matches_without_showtimes(&self, row: &EventRow) -> bool {
         let q = self.query;
         let has_showtime_filter = q.city.is_some()
             || q.within_km.is_some()
@@ -206,41 +221,28 @@ impl<'a> SearchContext<'a> {
             || q.currency.is_some()
             || q.accessible
             || q.places.is_some();
-        !has_showtime_filter && !entry.showtimes.iter().any(|indexed| self.can_see(entry, indexed))
+        !has_showtime_filter && !self.rows.showtimes(row).iter().any(|one| one.is_public || self.is_staff_of(row))
     }
 
-    fn can_see(&self, entry: &IndexedEvent, indexed: &IndexedShowtime) -> bool {
-        indexed.is_public() || self.viewer.staff_of == Some(entry.event.organization)
+    fn is_staff_of(&self, row: &EventRow) -> bool {
+        self.viewer.staff_of == Some(row.organization)
     }
 
-    /// The indexes of the showtimes that pass all filters except availability.
-    fn matching_showtimes(&self, filters: &Filters, entry: &IndexedEvent) -> Vec<usize> {
-        let q = self.query;
-        let from_ms = q.from_ms.unwrap_or(self.viewer.now_ms);
+    /// Whether a showtime passes all filters except availability.
+    fn matches_showtime(&self, filters: &Filters, event: &EventRow, row: &ShowtimeRow) -> bool {
+        let (q, now_ms) = (self.query, self.viewer.now_ms);
         let (price_min, price_max) = (q.price_min.unwrap_or(0), q.price_max.unwrap_or(i64::MAX));
         let priced = q.price_min.is_some() || q.price_max.is_some();
-        let passes = |indexed: &IndexedShowtime| {
-            let d = &indexed.showtime.details;
-            self.can_see(entry, indexed)
-                && d.starts_at_ms >= from_ms
-                && q.until_ms.is_none_or(|until| d.starts_at_ms < until)
-                && filters.city.matches(|number| indexed.city == Some(number))
-                && q.currency.is_none_or(|currency| currency == d.currency)
-                && (!priced || has_price_within(&indexed.showtime, price_min, price_max, self.viewer.now_ms))
-                && (!q.accessible || indexed.layout.has_wheelchair_places())
-                && (q.places.is_none() || self.is_on_sale(entry, &indexed.showtime))
-                && q.within_km.is_none_or(|km| self.distance(indexed).is_some_and(|m| m <= km * 1_000))
-        };
-        let all = entry.showtimes.iter().enumerate();
-        all.filter(|(_, indexed)| passes(indexed)).map(|(at, _)| at).collect()
-    }
-
-    fn is_on_sale(&self, entry: &IndexedEvent, showtime: &Showtime) -> bool {
-        let now_ms = self.viewer.now_ms;
-        entry.event.details.state == EventState::Published
-            && showtime.details.state == ShowtimeState::OnSale
-            && showtime.details.on_sale_from_ms.is_none_or(|from| from <= now_ms)
-            && showtime.sales_end_ms() > now_ms
+        let record = || event.entry.showtimes.get(row.index as usize);
+        (row.is_public || self.is_staff_of(event))
+            && row.starts_at_ms >= q.from_ms.unwrap_or(now_ms)
+            && q.until_ms.is_none_or(|until| row.starts_at_ms < until)
+            && filters.city.matches(|number| row.city == Some(number))
+            && (!q.accessible || row.layout.has_wheelchair_places())
+            && (q.places.is_none() || row.on_sale_ms.contains(&now_ms))
+            && q.currency.is_none_or(|currency| record().is_some_and(|one| currency == one.showtime.details.currency))
+            && (!priced || record().is_some_and(|one| has_price_within(&one.showtime, price_min, price_max, now_ms)))
+            && q.within_km.is_none_or(|km| record().and_then(|one| self.distance(one)).is_some_and(|m| m <= km * 1_000))
     }
 
     fn distance(&self, indexed: &IndexedShowtime) -> Option<u32> {
@@ -252,30 +254,32 @@ impl<'a> SearchContext<'a> {
     fn filter_by_availability(
         &self,
         candidates: &mut Vec<Candidate<'a>>,
+        matching: &mut Vec<&ShowtimeRow>,
         dependencies_max: usize,
     ) -> Option<Vec<InventoryVersion>> {
         let Some(wanted) = self.query.places else { return Some(Vec::new()) };
-        let ids: Vec<_> = candidates
-            .iter()
-            .flat_map(|candidate| candidate.showtime_indexes.iter().filter_map(|at| candidate.entry.showtimes.get(*at)))
-            .map(|indexed| (indexed.showtime.id, &indexed.layout))
-            .collect();
-        let current = self.availability.current(self.read_state, &ids);
-        let dependencies: Vec<InventoryVersion> =
-            ids.iter().zip(&current).map(|((id, _), (at, _))| (*id, *at)).collect();
-        let mut places = current.iter().map(|(_, places)| places);
-        for candidate in candidates.iter_mut() {
-            candidate.showtime_indexes.retain(|_| {
-                places.next().is_some_and(|places| {
-                    places.together >= wanted && (!self.query.accessible || places.wheelchair > 0)
-                })
-            });
-        }
-        candidates.retain(|candidate| !candidate.showtime_indexes.is_empty());
-        (dependencies.len() <= dependencies_max).then_some(dependencies)
+        let all = std::mem::take(matching);
+        let current = self.availability.current(self.read_state, &all);
+        candidates.retain_mut(|candidate| {
+            let start = matching.len() as u32;
+            for (row, (_, places)) in
+                slice(&all, &candidate.showtimes).iter().zip(slice(&current, &candidate.showtimes))
+            {
+                if places.together >= wanted && (!self.query.accessible || places.wheelchair > 0) {
+                    matching.push(row);
+                }
+            }
+            candidate.showtimes = start..matching.len() as u32;
+            !candidate.showtimes.is_empty()
+        });
+        (all.len() <= dependencies_max).then(|| all.iter().zip(current).map(|(row, (at, _))| (row.id, at)).collect())
     }
 
-    fn facets(&self, candidates: &[Candidate<'_>]) -> ([Vec<FacetCount>; 4], Vec<FacetCount>) {
+    fn facets(
+        &self,
+        candidates: &[Candidate<'_>],
+        matching: &[&ShowtimeRow],
+    ) -> ([Vec<FacetCount>; 4], Vec<FacetCount>) {
         const KINDS: [NameKind; 4] = [NameKind::Category, NameKind::City, NameKind::Tag, NameKind::Language];
         let mut counts = KINDS.map(|kind| vec![0_u32; self.lexicon.names(kind).all.len()]);
         let mut months = std::collections::BTreeMap::<u32, u32>::new();
@@ -287,10 +291,10 @@ impl<'a> SearchContext<'a> {
         let [categories, cities, tags, languages] = &mut counts;
         let mut seen: Vec<u32> = Vec::new();
         for candidate in candidates {
-            candidate.entry.category.iter().for_each(|number| add(categories, *number));
-            candidate.entry.tags.iter().for_each(|number| add(tags, *number));
-            candidate.entry.languages.iter().for_each(|number| add(languages, *number));
-            let showtimes = || candidate.showtime_indexes.iter().filter_map(|at| candidate.entry.showtimes.get(*at));
+            candidate.row.category.iter().for_each(|number| add(categories, *number));
+            self.rows.names(&candidate.row.tags).iter().for_each(|number| add(tags, *number));
+            self.rows.names(&candidate.row.languages).iter().for_each(|number| add(languages, *number));
+            let showtimes = || slice(matching, &candidate.showtimes).iter();
             seen.clear();
             for city in showtimes().filter_map(|indexed| indexed.city) {
                 if !seen.contains(&city) {
@@ -323,9 +327,9 @@ impl<'a> SearchContext<'a> {
     }
 
     /// An event's sort key; smaller comes first.
-    fn rank(&self, candidate: &Candidate<'_>, by_words: bool) -> u64 {
-        let showtimes = || candidate.showtime_indexes.iter().filter_map(|at| candidate.entry.showtimes.get(*at));
-        let earliest = || showtimes().map(|s| s.showtime.details.starts_at_ms).min();
+    fn rank(&self, candidate: &Candidate<'_>, matching: &[&ShowtimeRow], by_words: bool) -> u64 {
+        let showtimes = || candidate.records(matching);
+        let earliest = || slice(matching, &candidate.showtimes).first().map(|row| row.starts_at_ms);
         let rank = match self.query.sort {
             Sort::Relevance if by_words => Some(u64::from(u32::MAX) - (candidate.rank >> SCORE_BITS_DROPPED)),
             Sort::Relevance | Sort::Date => earliest(),
@@ -337,11 +341,8 @@ impl<'a> SearchContext<'a> {
         rank.unwrap_or(u64::MAX)
     }
 
-    fn page(&self, mut candidates: Vec<Candidate<'a>>, by_words: bool) -> (Vec<Candidate<'a>>, Option<String>) {
-        for candidate in &mut candidates {
-            candidate.rank = self.rank(candidate, by_words);
-        }
-        let key = |candidate: &Candidate<'_>| (candidate.rank, candidate.entry.event.id);
+    fn page(&self, mut candidates: Vec<Candidate<'a>>) -> (Vec<Candidate<'a>>, Option<String>) {
+        let key = |candidate: &Candidate<'_>| (candidate.rank, candidate.row.id);
         if let Some(after) = self.query.after {
             candidates.retain(|candidate| key(candidate) > (after.rank, after.event));
         }
@@ -352,15 +353,20 @@ impl<'a> SearchContext<'a> {
         }
         candidates.sort_unstable_by_key(key);
         let last = candidates.last().filter(|_| more);
-        let next = last.map(|candidate| {
-            self.query.encode_cursor(Cursor { rank: candidate.rank, event: candidate.entry.event.id })
-        });
+        let next =
+            last.map(|candidate| self.query.encode_cursor(Cursor { rank: candidate.rank, event: candidate.row.id }));
         (candidates, next)
     }
 
-    fn hit(&self, analyzer: &mut Analyzer, candidate: &Candidate<'_>, terms: &[QueryTerm]) -> Hit {
-        let d = &candidate.entry.event.details;
-        let showtimes = || candidate.showtime_indexes.iter().filter_map(|at| candidate.entry.showtimes.get(*at));
+    fn hit(
+        &self,
+        analyzer: &mut Analyzer,
+        candidate: &Candidate<'_>,
+        matching: &[&ShowtimeRow],
+        terms: &[QueryTerm],
+    ) -> Hit {
+        let d = &candidate.row.entry.event.details;
+        let showtimes = || candidate.records(matching);
         let currency = showtimes().find(|s| s.price(self.viewer.now_ms).is_some()).map(|s| s.showtime.details.currency);
         let price = currency.and_then(|currency| {
             let in_currency = showtimes().filter(|s| s.showtime.details.currency == currency);
@@ -372,8 +378,8 @@ impl<'a> SearchContext<'a> {
                 highlight::beginning(analyzer, if d.summary.is_empty() { &d.description } else { &d.summary })
             });
         Hit {
-            entry: candidate.entry.clone(),
-            showtime_indexes: candidate.showtime_indexes.clone(),
+            entry: candidate.row.entry.clone(),
+            showtime_indexes: slice(matching, &candidate.showtimes).iter().map(|row| row.index as usize).collect(),
             price,
             distance_m: showtimes().filter_map(|s| self.distance(s)).min(),
             title: highlight::full_text(analyzer, &d.title, terms),

@@ -187,7 +187,7 @@ impl Indexer {
         let number = match self.numbers.get(&id) {
             Some(number) => *number,
             None if records.is_none() => return,
-            None => self.table.next_number(),
+            None => self.table.rows.next_number(),
         };
         let entry = records
             .map(|records| Arc::new(self.table.build_entry(&mut self.analyzer, &mut self.layouts, number, records)));
@@ -290,7 +290,7 @@ impl Indexer {
     /// Writes the next batch of the new index. Returns `true` if it is complete and has replaced the old one.
     fn rebuild_step(&mut self) -> bool {
         let Some(mut rebuild) = self.rebuild.take() else { return false };
-        let until = rebuild.next_number.saturating_add(REBUILD_BATCH).min(self.table.next_number());
+        let until = rebuild.next_number.saturating_add(REBUILD_BATCH).min(self.table.rows.next_number());
         let mut written = Ok(());
         for number in rebuild.next_number..until {
             if let Some(entry) = self.table.get(number) {
@@ -299,8 +299,9 @@ impl Indexer {
             }
         }
         rebuild.next_number = until;
-        let complete =
-            until == self.table.next_number() && self.shared.queue.backlog().is_empty && self.shared.has_resynced();
+        let complete = until == self.table.rows.next_number()
+            && self.shared.queue.backlog().is_empty
+            && self.shared.has_resynced();
         if complete {
             for number in std::mem::take(&mut rebuild.dirty) {
                 match self.table.get(number) {

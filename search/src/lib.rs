@@ -19,10 +19,10 @@
 //! - `queue`, `indexer`, `folder`: pending changes, the indexer thread, and index folders on disk
 //! - `names`: normalising, comparing and finding names, here and in `api`
 //! - `analyzer`, `nfc`: tokenising, folding and stemming, and Unicode normalisation
-//! - `text_index`, `event_table`: the tantivy documents, and the in-memory data about events
+//! - `text_index`, `event_table`, `rows`: the tantivy documents, and the in-memory data about events
 //! - `query`, `matching`, `find`: parsing a query, matching its text, and filtering and paging the results
 //! - `highlight`, `suggest`: highlighting and suggestions
-//! - `customers`: a separate index of an organization's customers, which is only ever in memory
+//! - `customers`, `orders`: separate indexes for staff, which are only ever in memory
 //! - `availability`, `cache`: free places, and cached results
 
 mod analyzer;
@@ -37,8 +37,10 @@ mod indexer;
 mod matching;
 pub mod names;
 mod nfc;
+pub mod orders;
 pub mod query;
 mod queue;
+mod rows;
 mod search;
 mod suggest;
 mod text_index;

@@ -54,7 +54,7 @@ pub fn tidy(input: &str) -> String {
 #[derive(Debug, Clone)]
 pub struct NameQuery {
     /// The spellings of each word.
-    words: Vec<Vec<String>>,
+    pub(crate) words: Vec<Vec<String>>,
 }
 
 impl NameQuery {

@@ -198,18 +198,19 @@ impl Search {
             query,
             viewer: Viewer { staff_of, now_ms: minute_ms },
             lexicon: &table.lexicon,
+            rows: &table.rows,
             read_state: &self.shared.read_state,
             availability: &self.shared.availability,
         };
         let (found, dependencies) = if terms.is_empty() {
-            context.build_results(table.iter().map(|entry| (entry, 0.0)), &terms, DEPENDENCIES_MAX)
+            context.build_results(table.rows.iter().map(|entry| (entry, 0.0)), &terms, DEPENDENCIES_MAX)
         } else {
             let (searcher, fields) = generation.text.as_ref().ok_or(NotReady)?;
             let (matches, partial) = crate::matching::find_matches(searcher, fields, &terms).map_err(|error| {
                 tracing::error!(%error, "a search failed");
                 NotReady
             })?;
-            let entries = matches.into_iter().filter_map(|(number, score)| Some((table.get(number)?, score)));
+            let entries = matches.into_iter().filter_map(|(number, score)| Some((table.rows.get(number)?, score)));
             let (mut found, dependencies) = context.build_results(entries, &terms, DEPENDENCIES_MAX);
             found.partial = partial;
             (found, dependencies)

@@ -18,9 +18,11 @@ use std::sync::Arc;
 
 use raft::Cluster;
 
+use crate::app::App;
 use crate::config::Config;
 use crate::http::blocking_pool::BlockingPool;
 use crate::http::error::Error;
+use crate::http::public_cache::{PublicCache, Validity};
 use crate::selling::live::Hub;
 use images::ImageCache;
 use plans::geometry::GeometryCache;
@@ -34,6 +36,7 @@ pub(crate) struct CatalogueState {
     pub(crate) search: Arc<::search::Search>,
     pub(crate) geometries: GeometryCache,
     plan_warnings: PlanWarningCache,
+    pub(crate) public_cache: PublicCache,
     pub(crate) plan_pool: BlockingPool,
     picture_pool: BlockingPool,
     image_cache: ImageCache,
@@ -47,10 +50,16 @@ impl CatalogueState {
             search: search::start(cluster, hub, config.search_folder.clone()).map_err(Error::Threads)?,
             geometries: GeometryCache::default(),
             plan_warnings: PlanWarningCache::default(),
+            public_cache: PublicCache::default(),
             plan_pool: BlockingPool::new("seating plans", UPLOAD_QUEUE_MAX),
             picture_pool: BlockingPool::new("pictures", UPLOAD_QUEUE_MAX),
             image_cache: ImageCache::default(),
             webp_lock: Arc::default(),
         })
     }
+}
+
+pub(crate) fn cache_validity(app: &App) -> Validity {
+    let applied = app.cluster.state().index();
+    Validity { applied, search_index: app.catalogue.search.index(), second: app.now_ms() / 1_000 }
 }

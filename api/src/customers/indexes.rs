@@ -16,15 +16,12 @@ const QUEUE_MAX: usize = 100;
 pub(crate) struct CustomerIndexes {
     by_organization: Mutex<HashMap<OrganizationId, Arc<Mutex<CustomerIndex>>>>,
     /// A pool of its own, so that a clerk on the phone does not wait for a report.
-    pub(crate) pool: BlockingPool,
+    pool: BlockingPool,
 }
 
 impl Default for CustomerIndexes {
     fn default() -> Self {
-        Self {
-            by_organization: Mutex::default(),
-            pool: BlockingPool::new("searches for customers and orders", QUEUE_MAX),
-        }
+        Self { by_organization: Mutex::default(), pool: BlockingPool::new("searches for customers", QUEUE_MAX) }
     }
 }
 

@@ -37,7 +37,7 @@ pub(super) async fn select<T: Send + 'static>(
 ) -> Result<T, Problem> {
     let now_ms = app.now_ms();
     let Some(text) = filter.q.take() else {
-        let state = State::clone(&app.cluster.state());
+        let state = Box::new(State::clone(&app.cluster.state()));
         let scan = move || {
             consume(
                 &state,

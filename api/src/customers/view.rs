@@ -80,7 +80,7 @@ impl DetailsJson {
             phone: tidy(&self.phone).into(),
             postal_address: lines(&self.postal_address),
             access_needs: lines(&self.access_needs),
-            tags: distinct(self.tags.iter().map(|tag| tidy(tag).into())),
+            tags: distinct(self.tags.iter().map(|tag| tidy(tag).into())).into(),
             notes: lines(&self.notes),
         })
     }

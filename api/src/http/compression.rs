@@ -11,7 +11,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 
 /// The minimum size of a response to compress. Below it, compression saves at most a packet or two.
-const COMPRESS_BYTES_MIN: u64 = 8 * 1024;
+pub(super) const COMPRESS_BYTES_MIN: u64 = 8 * 1024;
 /// The maximum size of a response to compress on the fly. 1 MiB blocks a request thread for about 5 ms.
 const COMPRESS_BYTES_MAX: u64 = 1024 * 1024;
 /// The level for on-the-fly compression. It saves nearly as many bytes as the default level, in a third of the time.

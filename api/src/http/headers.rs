@@ -9,7 +9,7 @@ pub(crate) const LOG_INDEX: HeaderName = HeaderName::from_static("x-log-index");
 /// Marks a response as the replay of an earlier one with the same idempotency key.
 pub(crate) const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
 pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
-const MIN_LOG_INDEX: HeaderName = HeaderName::from_static("x-min-log-index");
+pub(super) const MIN_LOG_INDEX: HeaderName = HeaderName::from_static("x-min-log-index");
 
 /// The log index in `X-Min-Log-Index`, which the node must have applied before it responds.
 pub(crate) fn min_index(headers: &HeaderMap) -> Result<Option<u64>, Problem> {

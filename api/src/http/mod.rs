@@ -7,7 +7,7 @@
 //! - What handlers extract: `read_request`, `write_request`, `request_context`, `idempotency`, `patch`, `pagination`.
 //! - What they return: `response`, `problem`, `outcome`, `reasons`, `serde_errors`, `headers`.
 //! - Steps of the middleware: `compression`, `conditional`, `unread_body`, `metrics`.
-//! - Tools for handlers: `blocking_pool`, `scan`, `ids`, `secrets`.
+//! - Tools for handlers: `blocking_pool`, `public_cache`, `scan`, `ids`, `secrets`.
 //! - `error`: why the server cannot start or go on.
 
 pub(crate) mod blocking_pool;
@@ -29,6 +29,7 @@ pub(crate) mod pagination;
 pub(crate) mod patch;
 pub(crate) mod permissions;
 pub(crate) mod problem;
+pub(crate) mod public_cache;
 pub(crate) mod rate_limits;
 pub(crate) mod read_request;
 pub(crate) mod reasons;

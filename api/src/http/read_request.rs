@@ -37,7 +37,7 @@ pub(crate) struct ConsistencyQuery {
 pub(crate) struct ReadRequest {
     pub(crate) caller: Caller,
     pub(crate) headers: HeaderMap,
-    uri: Uri,
+    pub(crate) uri: Uri,
 }
 
 impl FromRequestParts<App> for ReadRequest {

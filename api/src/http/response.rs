@@ -7,7 +7,7 @@ use raft::CommandResult;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use crate::http::compression::Precompressed;
+use crate::http::compression::{self, Precompressed};
 use crate::http::headers::{LOG_INDEX, REPLAYED};
 use crate::http::problem::{Kind, Problem};
 
@@ -21,6 +21,7 @@ const CACHE_NO_STORE: &str = "no-store";
 const TYPICAL_HEADER_COUNT: usize = 12;
 
 /// A successful HTTP response. It is not cacheable unless one of its methods makes it so.
+#[derive(Clone)]
 pub(crate) struct ApiResponse {
     status: StatusCode,
     media_type: &'static str,
@@ -92,6 +93,21 @@ impl ApiResponse {
 
     pub(crate) fn into_bytes(self) -> Bytes {
         self.body
+    }
+
+    pub(crate) fn with_status(self, status: StatusCode) -> Self {
+        Self { status, ..self }
+    }
+
+    pub(super) fn body_len(&self) -> usize {
+        self.body.len()
+    }
+
+    /// Compresses the body once for all clones of the response.
+    pub(super) fn precompress(&mut self) {
+        if self.gzipped.is_none() && self.body.len() as u64 >= compression::COMPRESS_BYTES_MIN {
+            self.gzipped = Some(compression::precompress(&self.body));
+        }
     }
 
     /// Attaches a gzipped copy of the body that was prepared earlier.

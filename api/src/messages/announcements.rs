@@ -174,8 +174,8 @@ pub(crate) async fn audience(
     let organization = request.caller.authorized()?.organization;
     request.ensure_consistency(&app, Consistency::Local).await?;
     let view = app.must_find(|state| find_own_showtime(state, organization, id)).await?;
-    let state = app.cluster.state();
-    Ok(ApiResponse::ok(&counts(&state, &view))?.at_index(state.index()).with_body_etag())
+    let copy = app.cluster.detach();
+    Ok(ApiResponse::ok(&counts(copy.state(), &view))?.at_index(copy.index()).with_body_etag())
 }
 
 /// A message as one of its recipients sees it.
@@ -238,12 +238,13 @@ pub(crate) async fn preview(
 ) -> Result<ApiResponse, Problem> {
     let (_, announcement) = parse_announcement(&app, &request, id).await?;
     let (example, index) = {
-        let state = app.cluster.state();
-        let first = recipients(&state, id, &announcement).find(|recipient| announcement.audience.includes(recipient));
+        let copy = app.cluster.detach();
+        let state = copy.state();
+        let first = recipients(state, id, &announcement).find(|recipient| announcement.audience.includes(recipient));
         let example = first.and_then(|recipient| {
-            app.messages.composer.preview_announcement(&state, recipient.showtime, &announcement, &recipient)
+            app.messages.composer.preview_announcement(state, recipient.showtime, &announcement, &recipient)
         });
-        (example, state.index())
+        (example, copy.index())
     };
     let example = match example {
         None => None,

@@ -35,6 +35,7 @@ use seats::SnapshotCache;
 /// The queue length for printing tickets and invoices; when the queue is full, requests fail with 429. Each job takes a
 /// few milliseconds and a few KB.
 const PRINT_QUEUE_MAX: usize = 200;
+const ORDER_QUEUE_MAX: usize = 500;
 
 pub(crate) struct SellingState {
     pub(crate) hub: Arc<Hub>,
@@ -42,6 +43,8 @@ pub(crate) struct SellingState {
     sockets: Arc<AddressLimiter>,
     snapshots: SnapshotCache,
     waiting_room: WaitingRoom,
+    order_index: Arc<orders::index::SharedOrderIndex>,
+    order_pool: BlockingPool,
     pub(crate) print_pool: BlockingPool,
     pub(crate) fonts: Arc<Fonts>,
 }
@@ -53,6 +56,8 @@ impl SellingState {
             sockets: AddressLimiter::new(config.sockets_per_address),
             snapshots: SnapshotCache::default(),
             waiting_room: WaitingRoom::default(),
+            order_index: Arc::default(),
+            order_pool: BlockingPool::new("searches for orders", ORDER_QUEUE_MAX),
             print_pool: BlockingPool::new("tickets to print", PRINT_QUEUE_MAX),
             fonts: Arc::new(Fonts::load(config.ticket_fonts.as_deref())),
         })

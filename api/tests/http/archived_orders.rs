@@ -34,22 +34,29 @@ async fn past_season() -> (Node, Arc<ManualClock>, String, Vec<Value>) {
     let mut orders = Vec::new();
     for nth in 0..7 {
         let (showtime, name) = (if nth == 3 { &fixture.showtime } else { &past }, ["ada", "ben"][nth % 2]);
-        let places = json!({"places": [format!("1-{}", nth + 1), format!("2-{}", nth + 1)]});
-        let hold = post(&node, &format!("showtimes/{showtime}/holds"), places).await.expect(201);
-        let order = json!({
-            "holds": [id(&hold)], "buyer": {"name": name, "email": format!("{name}@example.org")},
-            "payment": {"method": "box_office", "kind": "cash"},
-        });
-        orders.push(post(&node, "orders", order).await.expect(201));
+        orders.push(sell(&node, showtime, &[1, 2].map(|row| format!("{row}-{}", nth + 1)), name, name).await);
         clock.advance(nth as u64 % 2 * 9 * DAY_MS + 1);
     }
     post(&node, &format!("showtimes/{past}/scans"), json!({"ticket": orders[0]["tickets"][0]["id"]})).await.expect(200);
     clock.advance(90 * DAY_MS);
+    send_messages(&node).await;
+    (node, clock, past, orders)
+}
+
+async fn send_messages(node: &Node) {
     let messages: Vec<_> = node.cluster.state().messages_from(MessageId(0)).map(|message| message.id).collect();
     for id in messages {
         node.cluster.propose(None, Request::from_node(ReportMessage { id, error: None })).await.unwrap();
     }
-    (node, clock, past, orders)
+}
+
+async fn sell(node: &Node, showtime: &str, places: &[String], name: &str, email: &str) -> Value {
+    let hold = post(node, &format!("showtimes/{showtime}/holds"), json!({"places": places})).await.expect(201);
+    let order = json!({
+        "holds": [id(&hold)], "buyer": {"name": name, "email": format!("{email}@example.org")},
+        "payment": {"method": "box_office", "kind": "cash"},
+    });
+    post(node, "orders", order).await.expect(201)
 }
 
 async fn archive(node: &Node) {
@@ -131,11 +138,63 @@ async fn a_lost_file_gives_errors_instead_of_wrong_answers_and_current_orders_st
     let file = format!("files/{}", hex::encode(node.cluster.state().order_segment(1).unwrap().file));
     let (sound, order) = (node.disk.contents(&file).unwrap(), format!("orders/{}", id(&orders[0])));
     storage::Disk::remove(&node.disk, &file).unwrap();
-    for path in [&*order, "orders", "reports", "months/2027-01"] {
+    for path in [&*order, "orders", "orders?buyer=ada", "reports", "months/2027-01"] {
         get(&node, path).await.problem(503, "node-behind");
     }
     assert!(post(&node, &format!("{order}/refunds"), json!({})).await.status.is_server_error());
     post(&node, &format!("orders/{}/refunds", id(&orders[3])), json!({})).await.expect(201);
     node.cluster.store_file(sound.into()).await.unwrap();
     assert_eq!(get(&node, &order).await.expect(200)["state"], "paid");
+}
+
+/// Follows the cursors of short pages in both directions.
+async fn search(node: &Node, query: &str) -> Vec<String> {
+    let mut found = [Vec::new(), Vec::new()];
+    for (sort, found) in ["oldest", "newest"].iter().zip(&mut found) {
+        let mut cursor = Some(String::new());
+        while let Some(after) = cursor {
+            let page = get(node, &format!("orders?{query}&sort={sort}&limit=4{after}")).await.expect(200);
+            found.extend(page["items"].as_array().unwrap().iter().map(id));
+            cursor = page["next_cursor"].as_str().map(|next| format!("&cursor={next}"));
+        }
+    }
+    let [oldest_first, newest_first] = found;
+    assert!(oldest_first.iter().eq(newest_first.iter().rev()), "{query}");
+    oldest_first
+}
+
+#[tokio::test]
+async fn a_search_by_text_merges_segments_with_memory_and_follows_changes() {
+    let clock = Arc::new(ManualClock::new(1_800_000_000_000));
+    let node = Node::start_at(clock.clone()).await;
+    let fixture = Fixture::build(&node).await;
+    let (mut showtimes, mut orders) = (vec![fixture.showtime.clone()], Vec::new());
+    for starts_at in ["2027-01-20T19:00:00Z", "2027-03-20T19:00:00Z"] {
+        let mut past = showtime(&fixture.plan);
+        past["starts_at"] = json!(starts_at);
+        showtimes.push(id(&post(&node, &format!("events/{}/showtimes", fixture.event), past).await.expect(201)));
+    }
+    for nth in 0..42 {
+        let (name, email) = [("Jörg Müller", "jm"), ("Ann Miller", "ann")][nth % 2];
+        let place = format!("{}-{}", nth / 21 + 1, nth / 3 % 7 + 1);
+        orders.push(id(&sell(&node, &showtimes[nth % 3], &[place], name, email).await));
+        clock.advance(1_000);
+    }
+    let every_other = |first| orders.iter().skip(first).step_by(2).cloned().collect::<Vec<_>>();
+    for (days, archived) in [(0, 0), (50, 14), (50, 28)] {
+        clock.advance(days * DAY_MS);
+        node.cluster.propose_untyped(None, &Request::from_node(booking::Command::Tick)).await.unwrap();
+        send_messages(&node).await;
+        node.cluster.archive_now().await.unwrap();
+        assert_eq!(node.cluster.state().archived_orders_len(), archived);
+        assert_eq!(search(&node, "buyer=ller").await, orders);
+        assert_eq!(search(&node, "buyer=mueller+jorg").await, every_other(0));
+        assert_eq!(search(&node, "email=ANN@example.org").await, every_other(1));
+        assert_eq!(search(&node, "buyer=ann+muller").await, [""; 0]);
+    }
+    for (nth, order) in orders[..3].iter().enumerate() {
+        node.staff("PATCH", &format!("/api/v1/orders/{order}"), &json!({"note": "Aisle seat"})).await.expect(200);
+        assert_eq!(search(&node, "note=aisle").await, orders[..=nth]);
+    }
+    assert_eq!(search(&node, "buyer=ller").await, orders);
 }

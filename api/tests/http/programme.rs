@@ -303,3 +303,26 @@ async fn a_showtime_of_areas_alone_needs_no_plan() {
     let refused = node.staff("PATCH", &format!("/api/v1/showtimes/{first}"), &fewer).await;
     refused.problem(422, "rule-violated");
 }
+
+#[tokio::test]
+async fn cached_pages_follow_a_change_and_are_not_shared_with_staff() {
+    let node = Node::start().await;
+    let event = format!("/api/v1/events/{}", Fixture::build(&node).await.event);
+    node.staff("POST", "/api/v1/events", &json!({"title": "Secret draft"})).await.expect(201);
+    let read = async |headers: &[(&str, &str)]| {
+        node.request("GET", "/api/v1/events", headers, &Value::Null).await.expect(200).to_string()
+    };
+    for title in ["First", "Second"] {
+        node.staff("PATCH", &event, &json!({"title": title})).await.expect(200);
+        for _ in 0..2 {
+            assert!(node.staff("GET", "/api/v1/events", &Value::Null).await.expect(200).to_string().contains("Secret"));
+            let public = read(&[]).await;
+            assert!(public.contains(title) && !public.contains("Secret"), "{public}");
+        }
+    }
+    for _ in 0..60 {
+        read(&[]).await;
+    }
+    node.staff("PATCH", &event, &json!({"title": "In a rush"})).await.expect(200);
+    assert!(read(&[("x-min-log-index", &node.cluster.applied().to_string())]).await.contains("In a rush"));
+}

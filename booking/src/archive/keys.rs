@@ -63,6 +63,11 @@ impl ArchiveKey {
         listed.own_hash()
     }
 
+    /// The time in the key's id. Only a segment whose `time_ms` includes it can have the order.
+    pub const fn id_time_ms(self) -> Option<u64> {
+        if let Self::Order(OrderId(id)) | Self::Ticket(TicketId(id)) = self { Some(time_of(id)) } else { None }
+    }
+
     pub(super) fn own_hash(self) -> u64 {
         digest::hash(self) as u64
     }

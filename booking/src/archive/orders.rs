@@ -154,9 +154,9 @@ impl State {
     /// Reads the keys' orders, as many as one command can carry.
     pub fn next_recall(&self, keys: &[ArchiveKey]) -> Result<RecallOrders, Unreadable> {
         let mut recall = RecallOrders { orders: Vec::new(), keys: keys.to_vec(), complete_up_to: None };
-        let mut tickets = 0;
+        let (mut tickets, mut seen) = (0, BTreeSet::new());
         for key in keys {
-            for one in self.try_archived(*key)? {
+            for one in self.try_archived(*key)?.iter().filter(|one| seen.insert(one.order.id)) {
                 if recall.orders.len() == limits::SEGMENT_ORDERS_MAX || tickets >= limits::RECALLED_TICKETS_MAX {
                     return Ok(recall);
                 }

@@ -20,8 +20,8 @@ use crate::orders::{BookingReference, Order};
 use crate::rejection::Rejection;
 use crate::state::State;
 
-/// Blocks and lookups, which take about 25 MB.
-const CACHED_READS_MAX: usize = 2_000;
+/// Blocks and lookups, which take about 15 MB.
+const CACHED_READS_MAX: usize = 1_000;
 
 /// Where a few archived orders are stored together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -36,9 +36,11 @@ pub struct Unreadable;
 
 /// The files of the archive and their index.
 pub trait ArchiveStore: Send + Sync {
-    /// Adds at least those blocks of the state's segments that list this [`ArchiveKey::index_hash`]. If it fails, it
+    /// Adds at least those blocks of the state's segments that have orders with this key. If it fails, it
     /// has added those that it could find.
-    fn locate(&self, state: &State, hash: u64, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable>;
+    fn locate(&self, state: &State, key: ArchiveKey, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable>;
+    /// The offsets of all blocks of a segment.
+    fn blocks(&self, segment: &ArchiveSegment) -> Result<BTreeSet<u32>, Unreadable>;
     fn read(&self, segment: &ArchiveSegment, offset: u32) -> Result<Vec<ArchivedOrder>, Unreadable>;
     /// A query has left out orders that it could not read, so its result must not be used.
     fn report_incomplete_query(&self);
@@ -58,6 +60,8 @@ struct Cache {
 pub(crate) struct ArchiveReader {
     store: Option<Arc<dyn ArchiveStore>>,
     cache: OnceLock<Box<Cache>>,
+    /// The order at which [`State::visit_archived`] is.
+    visited: Option<ArchivedOrder>,
     /// Present during `apply`.
     missed: Option<FrozenVec<Box<ArchiveKey>>>,
 }
@@ -67,6 +71,7 @@ impl Clone for ArchiveReader {
         Self {
             store: self.store.clone(),
             cache: OnceLock::new(),
+            visited: None,
             missed: self.missed.as_ref().map(|_| FrozenVec::new()),
         }
     }
@@ -178,7 +183,6 @@ impl State {
     /// Whether the key selects a single order, which memory has.
     fn is_in_memory(&self, key: ArchiveKey) -> bool {
         matches!(key, ArchiveKey::Order(id) if self.order_in_memory(id).is_some())
-            || matches!(key, ArchiveKey::Posting(id) if self.posting_in_memory(id).is_some())
     }
 
     /// The archived orders that the key selects, sorted by id.
@@ -192,7 +196,7 @@ impl State {
             return Ok(found);
         }
         let (mut found, mut addresses) = (Vec::new(), BTreeSet::new());
-        let located = store.locate(self, key.index_hash(), &mut addresses);
+        let located = store.locate(self, key, &mut addresses);
         for address in addresses {
             let Some(segment) = self.order_segment(address.segment) else { continue };
             let block = if let Some(block) = cache.blocks.get(&address) {
@@ -257,13 +261,50 @@ impl State {
     }
 
     pub(crate) fn archived_order(&self, id: OrderId) -> Option<&ArchivedOrder> {
-        let cached = self.archive.reader.cache().and_then(|cache| cache.orders.get(&id));
+        let reader = &self.archive.reader;
+        let visited = reader.visited.as_ref().filter(|one| one.order.id == id);
+        let cached = visited.or_else(|| reader.cache()?.orders.get(&id));
         cached.or_else(|| self.archived_one(ArchiveKey::Order(id)))
     }
 
     pub(crate) fn archived_with_posting(&self, id: PostingId) -> Option<&ArchivedOrder> {
-        let cached = self.archive.reader.cache().and_then(|cache| cache.postings.get(&id));
+        let reader = &self.archive.reader;
+        let visited = reader.visited.as_ref().filter(|one| one.postings().any(|(own, _)| own == id));
+        let cached = visited.or_else(|| reader.cache()?.postings.get(&id));
         cached.or_else(|| self.archived_one(ArchiveKey::Posting(id)))
+    }
+
+    /// Visits the keys' orders and their neighbours in the files, once each and in no useful order. Each comes with a
+    /// copy of the state that has it at hand. Nothing is kept, which is about twice as fast as filling the cache.
+    pub(crate) fn visit_archived(
+        &self,
+        keys: impl Iterator<Item = ArchiveKey>,
+        mut visit: impl FnMut(&Self, &ArchivedOrder),
+    ) {
+        let (reader, mut keys) = (&self.archive.reader, keys.filter(|key| self.may_be_archived(*key)).peekable());
+        let (Some(store), None, Some(_)) = (&reader.store, &reader.missed, keys.peek()) else { return };
+        let (mut addresses, mut copy) = (BTreeSet::new(), self.clone());
+        for key in keys {
+            if store.locate(self, key, &mut addresses).is_err() {
+                // The summaries may show that nothing is missing. The blocks that prove it are visited too.
+                if copy.try_archived(key).is_err() {
+                    return store.report_incomplete_query();
+                }
+                let read = copy.archive.reader.cache.take().map(|cache| cache.blocks.keys_cloned());
+                addresses.extend(read.into_iter().flatten());
+            }
+        }
+        for address in addresses {
+            let Some(segment) = self.order_segment(address.segment) else { continue };
+            let Ok(block) = store.read(segment, address.offset) else { return store.report_incomplete_query() };
+            for one in block.into_iter().filter(|one| segment.has(one)) {
+                copy.archive.reader.visited = Some(one);
+                if let Some(one) = &copy.archive.reader.visited {
+                    visit(&copy, one);
+                }
+            }
+            copy.trim_archive_cache();
+        }
     }
 
     /// Splits a period into steps for a scan. A step lies within one day, or has nothing in the archive.

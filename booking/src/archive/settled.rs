@@ -71,20 +71,24 @@ impl State {
             || privacy::is_due(self, showtime)
     }
 
+    pub fn is_due_for_archive(&self, id: OrderId, policy: ArchivePolicy) -> bool {
+        let cutoff_ms = self.now_ms().saturating_sub(policy.order_age_ms);
+        self.order_in_memory(id).is_some_and(|order| {
+            order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| is_over(one, cutoff_ms)))
+                && self.postings_of(id).all(|(id, _)| id.at_ms <= cutoff_ms)
+                && !order.is_misdated()
+                && self.is_settled(order)
+        })
+    }
+
     /// The orders for the next segments, with those of a showtime together. Reads all orders of past showtimes that are
     /// in memory, so call it on a copy.
     pub fn orders_to_archive(&self, policy: ArchivePolicy) -> Vec<Vec<OrderId>> {
         let cutoff_ms = self.now_ms().saturating_sub(policy.order_age_ms);
-        let is_due = |order: &Order| {
-            order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| is_over(one, cutoff_ms)))
-                && self.postings_of(order.id).all(|(id, _)| id.at_ms <= cutoff_ms)
-                && !order.is_misdated()
-                && self.is_settled(order)
-        };
+        let is_due = |id| self.is_due_for_archive(id, policy);
         let past = self.showtimes_by_start(None, (0, ShowtimeId(0)), cutoff_ms + 1);
         let (ids, mut seen) = (past.flat_map(|one| self.order_ids_in_memory(one.id, OrderId::ALL)), BTreeSet::new());
-        let due: Vec<_> =
-            ids.filter(|id| self.order_in_memory(*id).is_some_and(|order| is_due(order)) && seen.insert(*id)).collect();
+        let due: Vec<_> = ids.filter(|id| is_due(*id) && seen.insert(*id)).collect();
         // Each span has at most one segment that is not full.
         let last_ms = self.order_archive().map_or(0, |progress| progress.archived_at_ms);
         let is_time = self.now_ms().abs_diff(last_ms) >= policy.span_ms;

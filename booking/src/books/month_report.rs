@@ -4,7 +4,6 @@
 //! Tickets for a performance that is postponed or cancelled stay deferred until it is played or they are refunded.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
@@ -262,8 +261,8 @@ impl State {
         for (currency, totals) in self.totals_before(organization, period.starts_at_ms, u64::MAX) {
             sections.entry(currency).or_default().set_opening(totals);
         }
-        for (id, posting) in self.postings(organization, period.time_ms(), u64::MAX) {
-            let lines = self.entry_lines(id, posting);
+        let mut add = |state: &Self, (id, posting): (_, &Posting)| {
+            let lines = state.entry_lines(id, posting);
             sections.entry(posting.currency).or_default().add(posting, &lines);
             // Neither of these moves any money.
             let is_set_off = has_details && matches!(posting.kind, PostingKind::ChargebackSetOff(..));
@@ -273,7 +272,12 @@ impl State {
             checks.entries += 1;
             checks.unbalanced += u32::from(lines.iter().map(|line| line.amount).sum::<i64>() != 0);
             checks.corrections += u32::from(posting.correction.is_some());
-            self.note_names(posting, &mut names);
+            state.note_names(posting, &mut names);
+        };
+        let mut copy = self.clone();
+        for step in self.scan_steps(organization, period.time_ms()) {
+            copy.postings(organization, step, u64::MAX).for_each(|posting| add(&copy, posting));
+            copy.trim_archive_cache();
         }
         let deferred = self.deferred_revenue(organization, &period);
         self.add_closings_and_payouts(organization, &period, &mut sections);
@@ -298,37 +302,25 @@ impl State {
         // If the time was set back, an order may have been posted earlier than it was placed.
         let placed = order_ids_around(&(0..period.ends_at_ms.max(self.time_set_back_from_ms())));
         let showtimes = self.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX);
-        let is_unplayed = |id| self.showtime(id).is_some_and(|showtime| earned_at_ms(showtime) >= period.starts_at_ms);
-        let (mut sums, mut copy) = (BTreeMap::new(), self.clone());
-        for showtime in showtimes.filter(|showtime| earned_at_ms(showtime) >= period.starts_at_ms) {
-            let orders = copy.orders_of_showtime_within(showtime.id, placed.clone());
-            let orders = orders.filter(|order| order.first_showtime(is_unplayed) == Some(showtime.id));
-            copy.add_deferred(orders, period, &mut sums);
-            copy.trim_archive_cache();
-        }
+        let unplayed = showtimes.filter(|one| earned_at_ms(one) >= period.starts_at_ms).map(|one| one.id).collect();
+        let mut sums = BTreeMap::new();
+        self.visit_orders_of_showtimes(&unplayed, &placed, |state, order| state.add_deferred(order, period, &mut sums));
         let misdated = self.misdated_orders(organization).filter(|id| !placed.contains(id));
-        self.add_deferred(misdated.filter_map(|id| self.order(id)), period, &mut sums);
+        misdated.filter_map(|id| self.order(id)).for_each(|order| self.add_deferred(order, period, &mut sums));
         sums
     }
 
-    fn add_deferred<'a>(
-        &self,
-        orders: impl Iterator<Item = &'a Arc<Order>>,
-        period: &MonthPeriod,
-        sums: &mut BTreeMap<Currency, [i64; 2]>,
-    ) {
-        for order in orders.filter(|order| !self.is_opening_balance(order)) {
-            for (id, posting) in self.postings_of(order.id).take_while(|(id, _)| id.at_ms < period.ends_at_ms) {
-                let sums = sums.entry(posting.currency).or_default();
-                for item in
-                    self.entry_lines(id, posting).iter().filter_map(|line| line.item).filter(|item| !item.is_fee)
-                {
-                    let showtime =
-                        order.parts.get(usize::from(item.part)).and_then(|part| self.showtime(part.showtime));
-                    let deferred_ms = id.at_ms + 1..=showtime.map_or(0, |showtime| earned_at_ms(showtime));
-                    for (sum, at_ms) in sums.iter_mut().zip([period.starts_at_ms, period.ends_at_ms]) {
-                        *sum += if deferred_ms.contains(&at_ms) { item.gross - item.tax } else { 0 };
-                    }
+    fn add_deferred(&self, order: &Order, period: &MonthPeriod, sums: &mut BTreeMap<Currency, [i64; 2]>) {
+        if self.is_opening_balance(order) {
+            return;
+        }
+        for (id, posting) in self.postings_of(order.id).take_while(|(id, _)| id.at_ms < period.ends_at_ms) {
+            let sums = sums.entry(posting.currency).or_default();
+            for item in self.entry_lines(id, posting).iter().filter_map(|line| line.item).filter(|item| !item.is_fee) {
+                let showtime = order.parts.get(usize::from(item.part)).and_then(|part| self.showtime(part.showtime));
+                let deferred_ms = id.at_ms + 1..=showtime.map_or(0, |showtime| earned_at_ms(showtime));
+                for (sum, at_ms) in sums.iter_mut().zip([period.starts_at_ms, period.ends_at_ms]) {
+                    *sum += if deferred_ms.contains(&at_ms) { item.gross - item.tax } else { 0 };
                 }
             }
         }

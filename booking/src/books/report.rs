@@ -2,18 +2,19 @@
 //! index gives the same result on every node, at any later time. The one exception is a filter on the showtimes' start
 //! times. Names, time zones and file formats are left to the callers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
+use crate::archive::ArchiveKey;
 use crate::books::gift_tax::pro_rata;
 use crate::books::items::Item;
 use crate::books::ledger::{Posting, PostingId, PostingKind};
 use crate::books::tenders::{DeskPayment, Method, Tender};
 use crate::books::tills::Flow;
 use crate::command::Actor;
-use crate::ids::{EventId, OrganizationId, ShowtimeId, VoucherId};
+use crate::ids::{EventId, OrderId, OrganizationId, ShowtimeId, VoucherId};
 use crate::money::Currency;
 use crate::orders::{Order, OrderPart, Payment};
 use crate::payments::remote::Remainder;
@@ -270,11 +271,6 @@ impl Section {
 }
 
 impl Order {
-    /// A scan over the orders of several showtimes takes each order at this one, and so only once.
-    pub(super) fn first_showtime(&self, is_scanned: impl Fn(ShowtimeId) -> bool) -> Option<ShowtimeId> {
-        self.parts.iter().map(|part| part.showtime).find(|id| is_scanned(*id))
-    }
-
     pub fn channel(&self) -> Channel {
         match self.payment {
             Payment::Online(_) | Payment::Free | Payment::Remote(_) => Channel::Online,
@@ -315,30 +311,29 @@ impl DeskPayment {
 
 impl State {
     /// Visits the postings that a report has to read, in any order: those of its period, or of its showtimes if they
-    /// are fewer. Each comes with a copy of the state that has its order at hand.
+    /// are fewer. Each comes with a state that has its order at hand.
     fn visit_postings(&self, query: &ReportSpec<'_>, mut visit: impl FnMut(&Self, PostingId, &Posting)) {
-        let (ReportSpec { organization, index, time_ms, showtimes, .. }, mut copy) = (query, self.clone());
+        let ReportSpec { organization, index, time_ms, showtimes, .. } = query;
+        let mut offer = |state: &Self, (id, posting): (PostingId, &Posting)| {
+            if id.organization == *organization && id.index <= *index && time_ms.contains(&id.at_ms) {
+                visit(state, id, posting);
+            }
+        };
         if let Some(is_included) = showtimes {
             let all = self.showtimes_by_start(Some(*organization), (0, ShowtimeId(0)), u64::MAX);
-            let included: Vec<ShowtimeId> = all.map(|one| one.id).filter(|id| is_included(*id)).collect();
+            let included: BTreeSet<ShowtimeId> = all.map(|one| one.id).filter(|id| is_included(*id)).collect();
             let budget = self.count_postings(*organization, time_ms.clone()) as usize / 2;
             if included.iter().try_fold(budget, |left, id| left.checked_sub(self.count_orders(*id))).is_some() {
-                for showtime in included {
-                    let orders = copy.orders_of_showtime(showtime);
-                    let orders = orders.filter(|order| order.first_showtime(is_included) == Some(showtime));
-                    let postings = orders.flat_map(|order| copy.postings_of(order.id));
-                    for (id, posting) in postings.filter(|(id, _)| id.index <= *index && time_ms.contains(&id.at_ms)) {
-                        visit(&copy, id, posting);
-                    }
-                    copy.trim_archive_cache();
-                }
-                return;
+                return self.visit_orders_of_showtimes(&included, &OrderId::ALL, |state, order| {
+                    state.postings_of(order.id).for_each(|posting| offer(state, posting));
+                });
             }
         }
-        for step in self.scan_steps(*organization, time_ms.clone()) {
-            copy.postings(*organization, step, *index).for_each(|(id, posting)| visit(&copy, id, posting));
-            copy.trim_archive_cache();
-        }
+        self.postings_in_memory(*organization, time_ms.clone()).for_each(|posting| offer(self, posting));
+        let days = self.archived_days(*organization, time_ms.start, time_ms.end.saturating_sub(1));
+        self.visit_archived(days.map(|(day, _)| ArchiveKey::PostingDay(*organization, day)), |state, one| {
+            one.postings().for_each(|posting| offer(state, posting));
+        });
     }
 
     /// Calculates a report, with one section per currency. Takes time linear in the number of its postings, so call

@@ -235,6 +235,14 @@ pub enum Priority {
 }
 
 impl Command {
+    /// Whether the command may go through many thousands of records.
+    pub fn may_take_long(&self, state: &crate::State) -> bool {
+        if let Self::UpdateShowtime(update) = self {
+            return state.showtime(update.id).is_some_and(|showtime| showtime.details.plan != update.details.plan);
+        }
+        matches!(self, Self::ImportOrders(_) | Self::DeleteUser(_) | Self::EraseBuyer(_) | Self::ChangeShowtimes(_))
+    }
+
     pub fn is_tick(&self) -> bool {
         self.priority() == Priority::Tick
     }

@@ -115,12 +115,14 @@ pub(super) fn push(customer: &mut Customer, new: Consent) {
     let is_request = |consent: &Consent| consent.state == ConsentState::Unconfirmed;
     let is_alike = |old: &Consent| old.channel == new.channel && is_request(old) == is_request(&new);
     let max = if is_request(&new) { 1 } else { limits::CONSENTS_KEPT_MAX };
-    if customer.consents.iter().filter(|old| is_alike(old)).count() >= max
-        && let Some(oldest) = customer.consents.iter().position(is_alike)
+    let mut all = std::mem::take(&mut customer.consents).into_vec();
+    if all.iter().filter(|old| is_alike(old)).count() >= max
+        && let Some(oldest) = all.iter().position(is_alike)
     {
-        customer.consents.remove(oldest);
+        all.remove(oldest);
     }
-    customer.consents.push(new);
+    all.push(new);
+    customer.consents = all.into();
 }
 
 pub(super) fn record(state: &mut State, cx: &mut Context, id: CustomerId, answer: &ConsentAnswer) {

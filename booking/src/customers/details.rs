@@ -16,7 +16,7 @@ pub struct CustomerDetails {
     pub phone: Box<str>,
     pub postal_address: Box<str>,
     pub access_needs: Box<str>,
-    pub tags: Vec<Box<str>>,
+    pub tags: Box<[Box<str>]>,
     pub notes: Box<str>,
 }
 
@@ -86,6 +86,9 @@ impl CustomerDetails {
     pub(super) fn absorb(&mut self, other: &Self) -> Self {
         let is_institution = other.is_institution && !self.is_institution;
         self.is_institution |= is_institution;
+        let mut tags = self.tags.to_vec();
+        let new_tags = extend(&mut tags, &other.tags);
+        self.tags = tags.into();
         Self {
             name: fill(&mut self.name, &other.name),
             is_institution,
@@ -93,7 +96,7 @@ impl CustomerDetails {
             phone: fill(&mut self.phone, &other.phone),
             postal_address: fill(&mut self.postal_address, &other.postal_address),
             access_needs: append_lines(&mut self.access_needs, &other.access_needs),
-            tags: extend(&mut self.tags, &other.tags),
+            tags: new_tags.into(),
             notes: append_lines(&mut self.notes, &other.notes),
         }
     }
@@ -103,7 +106,7 @@ impl CustomerDetails {
         let Self { name, is_institution, emails, phone, postal_address, access_needs, tags, notes } = self;
         *is_institution &= !added.is_institution;
         emails.retain(|email| !added.has_email(email));
-        tags.retain(|tag| !added.tags.contains(tag));
+        *tags = tags.iter().filter(|tag| !added.tags.contains(tag)).cloned().collect();
         for (own, added) in [(name, &added.name), (phone, &added.phone), (postal_address, &added.postal_address)] {
             if own == added {
                 *own = Box::default();

@@ -62,7 +62,9 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeCustomer) ->
             find(state, c.organization, *other)?;
             text::count("not_duplicates", customer.not_duplicates.len() + 1, 0, limits::NOT_DUPLICATES_MAX)?;
             if !customer.not_duplicates.contains(other) {
-                super::update(state, cx, c.id, |customer| customer.not_duplicates.push(*other));
+                super::update(state, cx, c.id, |customer| {
+                    customer.not_duplicates = [&customer.not_duplicates[..], &[*other]].concat().into();
+                });
             }
         }
         CustomerChange::TakeOrder(order) => {

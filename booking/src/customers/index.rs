@@ -105,6 +105,10 @@ impl State {
             .filter_map(|((_, id), ())| self.customer_record(*id))
     }
 
+    pub fn customer_records_len(&self) -> usize {
+        self.customers.all.len()
+    }
+
     pub fn customer_count(&self, organization: OrganizationId) -> usize {
         self.customers.all.index().counts.get(&organization).map_or(0, |count| *count as usize)
     }

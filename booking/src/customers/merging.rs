@@ -12,7 +12,7 @@ impl State {
     /// What the owner of an address may see. A merge can be a mistake, so nothing that it brought is included.
     pub fn own_details(&self, id: CustomerId, email: &str) -> Option<CustomerDetails> {
         let record = self.records_of_customer(id).into_iter().rfind(|record| record.details.has_email(email))?;
-        let mut details = CustomerDetails { tags: Vec::new(), notes: Box::default(), ..record.details.clone() };
+        let mut details = CustomerDetails { tags: Box::default(), notes: Box::default(), ..record.details.clone() };
         for merge in self.merged_into(record.id).filter_map(|other| other.merged.as_ref()) {
             details.subtract(&merge.added);
         }

@@ -39,11 +39,11 @@ pub struct Customer {
     pub organization: OrganizationId,
     pub details: CustomerDetails,
     /// Oldest first.
-    pub consents: Vec<Consent>,
+    pub consents: Box<[Consent]>,
     /// A merged record keeps its details and its orders, so that the merge can be undone.
     pub merged: Option<Box<Merge>>,
     /// Staff have said that these are other people.
-    pub not_duplicates: Vec<CustomerId>,
+    pub not_duplicates: Box<[CustomerId]>,
     /// When staff or the customer last changed the record. Without this, it lasts only as long as its orders and
     /// reservations.
     pub maintained_at_ms: Option<u64>,
@@ -52,6 +52,9 @@ pub struct Customer {
     /// One for each showtime of each archived order, sorted.
     pub archived_visits: Box<[activity::ArchivedVisit]>,
 }
+
+// With its `Arc`, one more word would take a block of 320 bytes, which is 32 MB more for 500,000 customers.
+const _: () = assert!(size_of::<Customer>() <= 240);
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Merge {

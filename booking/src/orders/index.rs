@@ -2,6 +2,7 @@
 //! module of `admission`. When an order changes, each part compares the old and new entries and is only written if they
 //! differ.
 
+use std::collections::BTreeSet;
 use std::ops::{Bound, Range, RangeInclusive};
 use std::sync::Arc;
 
@@ -118,6 +119,8 @@ fn organization_entries(order: Option<&Order>) -> impl Iterator<Item = ((Organiz
 const ID_SKEW_MAX_MS: u64 = 3_600_000;
 /// The largest time that fits in an id.
 const ID_MS_MAX: u64 = (1 << 48) - 1;
+
+pub type OrderChunk = Vec<(OrderId, Arc<Order>)>;
 
 /// Includes the ids of all orders placed in a period, except for [`State::misdated_orders`].
 pub fn order_ids_around(placed_ms: &Range<u64>) -> RangeInclusive<OrderId> {
@@ -261,6 +264,31 @@ impl State {
         let is_reached = self.archived_showtime(showtime).is_some_and(|summary| summary.first_order <= *ids.end());
         let archived = if is_reached { within(self.archived(ArchiveKey::Showtime(showtime)), &ids) } else { &[] };
         merged(self.order_ids_in_memory(showtime, ids).filter_map(|id| self.orders.all.get(&id)), archived)
+    }
+
+    /// Visits each order of these showtimes that has one of the ids, with a state that has it at hand.
+    pub(crate) fn visit_orders_of_showtimes(
+        &self,
+        showtimes: &BTreeSet<ShowtimeId>,
+        ids: &RangeInclusive<OrderId>,
+        mut visit: impl FnMut(&Self, &Order),
+    ) {
+        let first_showtime = |order: &Order| order.parts.iter().find_map(|part| showtimes.get(&part.showtime));
+        for showtime in showtimes {
+            let orders = self.order_ids_in_memory(*showtime, ids.clone()).filter_map(|id| self.order_in_memory(id));
+            orders.filter(|order| first_showtime(order) == Some(showtime)).for_each(|order| visit(self, order));
+        }
+        let is_reached = |id: &ShowtimeId| self.archived_showtime(*id).is_some_and(|one| one.first_order <= *ids.end());
+        self.visit_archived(showtimes.iter().copied().filter(is_reached).map(ArchiveKey::Showtime), |state, one| {
+            if ids.contains(&one.order.id) && first_showtime(&one.order).is_some() {
+                visit(state, &one.order);
+            }
+        });
+    }
+
+    /// The orders in memory, sorted by id. A chunk that a [`std::sync::Weak`] points to never changes: a write moves it.
+    pub fn order_chunks(&self) -> impl Iterator<Item = &Arc<OrderChunk>> {
+        self.orders.all.chunks()
     }
 
     pub(crate) fn count_orders(&self, showtime: ShowtimeId) -> usize {

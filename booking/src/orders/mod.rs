@@ -56,7 +56,7 @@ mod waiver;
 pub use answers::OrderQuestion;
 pub use booking_reference::{BookingReference, ParseReferenceError, TicketNumber};
 pub(crate) use index::Orders;
-pub use index::{DeadlineCursor, order_ids_around, order_ids_minted};
+pub use index::{DeadlineCursor, OrderChunk, order_ids_around, order_ids_minted};
 pub(crate) use mutations::{add_step, backfill_customer, change, insert, remove, set_archived};
 pub use placing::Quote;
 pub use tickets::{Ticket, TicketPlace, TicketState};

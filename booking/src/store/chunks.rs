@@ -15,6 +15,8 @@ use crate::store::table::CowMap;
 /// much.
 const CHUNK_BYTES: usize = 16 * 1024;
 
+pub(crate) type SharedEntries<K, V> = Arc<Vec<(K, V)>>;
+
 /// A non-empty run of consecutive entries.
 #[derive(Debug, Clone)]
 struct Chunk<K, V> {
@@ -22,7 +24,7 @@ struct Chunk<K, V> {
     /// The position after the last insertion. Most keys contain a time, so the next insertion and most lookups are near
     /// this position. It only affects speed: any value gives the same results.
     hint: usize,
-    entries: Arc<Vec<(K, V)>>,
+    entries: SharedEntries<K, V>,
 }
 
 impl<K: Ord + Copy, V: Clone> Chunk<K, V> {
@@ -265,6 +267,10 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
         if let Some(chunk) = self.chunks.get_mut(at) {
             Arc::make_mut(&mut chunk.entries).extend(Arc::unwrap_or_clone(next.entries));
         }
+    }
+
+    pub(crate) fn chunks(&self) -> impl Iterator<Item = &SharedEntries<K, V>> {
+        self.chunks.iter().map(|chunk| &chunk.entries)
     }
 
     /// The entry with the smallest key.

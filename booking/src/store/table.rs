@@ -13,7 +13,7 @@ use crate::legacy::records::{self as legacy, DigestOffset};
 use crate::limits;
 use crate::state::State;
 use crate::store::buckets::BucketMap;
-use crate::store::chunks::ChunkMap;
+use crate::store::chunks::{ChunkMap, SharedEntries};
 use crate::store::digest::Digest;
 use crate::store::loader::Loading;
 use crate::store::record::{Record, RecordKey};
@@ -185,6 +185,10 @@ impl<V: Stored, I: Default, M: Default> Default for Table<V, I, M> {
 }
 
 impl<V: Stored, I> Table<V, I> {
+    pub(crate) fn chunks(&self) -> impl Iterator<Item = &SharedEntries<V::Key, Arc<V>>> {
+        self.map.chunks()
+    }
+
     /// The records whose keys lie in the range, in order.
     pub(crate) fn range(
         &self,

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use booking::archive::{ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
+use booking::archive::{ArchiveKey, ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
 use booking::books::report::{GroupBy, ReportSpec};
 use booking::command::{ArchiveOrders, RecallOrders, ReportMessage};
 use booking::ids::{MessageId, OrderId, ShowtimeId};
@@ -26,10 +26,15 @@ thread_local! {
 struct Segment(Vec<(ArchivedOrder, BTreeSet<u64>)>);
 
 impl ArchiveStore for Segment {
-    fn locate(&self, _: &State, hash: u64, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable> {
+    fn locate(&self, _: &State, key: ArchiveKey, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable> {
+        let hash = key.index_hash();
         let matching = (0..).zip(&self.0).filter(|(_, (_, hashes))| hashes.contains(&hash));
         blocks.extend(matching.map(|(offset, (one, _))| BlockAddress { segment: one.segment, offset }));
         Ok(())
+    }
+
+    fn blocks(&self, _: &ArchiveSegment) -> Result<BTreeSet<u32>, Unreadable> {
+        Ok((0..).take(self.0.len()).collect())
     }
 
     fn read(&self, _: &ArchiveSegment, offset: u32) -> Result<Vec<ArchivedOrder>, Unreadable> {

@@ -136,8 +136,8 @@ fn undoing_a_merge_returns_details_and_later_orders_but_keeps_later_edits() {
     assert_eq!(&*shop.0.state.own_details(kept, "a@example.org").unwrap().phone, "");
     assert_eq!((shop.sell("b@example.org"), shop.0.state.orders_of_customer(kept).count()), (kept, 3));
     assert_eq!(shop.change(other, Merge(kept)), Err(Conflict::CustomerMerged.into()));
-    shop.edit(kept, |details| details.tags.push("Friend".into())).unwrap();
-    before[0].tags.push("Friend".into());
+    shop.edit(kept, |details| details.tags = ["Friend".into()].into()).unwrap();
+    before[0].tags = ["Friend".into()].into();
     shop.change(kept, Unmerge(other)).unwrap();
     assert_eq!([kept, other].map(|id| shop.record(id).details.clone()), before);
     assert_eq!([kept, other].map(|id| shop.0.state.orders_of_customer(id).count()), [1, 2]);

@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use booking::archive::{ArchiveSegment, Stream, StreamRecord};
 use booking::command::ArchiveRecords;
-use booking::{Payload, Record, RecordKey, Request};
+use booking::{Record, RecordKey};
 use storage::FileHash;
 use storage::archive::{SegmentWriter, read_segment};
 
@@ -30,6 +30,7 @@ use crate::peers::{ControlRequest, ControlResponse};
 const PAUSE: Duration = Duration::from_millis(20);
 /// A promotion waits this long for the learner to copy the archive, which is enough for a small one.
 const COPY_TIMEOUT: Duration = Duration::from_secs(8);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(1);
 const MISSING_LISTED_MAX: usize = 100;
 const COPY_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
@@ -93,7 +94,7 @@ async fn archive_next(node: &Arc<Node>, stream: Stream) -> Result<bool, Error> {
     let encoded = run_blocking(&node.deps.executor, "archive-write", move || encode(stream, due)).await;
     let (bytes, command) = encoded.ok_or_else(no_thread)?;
     node.store_file(bytes.into()).await?;
-    Ok(node.propose(None, &Request::from_node(command.into_command())).await?.outcome.is_ok())
+    node.commit(command).await
 }
 
 /// Encodes as many of the records as fit into a segment.
@@ -129,7 +130,16 @@ impl Node {
         }
         let (link, request) = (self.control_link(learner), ControlRequest::MissingSegments { applied });
         // A segment that is lost everywhere must not keep the cluster from growing.
-        let lost = self.missing_segments().await?;
+        let mut lost = self.missing_segments().await?;
+        let me = self.own_ids().node_id;
+        for member in self.members().into_iter().filter(|member| ![me, learner].contains(&member.id)) {
+            if !lost.is_empty()
+                && let Ok(Ok(ControlResponse::MissingSegments(theirs))) =
+                    tokio::time::timeout(RESPONSE_TIMEOUT, self.control_link(member.id).call(self, &request)).await
+            {
+                lost.retain(|hash| theirs.contains(hash));
+            }
+        }
         let is_lost = |hash| lost.contains(&hash);
         let has_all = |response| matches!(response, ControlResponse::MissingSegments(missing) if missing.iter().copied().all(is_lost));
         let copied = async {

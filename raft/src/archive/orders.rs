@@ -44,7 +44,7 @@ impl Node {
     }
 
     /// Returns once this node has applied the command, and says whether it was accepted.
-    async fn commit(self: &Arc<Self>, command: impl Payload) -> Result<bool, Error> {
+    pub(super) async fn commit(self: &Arc<Self>, command: impl Payload) -> Result<bool, Error> {
         let result = self.propose(None, &Request::from_node(command.into_command())).await?;
         self.replica.wait(result.index, self.options.request_deadline).await?;
         Ok(result.outcome.is_ok())
@@ -122,7 +122,12 @@ impl Node {
         for mut ids in self.on_copy(move |state| state.orders_to_archive(policy)).await? {
             while self.is_leader() && !ids.is_empty() {
                 self.wait_for_recalls().await;
-                let orders = self.replica.read().for_next_segment(&ids);
+                let orders = {
+                    let state = self.replica.read();
+                    // During a backlog, staff may have moved a showtime into the future.
+                    ids.retain(|id| state.is_due_for_archive(*id, policy));
+                    state.for_next_segment(&ids)
+                };
                 if orders.is_empty() {
                     break;
                 }

@@ -2,13 +2,13 @@
 //! it does not cover is searched by the entries in its own file.
 
 use std::collections::BTreeSet;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, RwLock};
 
 use booking::State;
-use booking::archive::{ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
+use booking::archive::{ArchiveKey, ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
 use storage::archive::{ArchiveIndex, IndexEntry, Run, read_block, read_entries, run_ranges};
 use storage::{DiskFile, FileHash, Files};
 
@@ -29,6 +29,8 @@ struct IndexedRange {
     /// A state that has removed this many segments has no others in the range.
     complete_from: u64,
     made_at_ms: u64,
+    /// Includes the times of all its segments.
+    time_ms: RangeInclusive<u64>,
 }
 
 #[derive(Clone)]
@@ -157,22 +159,26 @@ impl OrderStore {
             });
             index.write_run(run_id(&numbers, &segments), entries)?
         };
+        let times = segments.iter().flat_map(|segment| [*segment.time_ms.start(), *segment.time_ms.end()]);
+        let time_ms = times.clone().min().unwrap_or(0)..=times.max().unwrap_or(0);
         let segments = Arc::new(segments.iter().map(|segment| segment.number()).collect());
-        Ok(IndexedRange { numbers, run, segments, complete_from, made_at_ms: state.now_ms() })
+        Ok(IndexedRange { numbers, run, segments, complete_from, made_at_ms: state.now_ms(), time_ms })
     }
 
     /// Returns the state's segments that the index does not cover.
     fn locate_in_index<'a>(
         &self,
         state: &'a State,
-        hash: u64,
+        key: ArchiveKey,
         blocks: &mut BTreeSet<BlockAddress>,
     ) -> Vec<&'a Arc<ArchiveSegment>> {
         let removed = state.order_archive().map_or(0, |progress| progress.segments_removed);
         // The lock keeps the runs from being deleted meanwhile.
         let (open, mut unindexed, mut next) = (read(&self.index), Vec::new(), 0);
         for (index, range) in open.iter().flat_map(|open| open.ranges.iter().map(|range| (&open.index, range))) {
-            let Ok(entries) = index.find(range.run, hash).inspect_err(|error| self.note_damage(error)) else { break };
+            let may_have = key.id_time_ms().is_none_or(|at_ms| range.time_ms.contains(&at_ms));
+            let found = if may_have { index.find(range.run, key.index_hash()) } else { Ok(Vec::new()) };
+            let Ok(entries) = found.inspect_err(|error| self.note_damage(error)) else { break };
             let address = |entry: IndexEntry| BlockAddress {
                 segment: range.numbers.start + entry.position(),
                 offset: entry.offset(),
@@ -188,8 +194,8 @@ impl OrderStore {
 }
 
 impl ArchiveStore for OrderStore {
-    fn locate(&self, state: &State, hash: u64, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable> {
-        let unindexed = self.locate_in_index(state, hash, blocks);
+    fn locate(&self, state: &State, key: ArchiveKey, blocks: &mut BTreeSet<BlockAddress>) -> Result<(), Unreadable> {
+        let (hash, unindexed) = (key.index_hash(), self.locate_in_index(state, key, blocks));
         if self.has_index() && unindexed.len() > UNINDEXED_MAX {
             return Err(Unreadable);
         }
@@ -200,6 +206,10 @@ impl ArchiveStore for OrderStore {
             blocks.extend(matching.map(|entry| BlockAddress { segment: segment.number(), offset: entry.offset() }));
         }
         result
+    }
+
+    fn blocks(&self, segment: &ArchiveSegment) -> Result<BTreeSet<u32>, Unreadable> {
+        Ok(self.read_part(segment, read_entries)?.into_iter().map(IndexEntry::offset).collect())
     }
 
     fn read(&self, segment: &ArchiveSegment, offset: u32) -> Result<Vec<ArchivedOrder>, Unreadable> {

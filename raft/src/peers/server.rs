@@ -204,7 +204,9 @@ async fn serve_stream(node: &Arc<Node>, stream: Stream, hello: Hello, from: &str
         Purpose::Append => {
             node.wait_for_rollback_check().await.map_err(not_participating)?;
             let core = node.core.get().ok_or_else(|| protocol_error("this node is not ready"))?;
-            append::serve(node, core.raft.clone(), caller, stream).await
+            let served = append::serve(node, core.raft.clone(), caller, stream).await;
+            node.tasks.spawn(crate::failover::check_leader(Arc::clone(node), caller));
+            served
         }
         Purpose::Snapshot => {
             node.wait_for_rollback_check().await.map_err(not_participating)?;

@@ -81,3 +81,19 @@ async fn a_backup_has_the_archive_and_a_lost_segment_is_reported() {
     assert_eq!(numbers(&restored, &segment).await, Ok(vec![1, 2, 3]));
     restored.shutdown().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_segment_that_only_the_leader_lacks_is_not_taken_for_lost() {
+    let h = Harness::unjoined(3, eager).await;
+    h.node(0).initialize().await.unwrap();
+    h.join(1).await;
+    let segment = fill_segment(&h).await;
+    for full in [0, 2] {
+        h.disks[full].set_capacity(Some(storage::FREE_BYTES_MIN));
+    }
+    h.disks[0].remove(&path(&segment.file)).unwrap();
+    let id = h.node(0).add_learner(&address(2).to_string()).await.unwrap();
+    wait_for("a failed copy", || (h.node(2).metrics().segments_missing == 1).then_some(())).await;
+    assert!(h.node(0).promote(id).await.unwrap_err().to_string().contains("copying the archive"));
+    h.shutdown().await;
+}

@@ -181,3 +181,19 @@ async fn five_nodes_survive_two_crashes() {
     assert_eq!(h.node(0).state().organizations().count(), 21);
     h.shutdown().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_that_has_ended_is_replaced_without_a_timeout() {
+    let mut h = Harness::with_options(3, |options| {
+        (options.timings.election_min_ms, options.timings.election_max_ms) = (3_000_000, 4_000_000);
+        options.timings.heartbeat_ms = 500;
+    })
+    .await;
+    let old = h.leader(&[0, 1, 2]).await;
+    h.make_organization(old, 1).await.unwrap();
+    h.wait_until_settled().await;
+    h.crash(old, Keep::Nothing).await;
+    let new = h.leader(&[0, 1, 2]).await;
+    assert!(h.node(new).state().organization(OrganizationId(1)).is_some());
+    h.shutdown().await;
+}

@@ -14,16 +14,17 @@ use raft::internals::replica::Replica;
 use raft::internals::types::from_storage;
 use raft::internals::write_behind::CacheWriter;
 use storage::{Entry, Identity, Log, LogOptions, MemDisk, OpenedStore, StateStore};
-use tokio::time::Instant;
+use tokio::time::{Duration, Instant};
 
-#[test]
-fn burst_is_written_to_the_cache_once_it_ends() {
-    let folder = tempfile::tempdir().unwrap();
+/// Also returns a function that applies an entry which creates organizations.
+fn start(folder: &tempfile::TempDir) -> (Arc<Replica>, CacheWriter, impl FnMut(u64, Range<usize>)) {
     let OpenedStore::Empty(store) = StateStore::open(folder.path()).unwrap() else { panic!("the folder is new") };
     let options = LogOptions::new(Identity { cluster_id: 1, node_id: 1, disk_id: 1 }, Box::new(|_| {}));
     let (log, mut writer, _) = Log::open(Arc::new(MemDisk::new()), options).unwrap();
     let replica = Arc::new(Replica::new(true));
-    let mut apply = |index: u64, organizations: Range<usize>| {
+    let cache_writer = CacheWriter::new(Arc::clone(&replica), log.clone(), store, u64::MAX, Arc::default());
+    let shared = Arc::clone(&replica);
+    let apply = move |index: u64, organizations: Range<usize>| {
         let id = storage::LogId { term: 1, node: 1, index };
         log.append(vec![Entry { id, body: "entry".into() }], Box::new(|done| done.unwrap()));
         writer.step();
@@ -32,7 +33,31 @@ fn burst_is_written_to_the_cache_once_it_ends() {
         let outcomes = replica.apply(from_storage(id), 0, requests.collect());
         assert!(outcomes.list.iter().all(|outcome| outcome.reply.is_ok()));
     };
-    let mut cache_writer = CacheWriter::new(Arc::clone(&replica), log.clone(), store, u64::MAX, Arc::default());
+    (shared, cache_writer, apply)
+}
+
+#[test]
+fn a_large_state_loses_its_cache_and_gets_one_snapshot_once_it_is_quiet() {
+    let (folder, (_stop, stopped)) = (tempfile::tempdir().unwrap(), channel());
+    let (_, mut writer, mut apply) = start(&folder);
+    apply(1, 1..10);
+    let mut drain = |large_from, quiet_s| {
+        writer.large_from = large_from;
+        [writer.drained_at, writer.busy_at] = [100, quiet_s].map(|s| Instant::now() - Duration::from_secs(s));
+        writer.drain(&stopped, false).unwrap();
+        let mut is_cached = false;
+        writer.store.scan(&mut |_, _| is_cached = true).unwrap();
+        (is_cached, writer.progress.snapshot_wanted.load(Ordering::Relaxed))
+    };
+    assert_eq!([drain(1, 60), drain(0, 0), drain(0, 60)], [(true, 0), (false, 0), (false, 1)]);
+    apply(2, 10..20);
+    assert_eq!([drain(0, 60), drain(1, 60)], [(false, 1), (true, 1)]);
+}
+
+#[test]
+fn burst_is_written_to_the_cache_once_it_ends() {
+    let folder = tempfile::tempdir().unwrap();
+    let (replica, mut cache_writer, mut apply) = start(&folder);
     let (_stop, stopped) = channel();
     let mut cached_index = |last| {
         // Make it look as if all changes arrived at once, as in a burst.
@@ -70,4 +95,17 @@ fn cache_is_rebuilt_when_the_record_format_changes() {
     };
     assert!(!rebuilds_after(1, ADDED_FIELDS - 1));
     assert!(rebuilds_after(2, ADDED_FIELDS));
+}
+
+#[test]
+fn an_entry_that_is_applied_on_a_copy_changes_and_touches_the_same() {
+    let [in_place, on_copy] = [Replica::apply, Replica::apply_on_copy].map(|apply| {
+        let (replica, create) = (Replica::new(true), CreateOrganization { id: OrganizationId(1), name: "Hall".into() });
+        let id = from_storage(storage::LogId { term: 1, node: 1, index: 1 });
+        apply(&replica, id, 0, vec![Request::from_node(Command::CreateOrganization(create))]);
+        let (touched, state) = (replica.count_touched(false), replica.read());
+        assert!(state.organization(OrganizationId(1)).is_some());
+        (touched, state.index(), state.digest())
+    });
+    assert_eq!(in_place, on_copy);
 }

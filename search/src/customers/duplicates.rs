@@ -69,7 +69,7 @@ fn pair(a: &Entry, b: &Entry) -> Option<([CustomerId; 2], DuplicateReason)> {
 
 impl CustomerIndex {
     pub fn duplicates_of(&self, id: CustomerId) -> impl Iterator<Item = ([CustomerId; 2], DuplicateReason)> {
-        let own = self.numbers.get(&id).and_then(|number| self.entries.get(*number as usize));
+        let own = self.numbers.get(&id.0.to_le_bytes()).and_then(|number| self.entries.get(*number as usize));
         self.entries
             .iter()
             .filter(move |other| other.is_current && other.id != id)

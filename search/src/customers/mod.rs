@@ -6,9 +6,9 @@
 
 mod duplicates;
 mod phone;
+mod prefixes;
 
-use std::collections::{BTreeMap, HashMap};
-use std::ops::Bound;
+use std::collections::HashMap;
 
 use booking::State;
 use booking::customers::Customer;
@@ -18,14 +18,12 @@ use crate::names::folded_spellings;
 pub use duplicates::DuplicateReason;
 use duplicates::Fingerprint;
 use phone::{Digits, PhoneQuery};
+use prefixes::PrefixIndex;
 
 /// Further words of a query are not needed to tell people apart.
 const WORDS_MAX: usize = 16;
 /// The index is rebuilt when outdated entries outnumber the customers by this much.
 const OUTDATED_MAX: usize = 1_000;
-
-/// The numbers of the entries that have each word.
-type Words = BTreeMap<Box<str>, Vec<u32>>;
 
 struct Entry {
     id: CustomerId,
@@ -44,9 +42,10 @@ pub struct CustomerIndex {
     phones: Vec<Digits>,
     /// Further phone numbers from the notes, each with the number of its entry.
     noted_phones: Vec<(Digits, u32)>,
-    numbers: HashMap<CustomerId, u32>,
-    names: Words,
-    emails: Words,
+    /// By the bytes of the id, which need no padding.
+    numbers: HashMap<[u8; 16], u32>,
+    names: PrefixIndex,
+    emails: PrefixIndex,
 }
 
 /// Splits at ASCII punctuation, spaces and dashes, and between letters and digits.
@@ -58,29 +57,21 @@ fn words(text: &str) -> Vec<&str> {
     runs.filter_map(|run| std::str::from_utf8(run).ok()).collect()
 }
 
-fn add_words(index: &mut Words, text: &str, number: u32) {
+fn add_words(index: &mut PrefixIndex, text: &str, number: u32) {
     for spelling in folded_spellings(text) {
         for word in words(&spelling) {
-            match index.get_mut(word) {
-                Some(numbers) if numbers.last() == Some(&number) => {}
-                Some(numbers) => numbers.push(number),
-                None => drop(index.insert(word.into(), vec![number])),
-            }
+            index.add(word, number);
         }
     }
 }
 
 /// Raises the score of the entries that have a word with this beginning, and by one more for the whole word.
-fn mark(index: &Words, start: &str, score: u8, scores: &mut [u8]) {
-    let later = index.range::<str, _>((Bound::Included(start), Bound::Unbounded));
-    for (word, numbers) in later.take_while(|(word, _)| word.starts_with(start)) {
-        let score = score + u8::from(word.len() == start.len());
-        for number in numbers {
-            if let Some(best) = scores.get_mut(*number as usize) {
-                *best = score.max(*best);
-            }
+fn mark(index: &PrefixIndex, start: &str, score: u8, scores: &mut [u8]) {
+    index.find(start, |number, is_whole| {
+        if let Some(best) = scores.get_mut(number as usize) {
+            *best = (score + u8::from(is_whole)).max(*best);
         }
-    }
+    });
 }
 
 impl CustomerIndex {
@@ -96,12 +87,16 @@ impl CustomerIndex {
         }
         if is_new {
             self.built_len = self.entries.len();
+            self.names.shrink_to_fit();
+            self.emails.shrink_to_fit();
         }
     }
 
     fn add(&mut self, customer: &Customer) {
         let (number, details) = (self.entries.len() as u32, &customer.details);
-        if let Some(old) = self.numbers.insert(customer.id, number).and_then(|old| self.entries.get_mut(old as usize)) {
+        if let Some(old) =
+            self.numbers.insert(customer.id.0.to_le_bytes(), number).and_then(|old| self.entries.get_mut(old as usize))
+        {
             old.is_current = false;
         }
         add_words(&mut self.names, &details.name, number);

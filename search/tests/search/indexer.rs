@@ -209,3 +209,19 @@ fn a_state_without_events_is_ready_and_empty() {
     assert_eq!(State::default().now_ms(), 0);
     assert_eq!(search.suggest(&search::SuggestQuery::parse([("q", "x")]).unwrap(), NOW_MS).unwrap().len(), 0);
 }
+
+/// The rows of the changed event are compacted several times on the way.
+#[test]
+fn an_event_keeps_its_free_places_while_another_changes_again_and_again() {
+    let world = World::new();
+    let (venue, _, changed) = create_first_event(&world);
+    world.showtime(world.event(A, event("Standing")), showtime(world.plan(A, venue, 1, 100), 2));
+    let seats = world.state().inventory(changed).unwrap().plan().seats.len() as u32;
+    world.block(changed, (1..seats).collect(), 0);
+    let search = world.search(None);
+    for _ in 0..12 {
+        apply_and_wait(&search, world.change_showtime(changed, |details| details.starts_at_ms += 60_000));
+        assert_eq!(titles(&find(&search, &[("places", "2")])), ["Standing"]);
+        assert_eq!(titles(&find(&search, &[("places", "1")])), ["Overture", "Standing"]);
+    }
+}

@@ -62,7 +62,9 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
             break;
         }
     }
-    let state = app.cluster.state();
+    // A copy, because all messages are searched.
+    let copy = app.cluster.detach();
+    let state = copy.state();
     let user = state.user(signed_in.user.id).ok_or_else(|| Kind::TokenInvalid.problem())?;
     let messages = state
         .messages_from(MessageId(0))
@@ -71,15 +73,14 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let contacts = all_orders.iter().filter_map(|(_, order)| state.contact(ContactId::Order(order.id)));
     let phones = contacts.filter_map(|contact| contact.phone.clone());
     let data = DataJson {
-        account: account_json(&app, &state, user),
-        sessions: sessions::sessions_json(&state, signed_in),
-        grants: grants::grants_json(&state, user.id),
+        account: account_json(&app, state, user),
+        sessions: sessions::sessions_json(state, signed_in),
+        grants: grants::grants_json(state, user.id),
         letters: messages.collect(),
         phones: phones.collect(),
         orders: Vec::new(),
     };
-    let index = state.index();
-    drop(state);
+    let index = copy.index();
     let orders = all_orders.iter().map(|(showtimes, one)| order(&app, one, showtimes, OrderViewer::Buyer)).collect();
     let mut response = ApiResponse::ok(&DataJson { orders, ..data })?.at_index(index).into_response();
     let name = HeaderValue::from_static("attachment; filename=\"my-data.json\"");

@@ -191,7 +191,11 @@ fn write_raft(page: &mut Scrape, app: &App) {
         "Files of the archive that this node lacks and cannot fetch.",
         m.segments_missing,
     );
-    page.gauge("usher_copied_index", "Index that the copy of the state on disk reflects.", m.copied);
+    page.gauge(
+        "usher_copied_index",
+        "Index that the copy of the state on disk reflects; 0 if there is none.",
+        m.copied,
+    );
     let sync_times = Value::histogram(m.sync_us_sum, m.sync_us.iter().copied());
     let help = "Time until a log entry is synced to disk.";
     page.add("usher_log_sync_seconds", MetricType::Histogram, help, [(Labels::new(), sync_times)]);

@@ -190,7 +190,7 @@ fn check_tickets(app: &App, import: &mut Import) -> Result<usize, Rejection> {
     if import.command.orders.is_empty() {
         return Ok(0);
     }
-    let findings = app.cluster.state().validate_import(&import.command)?;
+    let findings = app.cluster.detach().state().validate_import(&import.command)?;
     let codes = import.command.orders.iter().flat_map(|order| &order.tickets).map(|ticket| ticket.code);
     let known = codes.zip(&findings).filter(|(_, finding)| **finding == Finding::AlreadyImported).map(|(code, _)| code);
     // Counts distinct codes, because a file may contain the same ticket twice.

@@ -9,7 +9,7 @@
 //! - `paying`, `options`: the requested payment method, and the available ones
 //! - `payment_status`: whether an order was paid, for browsers without its token
 //! - `remote`: the gift vouchers and bank transfers in an order's JSON
-//! - `search`: filters for staff
+//! - `search`, `index`: filters for staff, and the index for those by text
 //! - `view`, `history`, `exchanges`: an order's JSON, and those parts of it
 //! - `waiver`: free places and waived fees
 //!
@@ -22,6 +22,7 @@ pub(crate) mod csv;
 pub(crate) mod editing;
 mod exchanges;
 mod history;
+pub(super) mod index;
 pub(crate) mod options;
 pub(crate) mod paying;
 pub(crate) mod payment_status;
@@ -300,13 +301,13 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let query: ListQuery = request.query()?;
     ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (limit, after) = (query.limit()?, query.after::<OrderId>()?);
-    let copy = app.cluster.detach();
-    let index = copy.index();
+    let (cluster, by_text) = (app.cluster.clone(), app.selling.order_index.clone());
     let search = move || {
+        let copy = cluster.detach();
         let filter = OrderFilter::from_query(copy.state(), organization, &query);
-        filter.map(|filter| filter.find(copy.state(), organization, after, limit))
+        filter.map(|filter| (filter.find_with_index(&by_text, copy.state(), organization, after, limit), copy.index()))
     };
-    let OrderPage { orders, next } = Box::pin(app.customers.pool.run(search)).await??;
+    let (OrderPage { orders, next }, index) = Box::pin(app.selling.order_pool.run(search)).await??;
     let found = {
         let state = app.cluster.state();
         let with_showtimes = orders.into_iter().map(|order| Some((order_showtimes(&state, &order)?, order)));

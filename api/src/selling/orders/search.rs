@@ -1,4 +1,4 @@
-//! Finds orders for staff, page by page. Orders are scanned in a copy of the state; the search index holds only events.
+//! Finds orders for staff, page by page, in a copy of the state.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -6,9 +6,11 @@ use std::sync::Arc;
 
 use booking::State;
 use booking::ids::{CustomerId, EventId, OrderId, OrganizationId, ShowtimeId};
-use booking::orders::{BookingReference, Order, OrderState, Payment, TicketPlace, order_ids_around};
+use booking::orders::{BookingReference, Order, OrderState, TicketPlace, order_ids_around};
 use search::names::NameQuery;
+use search::orders::{OrderQuery, old_number};
 
+use super::index::SharedOrderIndex;
 use super::view::state_name;
 use crate::http::pagination::{ListQuery, Sort};
 use crate::http::problem::Problem;
@@ -79,11 +81,6 @@ fn parse_state(name: &str) -> Result<OrderState, Problem> {
         let names = STATES.map(state_name).join(", ");
         Problem::malformed("query", "state", &format!("expected one of {names}"))
     })
-}
-
-/// An imported order's number in the old ticket system, which may be the only order number that the buyer knows.
-fn old_number(order: &Order) -> Option<&str> {
-    if let Payment::Imported(number) = &order.payment { Some(number) } else { None }
 }
 
 /// The serial number of the hold or order part that currently owns a seat.
@@ -190,15 +187,44 @@ impl OrderFilter {
         after: Option<OrderId>,
         limit: usize,
     ) -> OrderPage {
+        self.page(state, self.candidates(state, organization, self.ids_after(after)).cloned(), limit)
+    }
+
+    /// Like [`Self::find`], but skips the orders that lack the text, if that is the narrowest filter. Blocks.
+    pub(super) fn find_with_index(
+        &self,
+        index: &Arc<SharedOrderIndex>,
+        state: &State,
+        organization: OrganizationId,
+        after: Option<OrderId>,
+        limit: usize,
+    ) -> OrderPage {
+        let any_of: Vec<NameQuery> = match &self.email {
+            Some(spellings) => spellings.iter().map(|email| NameQuery::new(email)).collect(),
+            None => self.buyer.iter().chain(&self.note).take(1).cloned().collect(),
+        };
+        let is_by_text = self.referenced.is_none() && self.showtime.is_none() && !any_of.is_empty();
+        let Some(mut index) = is_by_text.then(|| index.get(state)).flatten() else {
+            return self.find(state, organization, after, limit);
+        };
+        let is_newest_first = matches!(self.sort, Sort::Newest);
+        let query = OrderQuery { organization, any_of: &any_of, ids: self.ids_after(after), is_newest_first };
+        self.page(state, index.candidates(state, query), limit)
+    }
+
+    fn ids_after(&self, after: Option<OrderId>) -> RangeInclusive<OrderId> {
         let ids = order_ids_around(&(self.placed_ms.0..self.placed_ms.1));
-        let rest = after.map_or_else(|| ids.clone(), |id| self.range_after(id, &ids));
+        after.map_or_else(|| ids.clone(), |id| self.range_after(id, &ids))
+    }
+
+    fn page(&self, state: &State, candidates: impl Iterator<Item = Arc<Order>>, limit: usize) -> OrderPage {
         let mut page = OrderPage { orders: Vec::new(), next: None };
-        for (scanned, order) in self.candidates(state, organization, rest).enumerate() {
+        for (scanned, order) in candidates.enumerate() {
             if page.orders.len() >= limit || scanned == SCAN_MAX {
                 return page;
             }
             page.next = Some(order.id);
-            page.orders.extend(self.matches(state, order).then(|| order.clone()));
+            page.orders.extend(self.matches(state, &order).then_some(order));
         }
         OrderPage { next: None, ..page }
     }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use axum::extract::State as AxumState;
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, HeaderValue, Uri, header};
+use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use booking::State;
 use booking::catalogue::Visibility;
@@ -21,7 +21,7 @@ use super::prerender::{self, HERO_IMAGE_SIZES, Prerendered, Renderer};
 use crate::app::App;
 use crate::catalogue::programme::address::event_in_segment;
 use crate::catalogue::programme::{PublicEvent, base_url, find_public_event, jsonld};
-use crate::catalogue::{brand, events, images, search, showtimes, venues, visibility};
+use crate::catalogue::{self, brand, events, images, search, showtimes, venues, visibility};
 use crate::finance::books::shop;
 use crate::http::problem::Problem;
 use crate::http::read_request::{Id, ReadRequest};
@@ -36,6 +36,7 @@ const HEAD_PLACEHOLDER: &str = "<!--head-->";
 const CONTENT_PLACEHOLDER: &str = "<!--content-->";
 const BOOT_PLACEHOLDER: &str = "<!--boot-->";
 const NOINDEX: &str = "<meta name=\"robots\" content=\"noindex\">";
+const EVENT_PAGES: [&str; 2] = ["/events/", "/e/"];
 const END_OF_HEAD: &str = "</head>";
 
 #[derive(Default)]
@@ -123,6 +124,12 @@ fn requested_organization(uri: &Uri) -> Option<OrganizationId> {
     uri.query()?.split('&').find_map(|pair| pair.strip_prefix("organization="))?.parse().ok()
 }
 
+/// Newsletters and social networks add parameters to links, which the search would refuse. `ui/src` drops the same.
+fn search_parameters(uri: &Uri) -> Vec<&str> {
+    let is_tracking = |part: &&str| part.starts_with("utm_") || part.starts_with("mc_") || part.contains("clid=");
+    uri.query().unwrap_or_default().split('&').filter(|part| !part.is_empty() && !is_tracking(part)).collect()
+}
+
 async fn add_programme(app: &App, request: &Parts, content: &mut PageContent) {
     let uri = &request.uri;
     let requested = requested_organization(uri).and_then(|id| app.cluster.state().organization(id).cloned());
@@ -136,10 +143,7 @@ async fn add_programme(app: &App, request: &Parts, content: &mut PageContent) {
     let name = organization.as_ref().map_or("Usher", |organization| &*organization.name);
     content.set_title(&format!("{} · {name}", renderer.texts.title), renderer.texts.description);
     content.head.push_str(&canonical_tags(&canonical));
-    // Newsletters and social networks add parameters to links, which the search would refuse. `ui/src` drops the same.
-    let is_tracking = |part: &&str| part.starts_with("utm_") || part.starts_with("mc_") || part.contains("clid=");
-    let parts: Vec<&str> =
-        uri.query().unwrap_or_default().split('&').filter(|part| !part.is_empty() && !is_tracking(part)).collect();
+    let parts = search_parameters(uri);
     let is_filtered = parts.iter().any(|part| !part.starts_with("sort=") && !part.starts_with("organization="));
     let separator = if parts.is_empty() { "" } else { "&" };
     let url = format!("/api/v1/search?{}{separator}limit={EVENTS_PAGE_SIZE}", parts.join("&"));
@@ -220,14 +224,39 @@ async fn add_branding(app: &App, id: OrganizationId, content: &mut PageContent) 
 /// Renders the page for a request, or returns `None` if the UI was not built. `is_known_page` says whether the path
 /// matches a page of the UI.
 pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Option<Response> {
-    let shell = app.site.files.shell()?;
+    let (shell, path, headers) = (app.site.files.shell()?, request.uri.path(), &request.headers);
+    let preloads = app.site.files.preload_links(path, headers);
+    let is_programme = path == "/" || EVENT_PAGES.iter().any(|page| path.starts_with(page));
+    // The preloads and the language are all that depends on the request's headers.
+    let key = (is_programme && is_known_page).then(|| {
+        [path, &search_parameters(&request.uri).join("&"), Renderer::new(app, headers).language(), &preloads].join(" ")
+    });
+    let (cache, validity) = (&app.catalogue.public_cache, catalogue::cache_validity(app));
+    let page = if let Some(cached) = key.as_ref().and_then(|key| cache.get(key, validity, headers)) {
+        cached
+    } else {
+        let page = Box::pin(render(app, request, shell, preloads, is_known_page)).await;
+        if let Some(key) = key {
+            cache.put(key, validity, &page);
+        }
+        page
+    };
+    let mut response = page.into_response();
+    response.headers_mut().append(header::VARY, HeaderValue::from_static("accept-language"));
+    if let Ok(policy) = HeaderValue::try_from(content_security_policy(app, path.starts_with("/admin"))) {
+        response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
+    }
+    Some(response)
+}
+
+async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_known_page: bool) -> ApiResponse {
     let uri = &request.uri;
     let mut content = PageContent::default();
     let path = uri.path();
     let mut exists = is_known_page;
     if path == "/" {
         add_programme(app, request, &mut content).await;
-    } else if let Some(segment) = ["/events/", "/e/"].iter().find_map(|page| path.strip_prefix(page)) {
+    } else if let Some(segment) = EVENT_PAGES.iter().find_map(|page| path.strip_prefix(page)) {
         exists = match event_in_segment(segment) {
             Some(id) => add_event_page(app, id, &request.headers, &mut content).await,
             None => false,
@@ -286,21 +315,14 @@ pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Opt
     }
     // Preloads go after the styles and the main script, which everything waits for, because browsers fetch only a few
     // files at a time.
-    let preloads = app.site.files.preload_links(path, &request.headers) + &content.preload_links + END_OF_HEAD;
+    let preloads = preloads + &content.preload_links + END_OF_HEAD;
     let html = shell
         .replacen(END_OF_HEAD, &preloads, 1)
         .replacen(BOOT_PLACEHOLDER, &content.boot_json(), 1)
         .replacen(CONTENT_PLACEHOLDER, &content.body, 1)
         .replacen(HEAD_PLACEHOLDER, &content.head, 1);
-    let mut response = ApiResponse::bytes("text/html; charset=utf-8", html.into()).with_body_etag().into_response();
-    response.headers_mut().append(header::VARY, HeaderValue::from_static("accept-language"));
-    if !exists {
-        *response.status_mut() = axum::http::StatusCode::NOT_FOUND;
-    }
-    if let Ok(policy) = HeaderValue::try_from(content_security_policy(app, path.starts_with("/admin"))) {
-        response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
-    }
-    Some(response)
+    let status = if exists { StatusCode::OK } else { StatusCode::NOT_FOUND };
+    ApiResponse::bytes("text/html; charset=utf-8", html.into()).with_body_etag().with_status(status)
 }
 
 /// The showtime of a seat or queue page, if it is public and has a queue.

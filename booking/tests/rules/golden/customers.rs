@@ -28,7 +28,7 @@ fn details() -> CustomerDetails {
         phone: "p".into(),
         postal_address: "o".into(),
         access_needs: "a".into(),
-        tags: vec!["t".into()],
+        tags: ["t".into()].into(),
         notes: "s".into(),
     }
 }
@@ -59,7 +59,7 @@ fn customer() -> Customer {
         details: details(),
         consents: (0..sources.len()).map(consent).collect(),
         merged: Some(Merge { into: CustomerId(3), at_ms: 4, index: 5, added: details() }.into()),
-        not_duplicates: vec![CustomerId(6)],
+        not_duplicates: [CustomerId(6)].into(),
         maintained_at_ms: Some(7),
         version: 8,
         archived_visits: [booking::customers::activity::ArchivedVisit(9)].into(),

@@ -1,10 +1,11 @@
 //! Builds years of sales through the API. The cluster begins in the past, and its time is set forward week by week.
 
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 
+use anyhow::Context;
 use client::{Output, RestClient, RestError, now_ms, text, timestamp};
 use futures_util::future::try_join_all;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::setup::{self, Target};
 use crate::local::clock::LaggingClock;
@@ -16,9 +17,10 @@ const ORDERS_PER_SHOWTIME: u64 = 167;
 const ORDERS_PER_CUSTOMER: u64 = 10;
 const PLAN_ROWS: u32 = 4;
 const CONNECTIONS: usize = 192;
+const SAMPLES: u64 = 30;
 const DAY_MS: u64 = 86_400_000;
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub(super) struct HistorySize {
     pub(super) years: u64,
     pub(super) orders_per_year: u64,
@@ -50,8 +52,7 @@ impl HistorySize {
     }
 }
 
-/// One order of a week, to be looked up later.
-#[derive(Default)]
+/// An order to be looked up.
 pub(super) struct Sample {
     pub(super) order: String,
     pub(super) customer: String,
@@ -67,22 +68,41 @@ fn surname(customer: u64) -> String {
     (0..6).filter_map(|digit| SYLLABLES.get((customer / 10_u64.pow(digit) % 10) as usize).copied()).collect()
 }
 
+/// Orders from evenly spaced days. They are read on the last node, so that the first one does not have them cached.
+pub(super) async fn samples(target: &Target, size: HistorySize) -> anyhow::Result<Vec<Sample>> {
+    let mut rest = RestClient::new(target.nodes.last().context("no node")?.clone(), Some(&target.key));
+    let mut samples = Vec::new();
+    for nth in 1..=SAMPLES {
+        let until = timestamp(now_ms() - size.days() * DAY_MS * nth / (SAMPLES + 1));
+        let page = rest.get(&format!("/api/v1/orders?limit=1&sort=newest&placed_until={until}")).await?;
+        let field = |path: &str| page.pointer(&format!("/items/0/{path}")).and_then(Value::as_str).map(str::to_owned);
+        let [Some(order), Some(customer), Some(name), Some(showtime)] =
+            ["id", "customer", "buyer/name", "items/0/showtime"].map(field)
+        else {
+            continue;
+        };
+        let (surname, month) = (name.replace("Alex ", ""), until.chars().take(7).collect());
+        samples.push(Sample { order, customer, surname, showtime, month });
+    }
+    Ok(samples)
+}
+
+/// Continues with the week that the clock has reached.
 pub(super) async fn build(
     target: &Target,
     clock: &LaggingClock,
     size: HistorySize,
     output: Output,
-) -> anyhow::Result<Vec<Sample>> {
-    let (mut rest, mut samples) = (target.rest().await?, Vec::new());
+) -> anyhow::Result<()> {
+    let mut rest = target.rest().await?;
     let plan = setup::create_plan(&mut rest, setup::plan_with_rows(PLAN_ROWS).to_string().as_bytes()).await?;
-    for week in 0..size.weeks() {
+    for week in size.days().saturating_sub(clock.days_behind()) / 7..size.weeks() {
         let days_ago = size.days() - week * 7;
         let today_ms = now_ms() - days_ago * DAY_MS;
         let starts =
             (0..size.showtimes() / size.weeks()).map(|nth| today_ms + (LEAD_WEEKS * 7 + 1) * DAY_MS + nth * 900_000);
         let showtimes = setup::create_event(&mut rest, &plan, &["All"], starts.map(timestamp)).await?;
-        let sample = sell_week(target, rest.seen_index(), &showtimes, size, week).await?;
-        samples.push(Sample { month: timestamp(today_ms).chars().take(7).collect(), ..sample });
+        sell_week(target, rest.seen_index(), &showtimes, size, week).await?;
         // A longer step would be a leap, after which nothing expires for a while.
         for days in [2, 4, 6, 7] {
             clock.advance(&mut rest, days_ago - days).await?;
@@ -91,7 +111,7 @@ pub(super) async fn build(
             output.print_line(format!("{} of {} orders", (week + 1) * size.orders_per_week(), size.orders()));
         }
     }
-    Ok(samples)
+    Ok(())
 }
 
 async fn sell_week(
@@ -100,8 +120,8 @@ async fn sell_week(
     showtimes: &[String],
     size: HistorySize,
     week: u64,
-) -> Result<Sample, RestError> {
-    let (next, sample) = (&Cell::new(0), &RefCell::new(Sample::default()));
+) -> Result<(), RestError> {
+    let next = &Cell::new(0);
     let sellers = target.nodes.iter().cycle().take(CONNECTIONS).map(|node| async move {
         let mut rest = RestClient::new(node.clone(), Some(&target.key));
         rest.wait_for_index(index);
@@ -117,12 +137,9 @@ async fn sell_week(
                 "holds": [text(&hold, "id")], "payment": {"method": "box_office", "kind": "cash"},
                 "buyer": {"name": format!("Alex {surname}"), "email": format!("{surname}@example.org")},
             });
-            let order = rest.post_without_key("/api/v1/orders", &order).await?;
-            let (order, customer) = (text(&order, "id"), text(&order, "customer"));
-            sample.replace(Sample { order, customer, surname, showtime, month: String::new() });
+            rest.post_without_key("/api/v1/orders", &order).await?;
         }
         Ok::<_, RestError>(())
     });
-    try_join_all(sellers).await?;
-    Ok(sample.take())
+    try_join_all(sellers).await.map(drop)
 }

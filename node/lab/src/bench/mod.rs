@@ -95,7 +95,8 @@ pub struct BenchArgs {
     #[arg(long, value_name = "BUYERS", value_parser = clap::value_parser!(u32).range(100..=2_000),
         conflicts_with_all = ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue"])]
     attack: Option<u32>,
-    /// Sell tickets for this many years, and compare memory, start-up and holds with those of the empty cluster.
+    /// Sell tickets for this many years, and compare memory, start-up and holds with those of an empty cluster. A
+    /// second run with the same --data continues the first.
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..=30), conflicts_with_all =
         ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue", "attack"])]
     years: Option<u64>,
@@ -157,6 +158,16 @@ pub async fn run(args: BenchArgs, key: Option<String>, output: Output) -> anyhow
     result
 }
 
+/// `key` is that of an earlier run. Without one, the cluster is initialized.
+async fn start_cluster(cluster: &mut LocalCluster, key: Option<String>) -> anyhow::Result<Target> {
+    cluster.start(START_TIMEOUT).await?;
+    let key = if let Some(key) = key { key } else { cluster.init("Bench").await?.key };
+    cluster.join_others(&key, START_TIMEOUT).await?;
+    cluster.wait_ready(START_TIMEOUT).await?;
+    let nodes = cluster.nodes.iter().map(local::LocalNode::address).collect();
+    Ok(Target { nodes, pids: cluster.nodes.iter().filter_map(local::LocalNode::pid).collect(), key })
+}
+
 impl Bench {
     async fn start(args: &BenchArgs, key: Option<String>) -> anyhow::Result<Self> {
         if !args.servers.is_empty() {
@@ -173,10 +184,11 @@ impl Bench {
         let temp_dir =
             data_dir.is_none().then(|| std::env::temp_dir().join(format!("usher-bench-{}", new_idempotency_key())));
         let folder = data_dir.or_else(|| temp_dir.clone()).context("a folder")?;
-        if folder.join("cluster.secret").exists() {
+        let earlier = args.history().and_then(|size| years::SavedRun::load(&folder, size));
+        if earlier.is_none() && folder.join("cluster.secret").exists() {
             return Err(NegativeResult(format!("{} is not empty", folder.display())).into());
         }
-        let ports = local::free_ports(LOCAL_NODES)?;
+        let ports = earlier.as_ref().map_or_else(|| local::free_ports(LOCAL_NODES), |run| Ok(run.ports.clone()))?;
         let limit = if args.overload.is_some() && !args.no_limit { args.writes_per_second } else { 0 };
         let level = if args.log_requests { "info" } else { "warn" };
         let mut config = format!("[log]\nlevel = \"{level}\"\n[limits]\nwrites_per_second = {limit}\n");
@@ -202,20 +214,20 @@ impl Bench {
         let mut local_cluster = LocalCluster::prepare(&folder, &ports, &config)?;
         if let Some(size) = args.history() {
             let clock = LaggingClock::in_folder(&folder);
-            clock.rewind(size.days())?;
+            if earlier.is_none() {
+                clock.rewind(size.days())?;
+            }
             local_cluster.nodes.iter_mut().for_each(|node| node.clock_lag_file = clock.lag_file());
         }
-        local_cluster.start(START_TIMEOUT).await?;
-        let key = local_cluster.init("Bench").await?.key;
-        local_cluster.join_others(&key, START_TIMEOUT).await?;
-        local_cluster.wait_ready(START_TIMEOUT).await?;
-        let nodes: Vec<Address> = local_cluster.nodes.iter().map(local::LocalNode::address).collect();
+        let target = start_cluster(&mut local_cluster, earlier.map(|run| run.key)).await?;
+        if let Some(size) = args.history() {
+            years::SavedRun { size, ports, key: target.key.clone(), config }.store(&folder)?;
+        }
         if let Some(provider) = &mut provider {
-            let urls: Vec<String> = nodes.iter().map(ToString::to_string).collect();
+            let urls: Vec<String> = target.nodes.iter().map(ToString::to_string).collect();
             provider.start(&urls, START_TIMEOUT).await?;
         }
-        let pids = local_cluster.nodes.iter().filter_map(local::LocalNode::pid).collect();
-        Ok(Self { target: Target { nodes, pids, key }, local_cluster: Some(local_cluster), provider, temp_dir })
+        Ok(Self { target, local_cluster: Some(local_cluster), provider, temp_dir })
     }
 
     async fn shut_down(&mut self) {

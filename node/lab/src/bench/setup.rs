@@ -108,11 +108,10 @@ pub(super) async fn create_event(
     for starts_at in starts {
         let body = json!({
             "plan": plan, "starts_at": starts_at, "zone": "Europe/Vienna", "hold_ttl_seconds": HOLD_TTL_S,
-            "price_tiers": [tier],
+            "price_tiers": [tier], "state": "on_sale",
         });
-        let showtime = text(&rest.post(&format!("/api/v1/events/{event}/showtimes"), &body).await?, "id");
-        rest.patch(&format!("/api/v1/showtimes/{showtime}"), &json!({"state": "on_sale"})).await?;
-        ids.push(showtime);
+        // With a key, the replies for years of showtimes would all stay in memory for a day.
+        ids.push(text(&rest.post_without_key(&format!("/api/v1/events/{event}/showtimes"), &body).await?, "id"));
     }
     rest.patch(&format!("/api/v1/events/{event}"), &json!({"state": "published"})).await?;
     Ok(ids)

@@ -1,5 +1,6 @@
 //! `usher bench --years`: the same measurements on an empty cluster and after years of sales.
 
+use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context;
@@ -8,35 +9,59 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::history::{self, HistorySize, Sample};
-use super::load::{self, Placement, Timing};
+use super::load::{self, Placement, RunResult, Timing};
 use super::machine::resident_bytes;
 use super::orders::metrics;
 use super::setup::Target;
-use super::{Latency, histogram, memory, ratio, us};
+use super::{LOCAL_NODES, Latency, STOP_TIMEOUT, histogram, memory, ratio, start_cluster, us};
 use crate::local::clock::LaggingClock;
-use crate::local::{LocalCluster, LocalNode};
+use crate::local::{self, LocalCluster, LocalNode, Ports};
 
 const CONNECTIONS: usize = 64;
 const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(30);
-/// Longer than the pause between the leader's rounds of archiving.
-const REST_INTERVAL: Duration = Duration::from_secs(8);
+/// Longer than the pause between the leader's rounds of archiving, and than a quiet node takes for a snapshot.
+const REST_INTERVAL: Duration = Duration::from_secs(30);
 /// The replies to the last requests have expired by then.
 const REST_MIN: Duration = Duration::from_secs(75);
-const COPY_LAG_MAX: u64 = 20;
-const SAMPLES_MAX: usize = 30;
+/// The two clusters take turns with this many runs of holds each, because the speed of a machine drifts.
+const ROUNDS: usize = 5;
+const SAVED_RUN_FILE: &str = "bench.json";
 
 type Figures = Vec<(&'static str, f64)>;
 type PathOf = fn(&Sample) -> String;
 
-const QUERIES: [(&str, PathOf); 7] = [
+const QUERIES: [(&str, PathOf); 9] = [
     ("order", |one| format!("orders/{}", one.order)),
     ("customer", |one| format!("customers/{}", one.customer)),
     ("customer_search", |one| format!("customers?q={}", one.surname)),
+    ("order_search", |one| format!("orders?sort=newest&buyer={}", one.surname)),
+    ("order_search_common_name", |one| format!("orders?sort=newest&buyer=alex&cursor={}", one.order)),
     ("showtime_report", |one| format!("reports?showtime={}", one.showtime)),
     ("month_report", |one| format!("reports?from={0}-01&until={0}-28", one.month)),
     ("month_end", |one| format!("months/{}", one.month)),
     ("sales_of_a_day", |one| format!("sales?from={0}-01&until={0}-01", one.month)),
 ];
+
+/// What a later run in the same folder needs to continue.
+#[derive(serde::Serialize, serde::Deserialize)]
+pub(super) struct SavedRun {
+    pub(super) size: HistorySize,
+    pub(super) ports: Vec<Ports>,
+    pub(super) key: String,
+    pub(super) config: String,
+}
+
+impl SavedRun {
+    pub(super) fn load(folder: &Path, size: HistorySize) -> Option<Self> {
+        serde_json::from_slice(&std::fs::read(folder.join(SAVED_RUN_FILE)).ok()?)
+            .ok()
+            .filter(|run: &Self| run.size == size)
+    }
+
+    pub(super) fn store(&self, folder: &Path) -> anyhow::Result<()> {
+        local::write_private(&folder.join(SAVED_RUN_FILE), &serde_json::to_string(self)?)
+    }
+}
 
 pub(super) async fn run(
     target: &mut Target,
@@ -45,14 +70,23 @@ pub(super) async fn run(
     timing: Timing,
     output: Output,
 ) -> anyhow::Result<()> {
-    output.print_line("measuring the empty cluster …");
-    let empty = measure(target, cluster, timing).await?;
-    let samples = history::build(target, &LaggingClock::in_folder(cluster.folder()), size, output).await?;
-    output.print_line("waiting for the archive and the copies of the state …");
+    history::build(target, &LaggingClock::in_folder(cluster.folder()), size, output).await?;
+    output.print_line("waiting for the archive and the snapshots …");
     let archived = wait_until_at_rest(target).await?;
-    output.print_line("measuring with the history …");
-    let queries = time_queries(target, &samples).await?;
-    let full = measure(target, cluster, timing).await?;
+    output.print_line("timing queries …");
+    let mut full = build_indexes(target).await?;
+    let queries = time_queries(target, &history::samples(target, size).await?).await?;
+    output.print_line("restarting and replacing a node …");
+    full.extend(measure_nodes(target, cluster).await?);
+    output.print_line("comparing with an empty cluster …");
+    let (folder, saved) = (cluster.folder().join("empty"), SavedRun::load(cluster.folder(), size));
+    // An interrupted run may have left one behind.
+    drop(std::fs::remove_dir_all(&folder));
+    let config = saved.context("the settings of this run are gone")?.config;
+    let mut other = LocalCluster::prepare(&folder, &local::free_ports(LOCAL_NODES)?, &config)?;
+    let empty = compare(target, &mut full, &mut other, timing).await;
+    other.stop(STOP_TIMEOUT).await;
+    let empty = empty?;
     let object = |figures: &Figures| figures.iter().copied().collect::<Value>();
     let value = json!({
         "archived_orders": archived,
@@ -75,21 +109,20 @@ pub(super) async fn run(
 async fn wait_until_at_rest(target: &Target) -> anyhow::Result<u64> {
     let (began, mut before) = (Instant::now(), Vec::new());
     loop {
-        let (mut archived, mut is_busy) = (Vec::new(), began.elapsed() < REST_MIN);
+        let mut progress = Vec::new();
         for node in &target.nodes {
             let page = metrics(node).await?;
             let value = |name: &str| {
                 let found = page.lines().find_map(|line| line.strip_prefix(name)?.trim().parse::<u64>().ok());
                 found.with_context(|| format!("no metric {name}"))
             };
-            archived.push(value("usher_archive_orders")?);
-            is_busy |= value("usher_copied_index")? + COPY_LAG_MAX < value("usher_log_applied_index")?;
+            progress.push((value("usher_archive_orders")?, value("usher_snapshot_index")?));
         }
-        if !is_busy && archived == before {
-            return Ok(archived.into_iter().min().unwrap_or(0));
+        if began.elapsed() >= REST_MIN && progress == before {
+            return Ok(progress.into_iter().map(|(archived, _)| archived).min().unwrap_or(0));
         }
         anyhow::ensure!(began.elapsed() < CATCH_UP_TIMEOUT, "the nodes do not come to rest");
-        before = archived;
+        before = progress;
         tokio::time::sleep(REST_INTERVAL).await;
     }
 }
@@ -98,7 +131,7 @@ async fn time_queries(target: &Target, samples: &[Sample]) -> anyhow::Result<Vec
     let (mut rest, mut all) = (target.rest().await?, Vec::new());
     for (name, path) in QUERIES {
         let mut times = histogram()?;
-        for sample in samples.iter().step_by(samples.len().div_ceil(SAMPLES_MAX)) {
+        for sample in samples {
             let began = Instant::now();
             rest.get(&format!("/api/v1/{}", path(sample))).await.context(name)?;
             times.saturating_record(us(began.elapsed()));
@@ -108,25 +141,74 @@ async fn time_queries(target: &Target, samples: &[Sample]) -> anyhow::Result<Vec
     Ok(all)
 }
 
-async fn measure(target: &mut Target, cluster: &mut LocalCluster, timing: Timing) -> anyhow::Result<Figures> {
-    let mib = |pid: &u32| ratio(resident_bytes(*pid), 1 << 20);
-    let resident = target.pids.iter().map(mib).fold(0.0, f64::max);
+fn resident_mib(pid: u32) -> f64 {
+    ratio(resident_bytes(pid), 1 << 20)
+}
+
+fn largest_resident_mib(target: &Target) -> f64 {
+    target.pids.iter().copied().map(resident_mib).fold(0.0, f64::max)
+}
+
+/// The first searches make the first node build its indexes.
+async fn build_indexes(target: &Target) -> anyhow::Result<Figures> {
+    let (resident, mut rest, began) = (largest_resident_mib(target), target.rest().await?, Instant::now());
+    rest.get("/api/v1/customers?q=nobody").await?;
+    let customers_s = began.elapsed().as_secs_f64();
+    // Without the index, a page ends after a few thousand orders.
+    while rest.get("/api/v1/orders?sort=newest&buyer=nobody").await?.get("next_cursor").is_some_and(Value::is_string) {
+        anyhow::ensure!(began.elapsed() < CATCH_UP_TIMEOUT, "the index of orders is not built");
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+    let orders_s = began.elapsed().as_secs_f64() - customers_s;
+    Ok(vec![("customer_index_s", customers_s), ("order_index_s", orders_s), ("resident_mib", resident)])
+}
+
+/// Returns all figures of the empty cluster, and adds those of holds to `full`.
+async fn compare(
+    target: &Target,
+    full: &mut Figures,
+    other: &mut LocalCluster,
+    timing: Timing,
+) -> anyhow::Result<Figures> {
+    let mut other_target = start_cluster(other, None).await?;
+    let mut empty = build_indexes(&other_target).await?;
+    empty.extend(measure_nodes(&mut other_target, other).await?);
+    let mut runs = [Vec::new(), Vec::new()];
+    for _ in 0..ROUNDS {
+        for (target, runs) in [&other_target, target].into_iter().zip(&mut runs) {
+            let run = load::run(target, CONNECTIONS, Placement::Spread, timing).await?;
+            anyhow::ensure!(
+                run.checked.is_sound(),
+                NegativeResult("the check of the holds found violations".to_owned())
+            );
+            runs.push(run);
+        }
+    }
+    for (figures, runs) in [&mut empty, full].into_iter().zip(runs) {
+        let median = |figure: fn(&RunResult) -> f64| {
+            let mut all: Vec<f64> = runs.iter().map(figure).collect();
+            *all.select_nth_unstable_by(ROUNDS / 2, f64::total_cmp).1
+        };
+        figures.push(("holds_per_s", median(|run| run.holds_per_s)));
+        figures.push(("hold_p99_ms", median(|run| run.hold.p99_ms)));
+        figures.push(("node_cpu_ms_per_1000_holds", median(|run| 1_000.0 * run.node_cpu_s_per_1000_holds)));
+    }
+    Ok(empty)
+}
+
+async fn measure_nodes(target: &mut Target, cluster: &mut LocalCluster) -> anyhow::Result<Figures> {
+    let resident = largest_resident_mib(target);
     let mut rest = target.rest().await?;
     rest.get("/api/v1/events?limit=1").await?;
     let restart = memory::restart(cluster, rest.seen_index(), true).await?;
-    let restarted = cluster.nodes.last().and_then(LocalNode::pid).as_ref().map_or(0.0, mib);
+    let restarted = cluster.nodes.last().and_then(LocalNode::pid).map_or(0.0, resident_mib);
     let replacement = replace_last_node(target, cluster).await?;
     target.pids = cluster.nodes.iter().filter_map(LocalNode::pid).collect();
-    let holds = load::run(target, CONNECTIONS, Placement::Spread, timing).await?;
-    anyhow::ensure!(holds.checked.is_sound(), NegativeResult("the check of the holds found violations".to_owned()));
     Ok(vec![
-        ("resident_mib", resident),
+        ("resident_mib_after_queries", resident),
         ("resident_mib_after_start", restarted),
         ("ready_s_after_kill", restart.as_secs_f64()),
         ("replacement_s", replacement.as_secs_f64()),
-        ("holds_per_s", holds.holds_per_s),
-        ("hold_p99_ms", holds.hold.p99_ms),
-        ("node_cpu_s_per_1000_holds", holds.node_cpu_s_per_1000_holds),
     ])
 }
 

@@ -43,6 +43,10 @@ impl LaggingClock {
         Ok(())
     }
 
+    pub(crate) fn days_behind(&self) -> u64 {
+        self.read_lag_ms() / DAY_MS
+    }
+
     fn read_lag_ms(&self) -> u64 {
         fs::read_to_string(&self.file).ok().and_then(|text| text.parse().ok()).unwrap_or(0)
     }

@@ -28,7 +28,7 @@ const RATE_LIMITS: [&str; 7] = ["address", "holds", "look_ups", "sign_ins", "let
 
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Ports {
     /// For clients.
     pub http: u16,
