@@ -4,14 +4,14 @@
 use std::convert::Infallible;
 use std::path::PathBuf;
 
+use booking::Request;
 use booking::backups::BackupSettings;
 use booking::backups::lost_sales::search::{LostSalesSearch, Source};
-use booking::command::{ChangeLostSalesSearch, SearchChange};
-use booking::{Command, Payload, Request};
+use booking::command::{AddLostSale, ChangeLostSalesSearch, SearchChange};
 use tokio::time::{Instant, sleep};
 
 use super::Shipper;
-use crate::{Error, History, Repository, names, restore};
+use crate::{Error, History, names, restore};
 
 pub(super) async fn run(shipper: &Shipper) -> Infallible {
     let Shipper { cluster, intervals, .. } = shipper;
@@ -53,18 +53,19 @@ async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &L
         let (Some(newest), read) = (snapshots.last(), search.histories.get(&*id).copied().unwrap_or(0)) else {
             continue;
         };
-        let newest = (newest.index, newest.at_ms);
-        let (index, until_ms) = read_tip(shipper, &repository, &id, newest, read).await?;
+        let tip = repository.segments_after(&id, newest.index.max(read)).await?.pop();
+        let (index, until_ms) = tip.map_or((newest.index, newest.at_ms), |tip| (tip.last, tip.at_ms));
         if index <= read {
             continue;
         }
+        record_if_running(shipper, until_ms).await?;
         if until_ms >= search.since_ms {
             let history = History { id: id.clone(), from_ms: 0, until_ms, snapshots };
-            let sales = find_sales(shipper, settings, history).await?;
+            let (sales, reached_ms) = find_sales(shipper, settings, history).await?;
             // The history may have grown during the replay, which must be known before its sales are listed.
-            read_tip(shipper, &repository, &id, newest, index).await?;
-            for command in sales {
-                cluster.propose_untyped(None, &Request::from_node(command)).await?;
+            record_if_running(shipper, reached_ms).await?;
+            for sale in sales {
+                cluster.propose(None, Request::from_node(sale)).await?;
             }
         }
         record(shipper, SearchChange::HistoryRead { history: id.into(), index }).await?;
@@ -73,33 +74,29 @@ async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &L
     Ok(has_grown)
 }
 
-/// The index and time of a history's last entry after `read`, or else those of its snapshot. Records if its cluster has
-/// run since the restore.
-async fn read_tip(
-    shipper: &Shipper,
-    repository: &Repository,
-    history: &str,
-    snapshot: (u64, u64),
-    read: u64,
-) -> Result<(u64, u64), Error> {
-    let tip = repository.segments_after(history, snapshot.0.max(read)).await?.pop();
-    let (index, at_ms) = tip.map_or(snapshot, |tip| (tip.last, tip.at_ms));
+/// Records that another cluster runs, if its last entry is later than the restore.
+async fn record_if_running(shipper: &Shipper, last_entry_ms: u64) -> Result<(), Error> {
     let restored_at_ms = shipper.cluster.state().last_restore().map_or(0, |restore| restore.restored_at_ms);
     let is_known = shipper.cluster.state().lost_sales_search().is_some_and(|search| search.has_seen_other_cluster);
-    if index > read && at_ms > restored_at_ms && !is_known {
+    if last_entry_ms > restored_at_ms && !is_known {
         record(shipper, SearchChange::OtherClusterSeen).await?;
     }
-    Ok((index, at_ms))
+    Ok(())
 }
 
-async fn find_sales(shipper: &Shipper, settings: &BackupSettings, history: History) -> Result<Vec<Command>, Error> {
+/// Also returns the time that the replay reached.
+async fn find_sales(
+    shipper: &Shipper,
+    settings: &BackupSettings,
+    history: History,
+) -> Result<(Vec<AddLostSale>, u64), Error> {
     let own = shipper.cluster.detach();
     let work = async move |repository, scratch: PathBuf| {
         let mut later = Box::pin(restore::rebuild(&repository, &history, None, &scratch, &|_| {})).await?;
+        let reached_ms = later.state.state().now_ms();
         Box::pin(restore::recall_differences(&repository, &history, &mut later.state, own.state())).await?;
-        Ok(raft::check_archive_reads_sync(|| own.state().lost_sales_in(later.state.state()))?)
+        Ok((raft::check_archive_reads_sync(|| own.state().lost_sales_in(later.state.state()))?, reached_ms))
     };
     let failed = || Error::Damaged("the rules failed while they replayed it".to_owned());
-    let sales = shipper.replay_on_thread(settings, work).await?.ok_or_else(failed)?;
-    Ok(sales.into_iter().map(Payload::into_command).collect())
+    shipper.replay_on_thread(settings, work).await?.ok_or_else(failed)
 }
