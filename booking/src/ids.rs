@@ -61,6 +61,8 @@ macro_rules! ids {
     ($($(#[$doc:meta])* $name:ident = $prefix:literal;)*) => {$(
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+        // Aligned to 16 bytes, an id beside a pointer, a time or a tag would be followed by 8 bytes of padding.
+        #[repr(C, packed(8))]
         pub struct $name(pub u128);
 
         impl $name {
@@ -98,7 +100,7 @@ macro_rules! ids {
 
         impl Serialize for $name {
             fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
-                if s.is_human_readable() { s.collect_str(self) } else { self.0.serialize(s) }
+                if s.is_human_readable() { s.collect_str(self) } else { s.serialize_u128(self.0) }
             }
         }
 

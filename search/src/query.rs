@@ -272,7 +272,7 @@ impl Query {
 
     /// Encodes a cursor as 64 hexadecimal digits.
     pub(crate) fn encode_cursor(&self, after: Cursor) -> String {
-        format!("{:016x}{:016x}{:032x}", self.fingerprint(), after.rank, after.event.0)
+        format!("{:016x}{:016x}{:032x}", self.fingerprint(), after.rank, { after.event.0 })
     }
 
     fn decode_cursor(&self, text: &str) -> Option<Cursor> {

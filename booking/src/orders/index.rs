@@ -286,7 +286,7 @@ impl State {
         });
     }
 
-    /// The orders in memory, sorted by id. A chunk that a [`std::sync::Weak`] points to never changes: a write moves it.
+    /// The orders in memory, sorted by id. A chunk that a `Weak` points to never changes: a write moves it.
     pub fn order_chunks(&self) -> impl Iterator<Item = &Arc<OrderChunk>> {
         self.orders.all.chunks()
     }

@@ -54,14 +54,23 @@ impl<K: Ord + Copy, V: Clone> Chunk<K, V> {
     }
 
     fn insert(&mut self, at: usize, key: K, value: V) {
-        Arc::make_mut(&mut self.entries).insert(at, (key, value));
+        let entries = Arc::make_mut(&mut self.entries);
+        if entries.len() == entries.capacity() {
+            // Doubling would reserve more than a chunk can ever hold.
+            entries
+                .reserve_exact((entries.len() / 4 + 8).min(ChunkMap::<K, V>::CAPACITY.saturating_sub(entries.len())));
+        }
+        entries.insert(at, (key, value));
         self.first = self.first.min(key);
         self.hint = at + 1;
     }
 
     /// Moves the entries from position `at` onwards into a new chunk.
     fn split_off(&mut self, at: usize) -> Option<Self> {
-        let entries = Arc::make_mut(&mut self.entries).split_off(at);
+        let own = Arc::make_mut(&mut self.entries);
+        let entries = own.split_off(at);
+        // `shrink_to_fit` would free nothing, because the allocator keeps a block that is at least half used.
+        *own = own.drain(..at).collect();
         Some(Self { first: entries.first()?.0, hint: 0, entries: Arc::new(entries) })
     }
 }
@@ -423,6 +432,8 @@ mod tests {
             assert!((0..KEYS).all(|n| map.contains(&(1, run(n)))), "{name}");
             let percent = 100 * map.len() / (map.chunks.len() * ChunkMap::<(u64, u64), ()>::CAPACITY);
             assert!(percent >= least_percent, "{name}: {percent} % full");
+            let reserved: usize = map.chunks().map(|entries| entries.capacity()).sum();
+            assert!(reserved < map.len() * 13 / 10, "{name}: room for {reserved} entries");
         }
     }
 

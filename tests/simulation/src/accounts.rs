@@ -80,7 +80,7 @@ pub(crate) fn setup_commands() -> Vec<Command> {
     let client = CreateClient { id: OAUTH_CLIENT, organization: SHOP, secret: None, details };
     let mut commands = vec![Command::CreateClient(Box::new(client))];
     for user in USERS {
-        let (link, email) = (LinkId(user.0), format!("{}@example.org", user.0).into());
+        let (link, email) = (LinkId(user.0), format!("{}@example.org", { user.0 }).into());
         commands.push(Command::Invite(Invite {
             id: link,
             organization: SHOP,

@@ -105,7 +105,7 @@ impl CredentialsClient {
     /// Registers a new user, whose state is therefore fully known.
     async fn register(&mut self) -> Option<()> {
         let user = UserId(self.client.next_id());
-        let (id, email) = (LinkId(user.0), format!("{:x}@example.org", user.0));
+        let (id, email) = (LinkId(user.0), format!("{:x}@example.org", { user.0 }));
         let ask = AskLink { id, email: email.into(), user: None };
         self.client.expect_outcome(Command::AskLink(ask), &Ok(Reply::Link(id))).await?;
         let follow = FollowLink { link: id, user, name: Some("Alan".into()), password: Some("hash".into()) };

@@ -405,7 +405,7 @@ impl SimProvider {
 }
 
 fn refund_reference(refund: RefundId, attempt: u16) -> Box<str> {
-    format!("re_{:x}_{attempt}", refund.0).into()
+    format!("re_{:x}_{attempt}", { refund.0 }).into()
 }
 
 fn not_found() -> CallError {
@@ -430,7 +430,7 @@ impl Provider for ProviderClient {
                 return Ok(stored.intent.clone());
             }
             let intent = Intent {
-                id: format!("pi_{:x}", new.payment.0).into(),
+                id: format!("pi_{:x}", { new.payment.0 }).into(),
                 order: Some((new.organization, new.order)),
                 status: IntentStatus::Awaiting,
                 amount: new.amount,
