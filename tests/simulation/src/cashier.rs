@@ -278,9 +278,10 @@ impl Cashier {
         Some(())
     }
 
-    /// Takes the newest bank credit away from its order, and assigns it again.
+    /// Imports the newest order's bank credit, takes it away from the order, and assigns it again.
     async fn reassign_credit(&mut self) -> Option<()> {
         let order = *self.awaiting_transfer.last()?;
+        self.import().await?;
         let (credit, correction, reason) = (CreditId(order.0), CreditCorrection::Unassign, "wrong order".into());
         self.submit(Command::CorrectCredit(
             CorrectCredit { organization: SHOP, credit, correction, reason, reversal: Added(None) }.into(),

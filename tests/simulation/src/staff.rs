@@ -188,11 +188,14 @@ impl StaffClient {
     /// Merges two customers, or undoes a merge.
     async fn merge(&mut self) -> Option<()> {
         let picks = [self.rng.next_u64(), self.rng.next_u64()];
+        let prefers_undo = self.rng.one_in(2);
         let (id, change) = self.workload.machines.find_in_state(|state| {
             let count = state.customer_count(SHOP) as u64;
             let pick =
                 |nth: u64| state.customers_before(SHOP, None).nth(usize::try_from(nth.checked_rem(count)?).ok()?);
-            let (kept, other) = (pick(picks[0])?.id, pick(picks[1])?.id);
+            let undoable = state.customers_before(SHOP, None).find(|one| state.merged_into(one.id).next().is_some());
+            let kept = undoable.filter(|_| prefers_undo).or_else(|| pick(picks[0]))?.id;
+            let other = pick(picks[1])?.id;
             let merged = state.merged_into(kept).next();
             Some((kept, merged.map_or(CustomerChange::Merge(other), |record| CustomerChange::Unmerge(record.id))))
         })?;
