@@ -36,7 +36,8 @@ def from_base45(text):
 
 
 def decoded(image, what):
-    found = [barcode.text for barcode in zxingcpp.read_barcodes(image.convert("L"))]
+    # In about one QR code of 450, a row of modules also reads as an ITF barcode, which has no checksum.
+    found = [barcode.text for barcode in zxingcpp.read_barcodes(image.convert("L"), formats=zxingcpp.BarcodeFormat.QRCode)]
     expect(1, len(found), f"QR codes of {what}")
     return found[0]
 
