@@ -1,4 +1,4 @@
-"""What `costs.py` and `growth.py` share: a demo cluster, the workload against it, and its metrics. Not run by itself."""
+"""What the scripts in this folder share: a demo cluster, the workload against it, and its metrics. Not run by itself."""
 
 import argparse
 import json
@@ -12,12 +12,20 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import takewhile
 from pathlib import Path
+from typing import Any
 
 
 @dataclass(frozen=True)
 class Node:
     url: str
     pid: int
+
+    def call(self, path: str, body: object = None) -> Any:
+        """Reads from the API as staff, or posts the body."""
+        headers = {"authorization": f"Bearer {os.environ['USHER_KEY']}", "content-type": "application/json"}
+        data = None if body is None else json.dumps(body).encode()
+        with urllib.request.urlopen(urllib.request.Request(f"{self.url}/api/v1/{path}", data, headers), timeout=30) as response:
+            return json.load(response)
 
     def metrics(self) -> dict[str, float]:
         """By name and labels, as the page has them."""
