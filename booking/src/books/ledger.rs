@@ -377,8 +377,8 @@ impl State {
         Some((correction, self.posting(correction)?))
     }
 
-    /// An organization's postings within a time range, as of a log index, oldest first. For more than a month, go by
-    /// [`Self::scan_steps`].
+    /// An organization's postings within a time range, as of a log index, oldest first. It keeps their archived orders
+    /// in memory, which [`Self::visit_postings`] and going by [`Self::scan_steps`] avoid.
     pub fn postings(
         &self,
         organization: OrganizationId,
@@ -392,6 +392,22 @@ impl State {
             archived.merge_by(self.postings_in_memory(organization, step), |one, other| one.0 < other.0)
         });
         all.filter(move |(id, _)| id.index <= index)
+    }
+
+    /// Visits an organization's postings within a time range, in any order. Each comes with a state that has its order
+    /// at hand.
+    pub(super) fn visit_postings(
+        &self,
+        organization: OrganizationId,
+        time_ms: Range<u64>,
+        mut visit: impl FnMut(&Self, (PostingId, &Posting)),
+    ) {
+        self.postings_in_memory(organization, time_ms.clone()).for_each(|posting| visit(self, posting));
+        let days = self.archived_days(organization, time_ms.start, time_ms.end.saturating_sub(1));
+        self.visit_archived(days.map(|(day, _)| ArchiveKey::PostingDay(organization, day)), |state, one| {
+            let own = one.postings().filter(|(id, _)| id.organization == organization && time_ms.contains(&id.at_ms));
+            own.for_each(|posting| visit(state, posting));
+        });
     }
 
     /// Includes all postings that belong to no order.

@@ -261,7 +261,7 @@ impl State {
         for (currency, totals) in self.totals_before(organization, period.starts_at_ms, u64::MAX) {
             sections.entry(currency).or_default().set_opening(totals);
         }
-        let mut add = |state: &Self, (id, posting): (_, &Posting)| {
+        self.visit_postings(organization, period.time_ms(), |state, (id, posting)| {
             let lines = state.entry_lines(id, posting);
             sections.entry(posting.currency).or_default().add(posting, &lines);
             // Neither of these moves any money.
@@ -273,12 +273,7 @@ impl State {
             checks.unbalanced += u32::from(lines.iter().map(|line| line.amount).sum::<i64>() != 0);
             checks.corrections += u32::from(posting.correction.is_some());
             state.note_names(posting, &mut names);
-        };
-        let mut copy = self.clone();
-        for step in self.scan_steps(organization, period.time_ms()) {
-            copy.postings(organization, step, u64::MAX).for_each(|posting| add(&copy, posting));
-            copy.trim_archive_cache();
-        }
+        });
         let deferred = self.deferred_revenue(organization, &period);
         self.add_closings_and_payouts(organization, &period, &mut sections);
         checks.reconciliation =

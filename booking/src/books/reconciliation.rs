@@ -94,13 +94,17 @@ impl Comparison<'_> {
     /// Sums the month's transfers that only staff have recorded, and returns them.
     fn add_unconfirmed(&mut self) -> Vec<(OrderId, Money)> {
         let Self { state, organization, period, .. } = *self;
-        let postings = state.postings(organization, period.time_ms(), u64::MAX).map(|(_, posting)| posting);
-        let orders = postings.filter(|posting| posting.by_method(Method::Transfer) > 0).filter_map(|posting| {
-            let PostingKind::CreditReceived(id) = posting.kind else { return posting.kind.order() };
-            state.credit(id)?.orders.last().copied()
+        let mut orders = BTreeSet::new();
+        state.visit_postings(organization, period.time_ms(), |state, (_, posting)| {
+            let order = if let PostingKind::CreditReceived(id) = posting.kind {
+                state.credit(id).and_then(|credit| credit.orders.last().copied())
+            } else {
+                posting.kind.order()
+            };
+            orders.extend(order.filter(|_| posting.by_method(Method::Transfer) > 0));
         });
         let (mut found, mut credits) = (Vec::new(), BTreeSet::new());
-        for order in orders.collect::<BTreeSet<_>>().into_iter().filter_map(|id| state.order(id)) {
+        for order in orders.into_iter().filter_map(|id| state.order(id)) {
             for record in state.manual_records(order.id).filter(|record| period.time_ms().contains(&record.at_ms)) {
                 // One credit can pay several orders.
                 let is_new = if let Counterpart::Credit(id) = record.id { credits.insert(id) } else { true };
@@ -125,14 +129,14 @@ impl Comparison<'_> {
         let mut accounts: BTreeSet<AccountId> =
             state.merchant_accounts().map(|(id, _)| id).filter(is_current).collect();
         let mut differences: BTreeMap<Currency, i64> = self.sections.keys().map(|currency| (*currency, 0)).collect();
-        for (_, posting) in state.postings(organization, period.time_ms(), u64::MAX) {
+        state.visit_postings(organization, period.time_ms(), |state, (_, posting)| {
             let (amount, payee) = (posting.by_method(Method::Online), posting.kind.order().map(|id| state.payee(id)));
             // Orders without a payee were paid to the cluster's account, which is not read.
             if amount != 0 && payee != Some(None) {
                 accounts.extend(payee.flatten());
                 *differences.entry(posting.currency).or_default() += amount;
             }
-        }
+        });
         let until_ms = accounts.iter().map(|id| state.balance_imported_until(*id).unwrap_or(0)).min()?;
         let changes: Option<Vec<_>> = accounts.iter().map(|id| state.balance_changes(*id, period.time_ms())).collect();
         if let Some(changes) = changes {

@@ -7,7 +7,6 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use crate::archive::ArchiveKey;
 use crate::books::gift_tax::pro_rata;
 use crate::books::items::Item;
 use crate::books::ledger::{Posting, PostingId, PostingKind};
@@ -312,7 +311,7 @@ impl DeskPayment {
 impl State {
     /// Visits the postings that a report has to read, in any order: those of its period, or of its showtimes if they
     /// are fewer. Each comes with a state that has its order at hand.
-    fn visit_postings(&self, query: &ReportSpec<'_>, mut visit: impl FnMut(&Self, PostingId, &Posting)) {
+    fn visit_reported_postings(&self, query: &ReportSpec<'_>, mut visit: impl FnMut(&Self, PostingId, &Posting)) {
         let ReportSpec { organization, index, time_ms, showtimes, .. } = query;
         let mut offer = |state: &Self, (id, posting): (PostingId, &Posting)| {
             if id.organization == *organization && id.index <= *index && time_ms.contains(&id.at_ms) {
@@ -329,11 +328,7 @@ impl State {
                 });
             }
         }
-        self.postings_in_memory(*organization, time_ms.clone()).for_each(|posting| offer(self, posting));
-        let days = self.archived_days(*organization, time_ms.start, time_ms.end.saturating_sub(1));
-        self.visit_archived(days.map(|(day, _)| ArchiveKey::PostingDay(*organization, day)), |state, one| {
-            one.postings().for_each(|posting| offer(state, posting));
-        });
+        self.visit_postings(*organization, time_ms.clone(), offer);
     }
 
     /// Calculates a report, with one section per currency. Takes time linear in the number of its postings, so call
@@ -346,7 +341,7 @@ impl State {
                 sections.entry(currency).or_default().payments.get_or_insert_default().owed = totals.balances;
             }
         }
-        self.visit_postings(query, |state, id, posting| {
+        self.visit_reported_postings(query, |state, id, posting| {
             if showtimes.is_none() {
                 let section = sections.entry(posting.currency).or_default();
                 section.payments.get_or_insert_default().add(posting);

@@ -1,6 +1,9 @@
 //! When orders are archived, and the races around recalling them. `archived_twin` shows that the rules decide the same.
 
+use std::sync::Arc;
+
 use booking::archive::{ArchiveKey, ArchivePolicy};
+use booking::books::months::{Month, MonthPeriod};
 use booking::command::{ArchiveOrders, EraseBuyer, SetRetention};
 use booking::ids::{OrderId, PlanId, ShowtimeId};
 use booking::limits::DAY_MS;
@@ -57,6 +60,19 @@ fn orders_postings_and_seats_leave_memory_a_month_after_the_show() {
     fixture.state.records(&mut |key, record| assert!(!is_archived(&record), "{key:?}"));
     assert_eq!(&*fixture.state.order(BEN).unwrap().buyer.email, "ben@x.org");
     assert_invariants(&fixture);
+}
+
+#[test]
+fn a_month_end_does_not_keep_its_archived_orders_in_memory() {
+    let (mut fixture, _) = sold(30);
+    let order = Arc::clone(fixture.state.order(ADA).unwrap());
+    archive(&mut fixture, &[ADA, BEN]);
+    let owners = Arc::strong_count(&order);
+    let period = MonthPeriod { month: Month(1), zone: "UTC".into(), starts_at_ms: 0, ends_at_ms: SHOW_START_MS };
+    assert_eq!(fixture.state.month_report(SHOP, period).checks.entries, 2);
+    assert_eq!(Arc::strong_count(&order), owners);
+    assert_eq!(fixture.state.postings(SHOP, 0..SHOW_START_MS, u64::MAX).count(), 2);
+    assert!(Arc::strong_count(&order) > owners, "an order that is kept has another owner");
 }
 
 #[test]

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use booking::archive::{ArchiveKey, ArchiveSegment, ArchiveStore, ArchivedOrder, BlockAddress, Unreadable};
+use booking::books::months::{Month, MonthPeriod};
 use booking::books::report::{GroupBy, ReportSpec};
 use booking::command::{ArchiveOrders, RecallOrders, ReportMessage};
 use booking::ids::{MessageId, OrderId, ShowtimeId};
@@ -102,6 +103,8 @@ fn assert_same_answers(plain: &State, twin: &State, index: u64) {
             ReportSpec { organization, index: u64::MAX, time_ms, group_by, showtimes, start_of_day: &|at_ms| at_ms };
         same!(s => s.report(&spec));
     }
+    let period = MonthPeriod { month: Month(1), zone: "UTC".into(), starts_at_ms: 0, ends_at_ms: plain.now_ms() + 1 };
+    same!(s => [s.month_report(SHOP, period.clone())]);
 }
 
 pub(crate) fn compare(state: &State, at: Position, proposal: &Proposal) {
