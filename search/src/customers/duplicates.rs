@@ -23,12 +23,13 @@ pub enum DuplicateReason {
     Name,
 }
 
-/// Hashes of what is compared, each 0 if it is unknown.
+/// Hashes of what is compared, each 0 if it is unknown. The addresses need only tell people of the same name apart.
+#[repr(Rust, packed(4))]
 pub(super) struct Fingerprint {
-    phone: u64,
+    phone: u32,
     name: u64,
-    postal_address: u64,
-    mailbox: u64,
+    postal_address: u32,
+    mailbox: u32,
 }
 
 fn hash_words(text: &str) -> u64 {
@@ -45,15 +46,20 @@ impl Fingerprint {
         Self {
             phone: Digits::new(&details.phone).ending().unwrap_or(0),
             name: hash_words(&details.name),
-            postal_address: hash_words(&details.postal_address),
-            mailbox: hash_words(&mailbox.replace('.', "")),
+            postal_address: hash_words(&details.postal_address) as u32,
+            mailbox: hash_words(&mailbox.replace('.', "")) as u32,
         }
     }
 
     fn compare(&self, other: &Self) -> Option<DuplicateReason> {
         let same =
             |value: fn(&Self) -> u64| (value(self) != 0 && value(other) != 0).then(|| value(self) == value(other));
-        match (same(|f| f.phone), same(|f| f.name), same(|f| f.postal_address), same(|f| f.mailbox)) {
+        match (
+            same(|f| f.phone.into()),
+            same(|f| f.name),
+            same(|f| f.postal_address.into()),
+            same(|f| f.mailbox.into()),
+        ) {
             (Some(true), ..) => Some(DuplicateReason::Phone),
             (_, Some(true), Some(true), _) => Some(DuplicateReason::NameAndPostalAddress),
             (_, Some(true), _, Some(true)) => Some(DuplicateReason::NameAndSimilarEmail),
@@ -69,7 +75,7 @@ fn pair(a: &Entry, b: &Entry) -> Option<([CustomerId; 2], DuplicateReason)> {
 
 impl CustomerIndex {
     pub fn duplicates_of(&self, id: CustomerId) -> impl Iterator<Item = ([CustomerId; 2], DuplicateReason)> {
-        let own = self.numbers.get(&id.0.to_le_bytes()).and_then(|number| self.entries.get(*number as usize));
+        let own = self.position(id).ok().and_then(|at| self.entries.get(*self.by_id.get(at)? as usize));
         self.entries
             .iter()
             .filter(move |other| other.is_current && other.id != id)
@@ -79,7 +85,8 @@ impl CustomerIndex {
     /// A pair may be listed more than once.
     pub fn duplicates(&self) -> impl Iterator<Item = ([CustomerId; 2], DuplicateReason)> {
         type SortKey = fn(&Fingerprint) -> (u64, u64);
-        let keys: [SortKey; 3] = [|f| (f.phone, f.name), |f| (f.name, f.postal_address), |f| (f.name, f.mailbox)];
+        let keys: [SortKey; 3] =
+            [|f| (f.phone.into(), f.name), |f| (f.name, f.postal_address.into()), |f| (f.name, f.mailbox.into())];
         keys.into_iter().flat_map(|key| {
             let mut sorted: Vec<&Entry> =
                 self.entries.iter().filter(|e| e.is_current && key(&e.fingerprint).0 != 0).collect();

@@ -8,8 +8,6 @@ mod duplicates;
 mod phone;
 mod prefixes;
 
-use std::collections::HashMap;
-
 use booking::State;
 use booking::customers::Customer;
 use booking::ids::{CustomerId, OrganizationId};
@@ -42,8 +40,8 @@ pub struct CustomerIndex {
     phones: Vec<Digits>,
     /// Further phone numbers from the notes, each with the number of its entry.
     noted_phones: Vec<(Digits, u32)>,
-    /// By the bytes of the id, which need no padding.
-    numbers: HashMap<[u8; 16], u32>,
+    /// The numbers of the current entries, sorted by id. A hash map would take ten times the memory.
+    by_id: Vec<u32>,
     names: PrefixIndex,
     emails: PrefixIndex,
 }
@@ -81,10 +79,21 @@ impl CustomerIndex {
             *self = Self::default();
         }
         let is_new = self.entries.is_empty();
+        let (mut added, mut unsorted_from) = (Vec::new(), self.by_id.len());
         for customer in state.customers_changed_from(organization, self.next_index) {
-            self.add(customer);
+            let number = self.add(customer);
+            match self.position(customer.id) {
+                Ok(at) => self.supersede(at, number),
+                Err(at) => {
+                    added.push(number);
+                    unsorted_from = unsorted_from.min(at);
+                }
+            }
             self.next_index = customer.version + 1;
         }
+        added.extend(self.by_id.drain(unsorted_from..));
+        added.sort_unstable_by_key(|number| self.id_of(*number));
+        self.by_id.extend(added);
         if is_new {
             self.built_len = self.entries.len();
             self.names.shrink_to_fit();
@@ -92,13 +101,25 @@ impl CustomerIndex {
         }
     }
 
-    fn add(&mut self, customer: &Customer) {
-        let (number, details) = (self.entries.len() as u32, &customer.details);
-        if let Some(old) =
-            self.numbers.insert(customer.id.0.to_le_bytes(), number).and_then(|old| self.entries.get_mut(old as usize))
-        {
+    fn id_of(&self, number: u32) -> Option<CustomerId> {
+        self.entries.get(number as usize).map(|entry| entry.id)
+    }
+
+    /// Where the customer is in `by_id`, or where it belongs.
+    fn position(&self, id: CustomerId) -> Result<usize, usize> {
+        self.by_id.binary_search_by_key(&Some(id), |number| self.id_of(*number))
+    }
+
+    fn supersede(&mut self, position: usize, number: u32) {
+        let old = self.by_id.get_mut(position).map(|current| std::mem::replace(current, number));
+        if let Some(old) = old.and_then(|old| self.entries.get_mut(old as usize)) {
             old.is_current = false;
         }
+    }
+
+    /// Returns the number of the new entry.
+    fn add(&mut self, customer: &Customer) -> u32 {
+        let (number, details) = (self.entries.len() as u32, &customer.details);
         add_words(&mut self.names, &details.name, number);
         // Folding joins O'Brien into one word, but people also type only "Brien".
         if details.name.contains(['\'', '’']) {
@@ -108,6 +129,7 @@ impl CustomerIndex {
         self.phones.push(Digits::new(&details.phone));
         self.noted_phones.extend(Digits::all_in(&details.notes).map(|phone| (phone, number)));
         self.entries.push(Entry { id: customer.id, is_current: true, fingerprint: Fingerprint::new(details) });
+        number
     }
 
     /// A score for each entry, which is 0 unless it has all the words.

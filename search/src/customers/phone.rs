@@ -50,8 +50,8 @@ impl Digits {
         rest & mask == part.0
     }
 
-    pub(super) fn ending(self) -> Option<u64> {
-        (self.len() >= NUMBER_DIGITS_MIN).then(|| self.last(ENDING_DIGITS).0)
+    pub(super) fn ending(self) -> Option<u32> {
+        (self.len() >= NUMBER_DIGITS_MIN).then(|| self.last(ENDING_DIGITS).0 as u32)
     }
 }
 

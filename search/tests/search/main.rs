@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, clippy::cast_precision_loss, reason = "tests may panic")]
 
+mod customers;
 mod indexer;
 mod judged;
 mod queries;
