@@ -182,6 +182,9 @@ pub mod selling {
         pub mod csv {
             pub use crate::selling::orders::csv::push_cell;
         }
+        pub mod index {
+            pub use crate::selling::orders::index::SharedOrderIndex;
+        }
         pub mod spreadsheet {
             pub use crate::selling::orders::spreadsheet::OrderSpreadsheet;
         }

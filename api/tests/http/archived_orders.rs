@@ -1,13 +1,16 @@
 //! Staff do not notice that an order has been archived.
 
 use std::sync::Arc;
+use std::time::Duration;
 
+use api::internals::selling::orders::index::SharedOrderIndex;
 use booking::Request;
 use booking::command::ReportMessage;
 use booking::ids::MessageId;
 use booking::limits::DAY_MS;
 use raft::ManualClock;
 use serde_json::{Value, json};
+use tokio::time::Instant;
 
 use crate::support::{Fixture, Node, TestResponse, id, showtime};
 
@@ -197,4 +200,20 @@ async fn a_search_by_text_merges_segments_with_memory_and_follows_changes() {
         assert_eq!(search(&node, "note=aisle").await, orders[..=nth]);
     }
     assert_eq!(search(&node, "buyer=ller").await, orders);
+}
+
+#[tokio::test]
+async fn a_long_backlog_is_indexed_in_the_background() {
+    let (node, ..) = past_season().await;
+    archive(&node).await;
+    let (index, state) = (Arc::<SharedOrderIndex>::default(), node.cluster.state().clone());
+    let backlog = |max| index.get(&state, max).map(|index| index.backlog(&state));
+    assert_eq!(backlog(6), Some(6), "a short one is left to the search");
+    assert_eq!(backlog(5), None);
+    let began = Instant::now();
+    while backlog(6).is_none() {
+        assert!(began.elapsed() < Duration::from_mins(1), "the index is not built");
+        tokio::task::yield_now().await;
+    }
+    assert_eq!(backlog(6), Some(0));
 }

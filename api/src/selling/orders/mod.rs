@@ -22,7 +22,7 @@ pub(crate) mod csv;
 pub(crate) mod editing;
 mod exchanges;
 mod history;
-pub(super) mod index;
+pub(crate) mod index;
 pub(crate) mod options;
 pub(crate) mod paying;
 pub(crate) mod payment_status;

@@ -10,7 +10,7 @@ use booking::orders::{BookingReference, Order, OrderState, TicketPlace, order_id
 use search::names::NameQuery;
 use search::orders::{OrderQuery, old_number};
 
-use super::index::SharedOrderIndex;
+use super::index::{BACKLOG_MAX, SharedOrderIndex};
 use super::view::state_name;
 use crate::http::pagination::{ListQuery, Sort};
 use crate::http::problem::Problem;
@@ -204,7 +204,7 @@ impl OrderFilter {
             None => self.buyer.iter().chain(&self.note).take(1).cloned().collect(),
         };
         let is_by_text = self.referenced.is_none() && self.showtime.is_none() && !any_of.is_empty();
-        let Some(mut index) = is_by_text.then(|| index.get(state)).flatten() else {
+        let Some(mut index) = is_by_text.then(|| index.get(state, BACKLOG_MAX)).flatten() else {
             return self.find(state, organization, after, limit);
         };
         let is_newest_first = matches!(self.sort, Sort::Newest);
