@@ -16,6 +16,7 @@ pub(crate) mod visibility;
 
 use std::sync::Arc;
 
+use axum::http::HeaderMap;
 use raft::Cluster;
 
 use crate::app::App;
@@ -23,6 +24,7 @@ use crate::config::Config;
 use crate::http::blocking_pool::BlockingPool;
 use crate::http::error::Error;
 use crate::http::public_cache::{PublicCache, Validity};
+use crate::http::response::ApiResponse;
 use crate::selling::live::Hub;
 use images::ImageCache;
 use plans::geometry::GeometryCache;
@@ -36,7 +38,7 @@ pub(crate) struct CatalogueState {
     pub(crate) search: Arc<::search::Search>,
     pub(crate) geometries: GeometryCache,
     plan_warnings: PlanWarningCache,
-    pub(crate) public_cache: PublicCache,
+    public_cache: PublicCache,
     pub(crate) plan_pool: BlockingPool,
     picture_pool: BlockingPool,
     image_cache: ImageCache,
@@ -59,7 +61,18 @@ impl CatalogueState {
     }
 }
 
-pub(crate) fn cache_validity(app: &App) -> Validity {
+/// The response from the public cache, or else from `make`. One that may differ between visitors must have no key.
+pub(crate) async fn cached<E>(
+    app: &App,
+    key: Option<String>,
+    headers: &HeaderMap,
+    make: impl Future<Output = Result<ApiResponse, E>>,
+) -> Result<ApiResponse, E> {
+    let Some(key) = key else { return make.await };
     let applied = app.cluster.state().index();
-    Validity { applied, search_index: app.catalogue.search.index(), second: app.now_ms() / 1_000 }
+    let validity = Validity { applied, search_index: app.catalogue.search.index(), second: app.now_ms() / 1_000 };
+    match app.catalogue.public_cache.get(&key, validity, headers) {
+        Some(response) => Ok(response),
+        None => make.await.inspect(|response| app.catalogue.public_cache.put(key, validity, response)),
+    }
 }

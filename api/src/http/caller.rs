@@ -335,9 +335,13 @@ impl Caller {
         self.staff.as_ref().filter(|k| k.scopes.iter().any(|s| scopes.contains(s))).map(|k| k.organization)
     }
 
-    /// Whether the caller may see the staff-only parts of the organization's catalogue.
+    /// The organization whose whole catalogue the caller may see, including the staff-only parts.
+    pub(crate) fn catalogue_organization(&self) -> Option<OrganizationId> {
+        self.organization_with(&[Scope::Read, Scope::Catalogue])
+    }
+
     pub(crate) fn can_see_unpublished(&self, organization: OrganizationId) -> bool {
-        self.organization_with(&[Scope::Read, Scope::Catalogue]) == Some(organization)
+        self.catalogue_organization() == Some(organization)
     }
 
     /// Whether the caller may sell for the organization.

@@ -8,7 +8,6 @@ use booking::Added;
 use booking::catalogue::{Event, EventDetails, EventState, Visibility};
 use booking::command::{CreateEvent, DeleteEvent, UpdateEvent};
 use booking::ids::{EventId, OrganizationId};
-use booking::keys::Scope;
 use booking::refunds::RefundRule;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -264,24 +263,17 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let limit = query.limit()?;
     let organization: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
     query.allow_only(&["organization", "sort"])?;
-    let is_public = request.caller.organization_with(&[Scope::Read, Scope::Catalogue]).is_none();
+    let is_public = request.caller.catalogue_organization().is_none();
     let key = (is_public && query.consistency.is_none()).then(|| request.uri.to_string());
-    let (cache, validity) = (&app.catalogue.public_cache, super::cache_validity(&app));
-    if let Some(cached) = key.as_ref().and_then(|key| cache.get(key, validity, &request.headers)) {
-        return Ok(cached);
-    }
-    let state = app.cluster.state();
-    let visible = query
-        .sorted(state.events(), |e| e.id)?
-        .filter(|e| organization.is_none_or(|o| e.organization == o) && visibility::lists_event(&request.caller, e));
-    let response = ApiResponse::ok(&page(visible, limit, |e| e.id, |e| event_json(e, *e.intervals, &state)))?
-        .at_index(state.index())
-        .with_body_etag();
-    drop(state);
-    if let Some(key) = key {
-        cache.put(key, validity, &response);
-    }
-    Ok(response)
+    let make = async {
+        let state = app.cluster.state();
+        let visible = query.sorted(state.events(), |e| e.id)?.filter(|e| {
+            organization.is_none_or(|o| e.organization == o) && visibility::lists_event(&request.caller, e)
+        });
+        let response = ApiResponse::ok(&page(visible, limit, |e| e.id, |e| event_json(e, *e.intervals, &state)))?;
+        Ok(response.at_index(state.index()).with_body_etag())
+    };
+    super::cached(&app, key, &request.headers, make).await
 }
 
 #[utoipa::path(get, path = "/api/v1/events/{event}", tag = "Catalogue", summary = "Get an event",

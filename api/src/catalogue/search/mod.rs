@@ -9,7 +9,6 @@ use axum::extract::State as AxumState;
 use booking::State;
 use booking::catalogue::Showtime;
 use booking::ids::{EventId, OrganizationId, ShowtimeId, VenueId};
-use booking::keys::Scope;
 use search::{
     BadParameter, FacetCount, Hit, IndexedShowtime, NameKind, NotReady, Query, ResultPage, SuggestQuery, Suggestion,
     TextFragment,
@@ -348,7 +347,7 @@ pub(crate) async fn search(AxumState(app): AxumState<App>, request: ReadRequest)
 pub(crate) async fn run(app: &App, request: &ReadRequest) -> Result<(SearchResultJson, u64), Problem> {
     let query_pairs = parameters(app, request).await?;
     let query = Query::parse(pairs(&query_pairs))?;
-    let staff_organization = request.caller.organization_with(&[Scope::Read, Scope::Catalogue]);
+    let staff_organization = request.caller.catalogue_organization();
     let now_ms = app.now_ms();
     let (results, index) = app.catalogue.search.find(&query, staff_organization, now_ms)?;
     let body = found(&app.cluster.state(), &request.caller, &results, now_ms);

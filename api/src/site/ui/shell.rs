@@ -2,6 +2,7 @@
 //! and the API responses that the scripts need first. Links therefore have a preview, and the first view needs no
 //! second round trip. The programme and the pages of events also get their content (see `prerender`).
 
+use std::convert::Infallible;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
@@ -231,16 +232,8 @@ pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Opt
     let key = (is_programme && is_known_page).then(|| {
         [path, &search_parameters(&request.uri).join("&"), Renderer::new(app, headers).language(), &preloads].join(" ")
     });
-    let (cache, validity) = (&app.catalogue.public_cache, catalogue::cache_validity(app));
-    let page = if let Some(cached) = key.as_ref().and_then(|key| cache.get(key, validity, headers)) {
-        cached
-    } else {
-        let page = Box::pin(render(app, request, shell, preloads, is_known_page)).await;
-        if let Some(key) = key {
-            cache.put(key, validity, &page);
-        }
-        page
-    };
+    let make = async { Ok::<_, Infallible>(Box::pin(render(app, request, shell, preloads, is_known_page)).await) };
+    let Ok(page) = catalogue::cached(app, key, headers, make).await;
     let mut response = page.into_response();
     response.headers_mut().append(header::VARY, HeaderValue::from_static("accept-language"));
     if let Ok(policy) = HeaderValue::try_from(content_security_policy(app, path.starts_with("/admin"))) {
