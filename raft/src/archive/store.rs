@@ -172,12 +172,13 @@ impl OrderStore {
         key: ArchiveKey,
         blocks: &mut BTreeSet<BlockAddress>,
     ) -> Vec<&'a Arc<ArchiveSegment>> {
+        let hash = key.index_hash();
         let removed = state.order_archive().map_or(0, |progress| progress.segments_removed);
         // The lock keeps the runs from being deleted meanwhile.
         let (open, mut unindexed, mut next) = (read(&self.index), Vec::new(), 0);
         for (index, range) in open.iter().flat_map(|open| open.ranges.iter().map(|range| (&open.index, range))) {
             let may_have = key.id_time_ms().is_none_or(|at_ms| range.time_ms.contains(&at_ms));
-            let found = if may_have { index.find(range.run, key.index_hash()) } else { Ok(Vec::new()) };
+            let found = if may_have { index.find(range.run, hash) } else { Ok(Vec::new()) };
             let Ok(entries) = found.inspect_err(|error| self.note_damage(error)) else { break };
             let address = |entry: IndexEntry| BlockAddress {
                 segment: range.numbers.start + entry.position(),
