@@ -15,6 +15,7 @@ import re
 import struct
 import subprocess
 import time
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -49,6 +50,14 @@ class Event:
         if counter < 0:
             raise OSError(ctypes.get_errno(), f"cannot count {self}")
         return counter
+
+    def open_all(self, threads: list[int]) -> list[int]:
+        counters = []
+        for thread in threads:
+            # A node starts threads for short jobs, which may have ended by now.
+            with suppress(ProcessLookupError):
+                counters.append(self.open(thread))
+        return counters
 
 
 def tracepoint(name: str) -> Event:
@@ -85,7 +94,7 @@ def holds_placed(node: Node) -> float:
 def count(rows: dict[str, list[Event]], nodes: list[Node], seconds: int) -> dict[str, list[float]]:
     """How often each row's events happen for one hold, on each node. Holds are placed at the first."""
     threads = [[int(thread.name) for thread in Path(f"/proc/{node.pid}/task").iterdir()] for node in nodes]
-    counters = {name: [[e.open(t) for e in events for t in of] for of in threads] for name, events in rows.items()}
+    counters = {name: [[c for e in events for c in e.open_all(of)] for of in threads] for name, events in rows.items()}
 
     def read() -> tuple[float, dict[str, list[int]]]:
         def total(of: list[int]) -> int:
