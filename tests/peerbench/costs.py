@@ -19,7 +19,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from nodes import Node, arguments, created, demo, load
+from nodes import Node, arguments, demo, holds_placed, load
 
 LIBC = ctypes.CDLL(None, use_errno=True)
 PERF_EVENT_OPEN = {"x86_64": 298, "aarch64": 241}
@@ -85,10 +85,6 @@ def copying(program: Path) -> list[Event]:
     mappings = re.findall(r"^(\w+)-(\w+) r-xp (\w+) \S+ \d+ +(/.*)$", Path("/proc/self/maps").read_text(), re.MULTILINE)
     start, _, offset, file = next(one for one in mappings if int(one[0], 16) <= at < int(one[1], 16))
     return [probe(Path(file), at - int(start, 16) + int(offset, 16))]
-
-
-def holds_placed(node: Node) -> float:
-    return node.metrics().get(created("place_hold"), 0)
 
 
 def count(rows: dict[str, list[Event]], nodes: list[Node], seconds: int) -> dict[str, list[float]]:

@@ -49,6 +49,10 @@ def created(route: str) -> str:
     return f'usher_http_requests_total{{route="{route}",status="201"}}'
 
 
+def holds_placed(node: Node) -> float:
+    return node.metrics().get(created("place_hold"), 0)
+
+
 @contextmanager
 def demo(usher: Path, port: int) -> Iterator[list[Node]]:
     """Three nodes on empty data, with the leader last. Sets `USHER_KEY`."""

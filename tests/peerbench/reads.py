@@ -13,7 +13,7 @@ from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any
 
-from nodes import Node, arguments, created, demo, load
+from nodes import Node, arguments, demo, holds_placed, load
 
 IMPORTED_TICKETS = 20_000
 SECONDS_MAX = 600
@@ -65,9 +65,9 @@ def main() -> None:
         node = nodes[0]
         paths = ["/", "/api/v1/events", f"/events/{node.call('events')['items'][0]['id']}"]
         alone = [responses_a_second(node.url + path, args.clients, args.seconds) for path in paths]
-        holds_before = node.metrics().get(created("place_hold"), 0)
+        holds_before = holds_placed(node)
         with load(args.peerbench, [node], clients=1, shows=20, seconds=SECONDS_MAX) as selling:
-            while node.metrics().get(created("place_hold"), 0) == holds_before:
+            while holds_placed(node) == holds_before:
                 assert selling.poll() is None, "the workload has ended"
                 time.sleep(PAUSE_S)
             beside = [responses_a_second(node.url + path, args.clients, args.seconds) for path in paths]
