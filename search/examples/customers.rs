@@ -30,7 +30,7 @@ fn details(n: usize) -> CustomerDetails {
     let (first, last) = (word(0, 2), word(2, 6));
     CustomerDetails {
         name: format!("{first} {last}").into(),
-        emails: vec![format!("{first}.{last}{n}@example.org").replace('ü', "ue").into()],
+        emails: [format!("{first}.{last}{n}@example.org").replace('ü', "ue").into()].into(),
         phone: format!("07{:09}", mixed % 1_000_000_000).into(),
         ..CustomerDetails::default()
     }

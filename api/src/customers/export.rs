@@ -34,8 +34,8 @@ fn row(state: &State, customer: &Customer, locale: Locale, now_ms: u64) -> Vec<C
         email.concat(),
         others.join(", "),
         details.phone.to_string(),
-        details.postal_address.to_string(),
-        details.tags.join(", "),
+        details.profile.postal_address.to_string(),
+        details.profile.tags.join(", "),
     ];
     let last = last
         .map_or(Cell::Empty, |last| Cell::DateTime(format_wall_time(last.details.starts_at_ms, &last.details.zone)));

@@ -98,9 +98,9 @@ impl Filter {
             };
             !amounts.is_empty()
         };
-        self.tag.as_ref().is_none_or(|wanted| details.tags.iter().any(|tag| key(tag) == *wanted))
+        self.tag.as_ref().is_none_or(|wanted| details.profile.tags.iter().any(|tag| key(tag) == *wanted))
             && self.institution.is_none_or(|wanted| wanted == details.is_institution)
-            && self.access_needs.is_none_or(|wanted| wanted != details.access_needs.is_empty())
+            && self.access_needs.is_none_or(|wanted| wanted != details.profile.access_needs.is_empty())
             && self.consent.is_none_or(|channel| state.may_market(customer.id, channel.into()))
             && self.bought.is_none_or(|id| any(&|visit| visit.showtime.event == id && visit.is_paid))
             && self.came.is_none_or(|id| any(&|visit| visit.showtime.event == id && visit.came))

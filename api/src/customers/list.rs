@@ -117,7 +117,7 @@ pub(crate) async fn count(
         let (mut customers, mut tags) = (0, BTreeMap::new());
         for customer in found {
             customers += 1;
-            for tag in &customer.details.tags {
+            for tag in &customer.details.profile.tags {
                 tags.entry(key(tag)).or_insert_with(|| (tag.to_string(), 0)).1 += 1;
             }
         }

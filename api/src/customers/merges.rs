@@ -57,7 +57,9 @@ fn open_pairs(
     let mut seen = HashSet::new();
     let mut open = found.filter_map(|([a, b], reason)| {
         let (a, b) = (state.customer(a)?, state.customer(b)?);
-        let is_settled = a.id == b.id || a.not_duplicates.contains(&b.id) || b.not_duplicates.contains(&a.id);
+        let is_settled = a.id == b.id
+            || a.maintenance.not_duplicates.contains(&b.id)
+            || b.maintenance.not_duplicates.contains(&a.id);
         (!is_settled && seen.insert((a.id.min(b.id), a.id.max(b.id)))).then(|| DuplicateJson {
             customer: CustomerJson::new(state, a, now_ms),
             other: CustomerJson::new(state, b, now_ms),

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use booking::State;
 use booking::customers::activity::Visit;
-use booking::customers::{Customer, CustomerDetails};
+use booking::customers::{Customer, CustomerDetails, CustomerProfile};
 use booking::ids::CustomerId;
 use search::names::{key, tidy};
 use serde::{Deserialize, Serialize};
@@ -52,10 +52,10 @@ impl DetailsJson {
             institution: details.is_institution,
             emails: details.emails.iter().map(ToString::to_string).collect(),
             phone: details.phone.to_string(),
-            postal_address: details.postal_address.to_string(),
-            access_needs: details.access_needs.to_string(),
-            tags: details.tags.iter().map(ToString::to_string).collect(),
-            notes: details.notes.to_string(),
+            postal_address: details.profile.postal_address.to_string(),
+            access_needs: details.profile.access_needs.to_string(),
+            tags: details.profile.tags.iter().map(ToString::to_string).collect(),
+            notes: details.profile.notes.to_string(),
         }
     }
 
@@ -76,12 +76,15 @@ impl DetailsJson {
                 people::parse_name("/name", &self.name)?
             },
             is_institution: self.institution,
-            emails: distinct(emails.collect::<Result<Vec<_>, _>>()?),
+            emails: distinct(emails.collect::<Result<Vec<_>, _>>()?).into(),
             phone: tidy(&self.phone).into(),
-            postal_address: lines(&self.postal_address),
-            access_needs: lines(&self.access_needs),
-            tags: distinct(self.tags.iter().map(|tag| tidy(tag).into())).into(),
-            notes: lines(&self.notes),
+            profile: CustomerProfile {
+                postal_address: lines(&self.postal_address),
+                access_needs: lines(&self.access_needs),
+                tags: distinct(self.tags.iter().map(|tag| tidy(tag).into())).into(),
+                notes: lines(&self.notes),
+            }
+            .into(),
         })
     }
 }
@@ -112,7 +115,8 @@ impl RecordJson {
     }
 
     fn new(state: &State, record: &Customer) -> Self {
-        let (merged_into, merged_at) = record.merged.as_ref().map(|merge| (merge.into, Time(merge.at_ms))).unzip();
+        let (merged_into, merged_at) =
+            record.maintenance.merged.as_ref().map(|merge| (merge.into, Time(merge.at_ms))).unzip();
         let (details, consents) = (DetailsJson::new(&record.details), ConsentJson::current(state, &[record.id]));
         Self { id: record.id, details, consents, merged_into, merged_at, created_at: Time(record.created_at_ms()) }
     }

@@ -82,7 +82,7 @@ impl ErasureJson {
             _ => return Err(Problem::malformed("body", "/email", "expected either an e-mail address or a customer")),
         };
         // The address that was typed goes last, so that it still finds the others if the request has to be repeated.
-        let mut emails = customer.map(|customer| customer.details.emails.clone()).unwrap_or_default();
+        let mut emails = customer.map(|customer| customer.details.emails.to_vec()).unwrap_or_default();
         emails.retain(|email| typed.as_ref().is_none_or(|typed| !typed.eq_ignore_ascii_case(email)));
         emails.extend(typed);
         Ok(Self::preview(state, organization, customer.map(|customer| customer.id), &emails))

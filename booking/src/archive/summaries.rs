@@ -145,7 +145,11 @@ fn bucket_and_fingerprint(reference: BookingReference) -> (u16, u16) {
 /// Adds a value to a sorted list, or removes it once.
 pub(crate) fn set_in_sorted<T: Ord>(all: &mut Vec<T>, value: T, is_present: bool) {
     match all.binary_search(&value) {
-        Ok(at) | Err(at) if is_present => all.insert(at, value),
+        Ok(at) | Err(at) if is_present => {
+            // These lists stay for good, so doubling would waste up to half of their memory.
+            all.reserve_exact(1);
+            all.insert(at, value);
+        }
         Ok(at) => drop(all.remove(at)),
         Err(_) => {}
     }

@@ -55,7 +55,7 @@ fn diff_customer(latest: &Customer, both: BeforeAndAfter<Customer>) -> EventList
     let kind = match both {
         (_, None) => Kind::CustomerDeleted,
         (None, Some(_)) => Kind::CustomerCreated,
-        (Some(before), Some(after)) => match (&before.merged, &after.merged) {
+        (Some(before), Some(after)) => match (&before.maintenance.merged, &after.maintenance.merged) {
             (None, Some(_)) => Kind::CustomerMerged,
             (Some(_), Some(_)) => return Vec::new(),
             (_, None) => Kind::CustomerChanged,

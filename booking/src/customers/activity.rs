@@ -55,7 +55,6 @@ pub(crate) fn set_archived_visit(
     });
     state.customers.all.update(journal, id, |customer| {
         let mut all = std::mem::take(&mut customer.archived_visits).into_vec();
-        all.reserve_exact(1);
         crate::archive::set_in_sorted(&mut all, ArchivedVisit(visit), is_present);
         customer.archived_visits = all.into();
     });

@@ -99,7 +99,8 @@ impl State {
         let own = self.customer_record(id)?.consents.iter().filter(|consent| consent.channel == channel);
         let answered = own.clone().rfind(|consent| consent.state != ConsentState::Unconfirmed);
         let merged = self.merged_into(id).filter_map(|record| {
-            let is_overruled = answered.zip(record.merged.as_ref()).is_some_and(|(own, merge)| own.index > merge.index);
+            let is_overruled =
+                answered.zip(record.maintenance.merged.as_ref()).is_some_and(|(own, merge)| own.index > merge.index);
             self.consent(record.id, channel).filter(|_| !is_overruled)
         });
         answered.or_else(|| own.clone().next_back()).into_iter().chain(merged).max_by_key(|one| (one.state, one.index))

@@ -1,10 +1,13 @@
 //! What staff know about a customer, and how two sets of details are combined and separated again.
 
+use std::sync::LazyLock;
+
 use serde::{Deserialize, Serialize};
 
 use crate::orders::Buyer;
 use crate::rejection::{Rejection, Violation};
 use crate::store::digest;
+use crate::store::sparse::{SharedDefault, Sparse};
 use crate::{limits, text};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -12,12 +15,25 @@ pub struct CustomerDetails {
     pub name: Box<str>,
     pub is_institution: bool,
     /// The main address first.
-    pub emails: Vec<Box<str>>,
+    pub emails: Box<[Box<str>]>,
     pub phone: Box<str>,
+    pub profile: Sparse<CustomerProfile>,
+}
+
+/// The details that do not come from an order.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct CustomerProfile {
     pub postal_address: Box<str>,
     pub access_needs: Box<str>,
     pub tags: Box<[Box<str>]>,
     pub notes: Box<str>,
+}
+
+impl SharedDefault for CustomerProfile {
+    fn shared_default() -> &'static Self {
+        static DEFAULT: LazyLock<CustomerProfile> = LazyLock::new(CustomerProfile::default);
+        &DEFAULT
+    }
 }
 
 fn fill(own: &mut Box<str>, other: &str) -> Box<str> {
@@ -37,10 +53,10 @@ fn append_lines(own: &mut Box<str>, other: &str) -> Box<str> {
     added.into()
 }
 
-fn extend(own: &mut Vec<Box<str>>, other: &[Box<str>]) -> Vec<Box<str>> {
-    let new: Vec<_> =
+fn extend(own: &mut Box<[Box<str>]>, other: &[Box<str>]) -> Box<[Box<str>]> {
+    let new: Box<[_]> =
         other.iter().filter(|item| !own.iter().any(|old| old.eq_ignore_ascii_case(item))).cloned().collect();
-    own.extend_from_slice(&new);
+    *own = own.iter().chain(&new).cloned().collect();
     new
 }
 
@@ -55,10 +71,14 @@ impl CustomerDetails {
         self.emails.iter().any(|own| text::is_same_address(own, email))
     }
 
+    pub(super) fn retain_emails(&mut self, is_kept: impl Fn(&str) -> bool) {
+        self.emails = std::mem::take(&mut self.emails).into_iter().filter(|email| is_kept(email)).collect();
+    }
+
     /// Recognises somebody without an e-mail address, by the name with the phone number or else the postal address.
     pub(super) fn contact_key(&self) -> Option<u128> {
         let digits: String = self.phone.chars().filter(char::is_ascii_digit).collect();
-        let contact = if digits.is_empty() { self.postal_address.to_ascii_lowercase() } else { digits };
+        let contact = if digits.is_empty() { self.profile.postal_address.to_ascii_lowercase() } else { digits };
         (!contact.is_empty()).then(|| digest::hash((self.name.to_ascii_lowercase(), contact)))
     }
 
@@ -74,45 +94,50 @@ impl CustomerDetails {
                 return Err(Violation::NotAnEmailAddress { member: "emails".into() }.into());
             }
         }
-        text::count("tags", self.tags.len(), 0, limits::CUSTOMER_TAGS_MAX)?;
-        self.tags.iter().try_for_each(|tag| text::at_most("tags", tag, limits::LABEL_CHARS_MAX))?;
+        text::count("tags", self.profile.tags.len(), 0, limits::CUSTOMER_TAGS_MAX)?;
+        self.profile.tags.iter().try_for_each(|tag| text::at_most("tags", tag, limits::LABEL_CHARS_MAX))?;
         text::at_most("phone", &self.phone, limits::LABEL_CHARS_MAX)?;
-        text::at_most("postal_address", &self.postal_address, limits::ADDRESS_CHARS_MAX)?;
-        text::at_most("access_needs", &self.access_needs, limits::CUSTOMER_TEXT_CHARS_MAX)?;
-        text::at_most("notes", &self.notes, limits::CUSTOMER_TEXT_CHARS_MAX)
+        text::at_most("postal_address", &self.profile.postal_address, limits::ADDRESS_CHARS_MAX)?;
+        text::at_most("access_needs", &self.profile.access_needs, limits::CUSTOMER_TEXT_CHARS_MAX)?;
+        text::at_most("notes", &self.profile.notes, limits::CUSTOMER_TEXT_CHARS_MAX)
     }
 
     /// Adds what is missing and overwrites nothing. Returns what was added.
     pub(super) fn absorb(&mut self, other: &Self) -> Self {
         let is_institution = other.is_institution && !self.is_institution;
         self.is_institution |= is_institution;
-        let mut tags = self.tags.to_vec();
-        let new_tags = extend(&mut tags, &other.tags);
-        self.tags = tags.into();
+        let mut profile = CustomerProfile::clone(&self.profile);
+        let added = CustomerProfile {
+            postal_address: fill(&mut profile.postal_address, &other.profile.postal_address),
+            access_needs: append_lines(&mut profile.access_needs, &other.profile.access_needs),
+            tags: extend(&mut profile.tags, &other.profile.tags),
+            notes: append_lines(&mut profile.notes, &other.profile.notes),
+        };
+        self.profile = profile.into();
         Self {
             name: fill(&mut self.name, &other.name),
             is_institution,
             emails: extend(&mut self.emails, &other.emails),
             phone: fill(&mut self.phone, &other.phone),
-            postal_address: fill(&mut self.postal_address, &other.postal_address),
-            access_needs: append_lines(&mut self.access_needs, &other.access_needs),
-            tags: new_tags.into(),
-            notes: append_lines(&mut self.notes, &other.notes),
+            profile: added.into(),
         }
     }
 
     /// Removes what `absorb` added, unless it has been edited since.
     pub(super) fn subtract(&mut self, added: &Self) {
-        let Self { name, is_institution, emails, phone, postal_address, access_needs, tags, notes } = self;
+        self.retain_emails(|email| !added.has_email(email));
+        let Self { name, is_institution, emails: _, phone, profile } = self;
+        let CustomerProfile { postal_address, access_needs, tags, notes } = &mut **profile;
         *is_institution &= !added.is_institution;
-        emails.retain(|email| !added.has_email(email));
-        *tags = tags.iter().filter(|tag| !added.tags.contains(tag)).cloned().collect();
-        for (own, added) in [(name, &added.name), (phone, &added.phone), (postal_address, &added.postal_address)] {
+        *tags = tags.iter().filter(|tag| !added.profile.tags.contains(tag)).cloned().collect();
+        for (own, added) in
+            [(name, &added.name), (phone, &added.phone), (postal_address, &added.profile.postal_address)]
+        {
             if own == added {
                 *own = Box::default();
             }
         }
-        for (own, added) in [(access_needs, &added.access_needs), (notes, &added.notes)] {
+        for (own, added) in [(access_needs, &added.profile.access_needs), (notes, &added.profile.notes)] {
             let kept: Vec<&str> = own.lines().filter(|line| added.lines().all(|other| other != *line)).collect();
             *own = kept.join("\n").into();
         }

@@ -39,8 +39,8 @@ pub(super) fn set_details(state: &mut State, cx: &mut Context, id: CustomerId, d
     let merged: Vec<_> = state.records_of_customer(id).into_iter().skip(1).map(|record| record.id).collect();
     for id in merged {
         super::update(state, cx, id, |record| {
-            for own in record.merged.iter_mut().map(|merge| &mut merge.added).chain([&mut record.details]) {
-                own.emails.retain(|email| details.has_email(email));
+            for own in record.maintenance.merged.iter_mut().map(|merge| &mut merge.added).chain([&mut record.details]) {
+                own.retain_emails(|email| details.has_email(email));
             }
         });
     }
@@ -60,10 +60,16 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeCustomer) ->
         CustomerChange::Unmerge(other) => merging::undo(state, cx, &customer, *other)?,
         CustomerChange::NotDuplicate(other) => {
             find(state, c.organization, *other)?;
-            text::count("not_duplicates", customer.not_duplicates.len() + 1, 0, limits::NOT_DUPLICATES_MAX)?;
-            if !customer.not_duplicates.contains(other) {
+            text::count(
+                "not_duplicates",
+                customer.maintenance.not_duplicates.len() + 1,
+                0,
+                limits::NOT_DUPLICATES_MAX,
+            )?;
+            if !customer.maintenance.not_duplicates.contains(other) {
                 super::update(state, cx, c.id, |customer| {
-                    customer.not_duplicates = [&customer.not_duplicates[..], &[*other]].concat().into();
+                    customer.maintenance.not_duplicates =
+                        [&customer.maintenance.not_duplicates[..], &[*other]].concat().into();
                 });
             }
         }

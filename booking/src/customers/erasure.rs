@@ -19,7 +19,9 @@ fn record_ids(state: &State, id: CustomerId) -> Vec<CustomerId> {
 /// Runs at the end of a command, because a reservation ends before the order that collects it is stored.
 pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
     for id in std::mem::take(&mut cx.customers_left) {
-        let Some(customer) = state.customer(id).filter(|found| found.maintained_at_ms.is_none()) else { continue };
+        let Some(customer) = state.customer(id).filter(|found| found.maintenance.maintained_at_ms.is_none()) else {
+            continue;
+        };
         let id = customer.id;
         if !state.customer_has_orders(id) && state.reservations_of_customer(id).next().is_none() {
             for record in record_ids(state, id) {
@@ -31,7 +33,7 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
 
 /// From now on, the customer lasts only as long as its orders and reservations.
 pub(crate) fn stop_keeping(state: &mut State, cx: &mut Context, id: CustomerId) {
-    update(state, cx, id, |customer| customer.maintained_at_ms = None);
+    update(state, cx, id, |customer| customer.maintenance.maintained_at_ms = None);
     cx.customers_left.push(id);
 }
 
@@ -76,7 +78,7 @@ pub(crate) fn erase_address(
 ) -> bool {
     let Some(customer) = state.customer_by_email(organization, email).cloned() else { return true };
     let mut details = customer.details.clone();
-    details.emails.retain(|own| !text::is_same_address(own, email));
+    details.retain_emails(|own| !text::is_same_address(own, email));
     if details.emails.is_empty() && !details.is_institution {
         return erase_orders(state, cx, actor, customer.id).upto.is_none();
     }

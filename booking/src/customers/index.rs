@@ -7,7 +7,6 @@ use super::{Customer, CustomerDetails};
 use crate::ids::{CustomerId, OrganizationId};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
-use crate::store::digest;
 use crate::store::table::{Index, Table, owner};
 use crate::text;
 
@@ -22,16 +21,38 @@ pub(crate) struct Customers {
 
 owner!(Customers { all: Customer, settings: CustomerSettings });
 
-/// Merged records are only in `by_version` and `merged`.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct CustomerIndex {
-    by_version: ChunkMap<(OrganizationId, u64, CustomerId), ()>,
+    /// Nested, because the organization's id would be half of most keys.
+    by_organization: ChunkMap<OrganizationId, Arc<OwnCustomers>>,
     merged: ChunkMap<(CustomerId, CustomerId), ()>,
-    by_organization: ChunkMap<(OrganizationId, CustomerId), ()>,
-    counts: ChunkMap<OrganizationId, u32>,
-    /// By a hash of the organization with an e-mail address or a contact key.
+}
+
+/// The customers of one organization. Merged records are only in `by_version`.
+#[derive(Debug, Clone, Default, PartialEq)]
+struct OwnCustomers {
+    by_version: ChunkMap<(u64, CustomerId), ()>,
+    ids: ChunkMap<CustomerId, ()>,
+    /// By the key of an e-mail address, or by a contact key.
     by_key: ChunkMap<(u128, CustomerId), ()>,
-    maintained: ChunkMap<(OrganizationId, u64, CustomerId), ()>,
+    maintained: ChunkMap<(u64, CustomerId), ()>,
+}
+
+impl OwnCustomers {
+    fn set(&mut self, customer: &Customer, is_present: bool) {
+        let Customer { id, ref details, ref maintenance, .. } = *customer;
+        self.by_version.set((customer.version, id), (), is_present);
+        if maintenance.merged.is_some() {
+            return;
+        }
+        self.ids.set(id, (), is_present);
+        for key in details.emails.iter().filter_map(|email| text::address_key(email)).chain(details.contact_key()) {
+            self.by_key.set((key, id), (), is_present);
+        }
+        if let Some(at_ms) = maintenance.maintained_at_ms {
+            self.maintained.set((at_ms, id), (), is_present);
+        }
+    }
 }
 
 impl Index<Customer> for CustomerIndex {
@@ -50,23 +71,25 @@ impl Index<Customer> for CustomerIndex {
     }
 
     fn set(&mut self, customer: &Arc<Customer>, is_present: bool) {
-        let Customer { id, organization, ref details, .. } = **customer;
-        self.by_version.set((organization, customer.version, id), (), is_present);
-        if let Some(merge) = &customer.merged {
-            return self.merged.set((merge.into, id), (), is_present);
+        if let Some(merge) = &customer.maintenance.merged {
+            self.merged.set((merge.into, customer.id), (), is_present);
         }
-        self.by_organization.set((organization, id), (), is_present);
-        self.counts.adjust_count(organization, is_present);
-        for key in details.emails.iter().filter_map(|email| text::address_key(email)).chain(details.contact_key()) {
-            self.by_key.set((digest::hash((organization, key)), id), (), is_present);
+        if !self.by_organization.contains(&customer.organization) {
+            self.by_organization.insert(customer.organization, Arc::default());
         }
-        if let Some(at_ms) = customer.maintained_at_ms {
-            self.maintained.set((organization, at_ms, id), (), is_present);
+        let Some(own) = self.by_organization.get_mut(&customer.organization) else { return };
+        Arc::make_mut(own).set(customer, is_present);
+        if own.by_version.is_empty() {
+            self.by_organization.remove(&customer.organization);
         }
     }
 }
 
 impl State {
+    fn own_customers(&self, organization: OrganizationId) -> Option<&Arc<OwnCustomers>> {
+        self.customers.all.index().by_organization.get(&organization)
+    }
+
     /// The record itself, even if it has been merged.
     pub fn customer_record(&self, id: CustomerId) -> Option<&Arc<Customer>> {
         self.customers.all.get(&id)
@@ -74,8 +97,10 @@ impl State {
 
     /// The customer that an id leads to, through all merges.
     pub fn customer(&self, id: CustomerId) -> Option<&Arc<Customer>> {
-        std::iter::successors(self.customer_record(id), |record| self.customer_record(record.merged.as_ref()?.into))
-            .last()
+        std::iter::successors(self.customer_record(id), |record| {
+            self.customer_record(record.maintenance.merged.as_ref()?.into)
+        })
+        .last()
     }
 
     pub fn merged_into(&self, id: CustomerId) -> impl Iterator<Item = &Arc<Customer>> {
@@ -95,14 +120,8 @@ impl State {
         organization: OrganizationId,
         end: Option<CustomerId>,
     ) -> impl Iterator<Item = &Arc<Customer>> {
-        let ids = (organization, FIRST)..(organization, end.unwrap_or(LAST));
-        self.customers
-            .all
-            .index()
-            .by_organization
-            .range(ids)
-            .rev()
-            .filter_map(|((_, id), ())| self.customer_record(*id))
+        let ids = self.own_customers(organization).map(|own| own.ids.range(FIRST..end.unwrap_or(LAST)));
+        ids.into_iter().flatten().rev().filter_map(|(id, ())| self.customer_record(*id))
     }
 
     pub fn customer_records_len(&self) -> usize {
@@ -110,7 +129,7 @@ impl State {
     }
 
     pub fn customer_count(&self, organization: OrganizationId) -> usize {
-        self.customers.all.index().counts.get(&organization).map_or(0, |count| *count as usize)
+        self.own_customers(organization).map_or(0, |own| own.ids.len())
     }
 
     /// The records that last changed at this log index or later, in that order.
@@ -119,9 +138,8 @@ impl State {
         organization: OrganizationId,
         index: u64,
     ) -> impl Iterator<Item = &Arc<Customer>> {
-        let ids =
-            self.customers.all.index().by_version.range((organization, index, FIRST)..=(organization, u64::MAX, LAST));
-        ids.filter_map(|((.., id), ())| self.customer_record(*id))
+        let ids = self.own_customers(organization).map(|own| own.by_version.range((index, FIRST)..));
+        ids.into_iter().flatten().filter_map(|((_, id), ())| self.customer_record(*id))
     }
 
     pub(super) fn customers_by_key(
@@ -129,10 +147,8 @@ impl State {
         organization: OrganizationId,
         key: u128,
     ) -> impl Iterator<Item = &Arc<Customer>> {
-        let key = digest::hash((organization, key));
-        let ids = self.customers.all.index().by_key.range((key, FIRST)..=(key, LAST));
-        ids.filter_map(|((_, id), ())| self.customer_record(*id))
-            .filter(move |found| found.organization == organization)
+        let ids = self.own_customers(organization).map(|own| own.by_key.range((key, FIRST)..=(key, LAST)));
+        ids.into_iter().flatten().filter_map(|((_, id), ())| self.customer_record(*id))
     }
 
     pub fn customer_by_email(&self, organization: OrganizationId, email: &str) -> Option<&Arc<Customer>> {
@@ -148,8 +164,6 @@ impl State {
     }
 
     pub(crate) fn longest_unmaintained(&self, organization: OrganizationId) -> Option<(u64, CustomerId)> {
-        let mut all =
-            self.customers.all.index().maintained.range((organization, 0, FIRST)..=(organization, u64::MAX, LAST));
-        all.next().map(|((_, at_ms, id), ())| (*at_ms, *id))
+        self.own_customers(organization)?.maintained.first().map(|(key, ())| *key)
     }
 }

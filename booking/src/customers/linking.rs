@@ -70,7 +70,7 @@ pub(crate) fn relink(state: &mut State, cx: &mut Context, order: &Order, buyer: 
     let Some(known) = order.customer.and_then(|id| state.customer_record(id)).filter(|_| is_same).cloned() else {
         return link(state, cx, order.organization, buyer, EnteredBy::Guest);
     };
-    let is_copy = known.merged.is_none() && known.maintained_at_ms.is_none();
+    let is_copy = known.maintenance.merged.is_none() && known.maintenance.maintained_at_ms.is_none();
     let is_only_source = known.archived_visits.is_empty()
         && state.orders_of_record(known.id).nth(1).is_none()
         && state.reservations_of_record(known.id).next().is_none();

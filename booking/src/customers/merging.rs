@@ -12,8 +12,9 @@ impl State {
     /// What the owner of an address may see. A merge can be a mistake, so nothing that it brought is included.
     pub fn own_details(&self, id: CustomerId, email: &str) -> Option<CustomerDetails> {
         let record = self.records_of_customer(id).into_iter().rfind(|record| record.details.has_email(email))?;
-        let mut details = CustomerDetails { tags: Box::default(), notes: Box::default(), ..record.details.clone() };
-        for merge in self.merged_into(record.id).filter_map(|other| other.merged.as_ref()) {
+        let mut details = record.details.clone();
+        (details.profile.tags, details.profile.notes) = (Box::default(), Box::default());
+        for merge in self.merged_into(record.id).filter_map(|other| other.maintenance.merged.as_ref()) {
             details.subtract(&merge.added);
         }
         Some(details)
@@ -37,13 +38,13 @@ impl State {
 pub(super) fn merge(state: &mut State, cx: &mut Context, kept: &Customer, other: CustomerId) -> Result<(), Rejection> {
     let [details, added] = state.merged_details(kept, other)?;
     let merge = Merge { into: kept.id, at_ms: cx.now_ms, index: cx.at.index, added };
-    update(state, cx, other, |record| record.merged = Some(merge.into()));
+    update(state, cx, other, |record| record.maintenance.merged = Some(merge.into()));
     maintain(state, cx, kept.id, |customer| customer.details = details);
     Ok(())
 }
 
 pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: CustomerId) -> Result<(), Rejection> {
-    let merge = state.customer_record(other).and_then(|record| record.merged.clone());
+    let merge = state.customer_record(other).and_then(|record| record.maintenance.merged.clone());
     let merge = merge.filter(|merge| merge.into == kept.id).ok_or(Rejection::NotFound(Resource::Customer))?;
     // Nobody can tell which of the two has refused while they were one.
     let current = Channel::ALL.into_iter().filter_map(|channel| state.consent(kept.id, channel));
@@ -51,7 +52,7 @@ pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: 
         current.filter(|c| c.state == ConsentState::Refused && c.index >= merge.index).cloned().collect();
     maintain(state, cx, kept.id, |customer| customer.details.subtract(&merge.added));
     maintain(state, cx, other, |record| {
-        record.merged = None;
+        record.maintenance.merged = None;
         for refusal in refusals {
             consent::push(record, refusal);
         }

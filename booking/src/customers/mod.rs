@@ -21,7 +21,7 @@ pub(crate) mod linking;
 pub(crate) mod merging;
 pub mod settings;
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use serde::{Deserialize, Serialize};
 
@@ -29,8 +29,9 @@ use crate::ids::{CustomerId, OrganizationId};
 use crate::orders::tickets::derive_id;
 use crate::rejection::{Conflict, Rejection, Resource};
 use crate::state::{Context, State};
+use crate::store::sparse::{SharedDefault, Sparse};
 use consent::Consent;
-pub use details::CustomerDetails;
+pub use details::{CustomerDetails, CustomerProfile};
 pub(crate) use index::Customers;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -40,6 +41,19 @@ pub struct Customer {
     pub details: CustomerDetails,
     /// Oldest first.
     pub consents: Box<[Consent]>,
+    pub maintenance: Sparse<Maintenance>,
+    /// Log index of the last change.
+    pub version: u64,
+    /// One for each showtime of each archived order, sorted.
+    pub archived_visits: Box<[activity::ArchivedVisit]>,
+}
+
+// With its `Arc`, one more word would take a block of 192 bytes, which is 16 MB more for 500,000 customers.
+const _: () = assert!(size_of::<Customer>() <= 144);
+
+/// What has been done to a record on purpose.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Maintenance {
     /// A merged record keeps its details and its orders, so that the merge can be undone.
     pub merged: Option<Box<Merge>>,
     /// Staff have said that these are other people.
@@ -47,14 +61,14 @@ pub struct Customer {
     /// When staff or the customer last changed the record. Without this, it lasts only as long as its orders and
     /// reservations.
     pub maintained_at_ms: Option<u64>,
-    /// Log index of the last change.
-    pub version: u64,
-    /// One for each showtime of each archived order, sorted.
-    pub archived_visits: Box<[activity::ArchivedVisit]>,
 }
 
-// With its `Arc`, one more word would take a block of 320 bytes, which is 32 MB more for 500,000 customers.
-const _: () = assert!(size_of::<Customer>() <= 240);
+impl SharedDefault for Maintenance {
+    fn shared_default() -> &'static Self {
+        static DEFAULT: LazyLock<Maintenance> = LazyLock::new(Maintenance::default);
+        &DEFAULT
+    }
+}
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Merge {
@@ -76,7 +90,7 @@ impl Customer {
 fn find(state: &State, organization: OrganizationId, id: CustomerId) -> Result<&Arc<Customer>, Rejection> {
     let customer = state.customer_record(id).filter(|customer| customer.organization == organization);
     let customer = customer.ok_or(Rejection::NotFound(Resource::Customer))?;
-    if customer.merged.is_some() { Err(Conflict::CustomerMerged.into()) } else { Ok(customer) }
+    if customer.maintenance.merged.is_some() { Err(Conflict::CustomerMerged.into()) } else { Ok(customer) }
 }
 
 fn create(state: &mut State, cx: &mut Context, organization: OrganizationId, details: CustomerDetails) -> CustomerId {
@@ -99,6 +113,6 @@ fn maintain(state: &mut State, cx: &mut Context, id: CustomerId, edit: impl FnOn
     let now_ms = cx.now_ms;
     update(state, cx, id, |customer| {
         edit(customer);
-        customer.maintained_at_ms = Some(now_ms);
+        customer.maintenance.maintained_at_ms = Some(now_ms);
     });
 }

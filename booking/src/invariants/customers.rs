@@ -9,7 +9,7 @@ use crate::store::table::Stored;
 
 fn fault(state: &State, record: &Customer) -> Option<&'static str> {
     let Some(customer) =
-        state.customer(record.id).filter(|c| c.merged.is_none() && c.organization == record.organization)
+        state.customer(record.id).filter(|c| c.maintenance.merged.is_none() && c.organization == record.organization)
     else {
         return Some("is merged into nobody");
     };
@@ -17,7 +17,7 @@ fn fault(state: &State, record: &Customer) -> Option<&'static str> {
     if record.details.emails.iter().any(|email| owner(email) != Some(customer.id)) {
         return Some("has an e-mail address that leads to somebody else");
     }
-    let is_kept = customer.maintained_at_ms.is_some()
+    let is_kept = customer.maintenance.maintained_at_ms.is_some()
         || state.customer_has_orders(customer.id)
         || state.reservations_of_customer(customer.id).next().is_some();
     (!is_kept).then_some("should have been removed")

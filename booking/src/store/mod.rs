@@ -6,6 +6,7 @@
 //! - `loader`: builds a state from stored records
 //! - `digest`: the hash over all records, by which replicas are compared
 //! - `chunks`, `buckets`, `shared`: copy-on-write maps and values
+//! - `sparse`: fields that take no memory while they are empty
 //! - `quota`, `deadlines`: indexes that several tables use, for counts per organization and for expiry times
 //! - `files`: the files that records reference
 
@@ -19,4 +20,5 @@ pub(crate) mod loader;
 pub(crate) mod quota;
 pub mod record;
 pub mod shared;
+pub mod sparse;
 pub(crate) mod table;

@@ -75,7 +75,7 @@ impl Shop {
 
     fn import(&mut self, email: &str) -> Result<(), Rejection> {
         let details =
-            CustomerDetails { name: "Imported".into(), emails: vec![email.into()], ..CustomerDetails::default() };
+            CustomerDetails { name: "Imported".into(), emails: [email.into()].into(), ..CustomerDetails::default() };
         let rows = vec![ImportedCustomer { details, consents: vec![answer(true)] }];
         self.apply(Command::ImportCustomers(ImportCustomers { organization: SHOP, rows }))
     }
@@ -102,7 +102,7 @@ fn an_address_or_a_name_with_a_phone_number_leads_to_one_customer() {
         shop.customer_of(order)
     });
     assert_eq!((second, anonymous, shop.records().len()), (first, None, 2));
-    let taken = shop.edit(first.unwrap(), |details| details.emails.push("Ada@example.org".into()));
+    let taken = shop.edit(first.unwrap(), |details| details.emails = ["Ada@example.org".into()].into());
     assert_eq!(taken, Err(Conflict::EmailOfOtherCustomer.into()));
 }
 
@@ -128,16 +128,16 @@ fn older_orders_are_linked_in_steps_between_sales_without_counting_as_changed() 
 fn undoing_a_merge_returns_details_and_later_orders_but_keeps_later_edits() {
     let mut shop = Shop::with_rules(RULES_VERSION);
     let (kept, other) = (shop.sell("a@example.org"), shop.sell("b@example.org"));
-    shop.edit(kept, |details| details.notes = "Likes Chekhov".into()).unwrap();
-    shop.edit(other, |details| (details.notes, details.phone) = ("Pays cash".into(), "1234".into())).unwrap();
+    shop.edit(kept, |details| details.profile.notes = "Likes Chekhov".into()).unwrap();
+    shop.edit(other, |details| (details.profile.notes, details.phone) = ("Pays cash".into(), "1234".into())).unwrap();
     let mut before = [kept, other].map(|id| shop.record(id).details.clone());
     shop.change(kept, Merge(other)).unwrap();
-    assert_eq!(&*shop.record(kept).details.notes, "Likes Chekhov\nPays cash");
+    assert_eq!(&*shop.record(kept).details.profile.notes, "Likes Chekhov\nPays cash");
     assert_eq!(&*shop.0.state.own_details(kept, "a@example.org").unwrap().phone, "");
     assert_eq!((shop.sell("b@example.org"), shop.0.state.orders_of_customer(kept).count()), (kept, 3));
     assert_eq!(shop.change(other, Merge(kept)), Err(Conflict::CustomerMerged.into()));
-    shop.edit(kept, |details| details.tags = ["Friend".into()].into()).unwrap();
-    before[0].tags = ["Friend".into()].into();
+    shop.edit(kept, |details| details.profile.tags = ["Friend".into()].into()).unwrap();
+    before[0].profile.tags = ["Friend".into()].into();
     shop.change(kept, Unmerge(other)).unwrap();
     assert_eq!([kept, other].map(|id| shop.record(id).details.clone()), before);
     assert_eq!([kept, other].map(|id| shop.0.state.orders_of_customer(id).count()), [1, 2]);
@@ -188,7 +188,7 @@ fn retention_removes_a_customer_once_neither_orders_nor_changes_are_recent() {
             shop.0.must(Command::Tick);
         }
         if is_edited {
-            shop.edit(edited, |details| details.notes = "Rang".into()).unwrap();
+            shop.edit(edited, |details| details.profile.notes = "Rang".into()).unwrap();
         }
         shop.records().len()
     };
@@ -212,9 +212,15 @@ fn random_changes_keep_the_invariants_and_a_merge_is_undone_exactly() {
             let choice = rng.below(12);
             let outcome = match choice {
                 0..=3 => shop.change(a, Merge(b)),
-                4 | 5 => shop.change(shop.record(b).merged.as_ref().map_or(a, |merge| merge.into), Unmerge(b)),
-                6 => shop.edit(a, |details| details.emails.insert(0, email.into())),
-                7 => shop.edit(a, |details| details.notes = details.emails.pop().unwrap_or_default()),
+                4 | 5 => {
+                    shop.change(shop.record(b).maintenance.merged.as_ref().map_or(a, |merge| merge.into), Unmerge(b))
+                }
+                6 => shop.edit(a, |details| details.emails = [&[email.into()], &*details.emails].concat().into()),
+                7 => shop.edit(a, |details| {
+                    let mut emails = details.emails.to_vec();
+                    details.profile.notes = emails.pop().unwrap_or_default();
+                    details.emails = emails.into();
+                }),
                 8 => shop.answer(a, rng.one_in(2)),
                 9 => shop.import(&email),
                 10 => shop.erase(&email),

@@ -46,7 +46,7 @@ impl Fingerprint {
         Self {
             phone: Digits::new(&details.phone).ending().unwrap_or(0),
             name: hash_words(&details.name),
-            postal_address: hash_words(&details.postal_address) as u32,
+            postal_address: hash_words(&details.profile.postal_address) as u32,
             mailbox: hash_words(&mailbox.replace('.', "")) as u32,
         }
     }

@@ -127,7 +127,7 @@ impl CustomerIndex {
         }
         details.emails.iter().for_each(|email| add_words(&mut self.emails, email, number));
         self.phones.push(Digits::new(&details.phone));
-        self.noted_phones.extend(Digits::all_in(&details.notes).map(|phone| (phone, number)));
+        self.noted_phones.extend(Digits::all_in(&details.profile.notes).map(|phone| (phone, number)));
         self.entries.push(Entry { id: customer.id, is_current: true, fingerprint: Fingerprint::new(details) });
         number
     }

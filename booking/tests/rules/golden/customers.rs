@@ -7,7 +7,7 @@ use booking::command::{
 use booking::customers::consent::{Channel, Consent, ConsentAnswer, ConsentRequest, ConsentState, Source};
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
 use booking::customers::settings::CustomerSettings;
-use booking::customers::{Customer, CustomerDetails, Merge};
+use booking::customers::{Customer, CustomerDetails, CustomerProfile, Maintenance, Merge};
 use booking::ids::CustomerId;
 use booking::messages::MessageKind;
 use booking::orders::Order;
@@ -24,12 +24,15 @@ fn details() -> CustomerDetails {
     CustomerDetails {
         name: "n".into(),
         is_institution: true,
-        emails: vec!["e".into()],
+        emails: ["e".into()].into(),
         phone: "p".into(),
-        postal_address: "o".into(),
-        access_needs: "a".into(),
-        tags: ["t".into()].into(),
-        notes: "s".into(),
+        profile: CustomerProfile {
+            postal_address: "o".into(),
+            access_needs: "a".into(),
+            tags: ["t".into()].into(),
+            notes: "s".into(),
+        }
+        .into(),
     }
 }
 
@@ -58,9 +61,12 @@ fn customer() -> Customer {
         organization: ORG,
         details: details(),
         consents: (0..sources.len()).map(consent).collect(),
-        merged: Some(Merge { into: CustomerId(3), at_ms: 4, index: 5, added: details() }.into()),
-        not_duplicates: [CustomerId(6)].into(),
-        maintained_at_ms: Some(7),
+        maintenance: Maintenance {
+            merged: Some(Merge { into: CustomerId(3), at_ms: 4, index: 5, added: details() }.into()),
+            not_duplicates: [CustomerId(6)].into(),
+            maintained_at_ms: Some(7),
+        }
+        .into(),
         version: 8,
         archived_visits: [booking::customers::activity::ArchivedVisit(9)].into(),
     }
