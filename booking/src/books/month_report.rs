@@ -13,7 +13,7 @@ use crate::books::double_entry::{Account, EntryLine};
 use crate::books::items::TaxSum;
 use crate::books::ledger::{Posting, PostingKind};
 use crate::books::months::{Month, MonthPeriod};
-use crate::books::reconciliation::{self, Reconciliation};
+use crate::books::reconciliation::{self, LedgerSide, Reconciliation};
 use crate::books::report::Payments;
 use crate::books::tenders::Method;
 use crate::books::tills::{Flow, Till};
@@ -255,6 +255,7 @@ impl State {
         let (mut checks, mut names) = (self.month_checks(organization, &period), MonthNames::default());
         let mut sections: BTreeMap<Currency, MonthFigures> = BTreeMap::new();
         let mut payments: BTreeMap<Currency, Payments> = BTreeMap::new();
+        let mut ledger = LedgerSide::default();
         let has_details = self.follows(rules_version::RECONCILIATION);
         checks.earlier_entries =
             self.count_postings(organization, self.closed_until_ms(organization)..period.starts_at_ms);
@@ -273,11 +274,12 @@ impl State {
             checks.unbalanced += u32::from(lines.iter().map(|line| line.amount).sum::<i64>() != 0);
             checks.corrections += u32::from(posting.correction.is_some());
             state.note_names(posting, &mut names);
+            ledger.add(state, posting);
         });
         let deferred = self.deferred_revenue(organization, &period);
         self.add_closings_and_payouts(organization, &period, &mut sections);
         checks.reconciliation =
-            Added(has_details.then(|| reconciliation::compare(self, organization, &period, &mut sections)));
+            Added(has_details.then(|| reconciliation::compare(self, organization, &period, &ledger, &mut sections)));
         let previous = self.closed_month(organization, Month(period.month.0.saturating_sub(1)));
         for (currency, figures) in &mut sections {
             figures.details = Added(has_details.then(|| figures.details.unwrap_or_default()));

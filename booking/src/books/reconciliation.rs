@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::bank::credits::{Credit, CreditState};
 use crate::bank::questions::Counterpart;
-use crate::books::ledger::PostingKind;
+use crate::books::ledger::{Posting, PostingKind};
 use crate::books::month_report::{MonthDetails, MonthFigures};
 use crate::books::months::MonthPeriod;
 use crate::books::tenders::Method;
@@ -33,6 +33,31 @@ pub struct Reconciliation {
     pub lost_sales: u32,
 }
 
+/// What the comparison needs from the month's postings.
+#[derive(Default)]
+pub(super) struct LedgerSide {
+    paid_by_transfer: BTreeSet<OrderId>,
+    accounts: BTreeSet<AccountId>,
+    online: BTreeMap<Currency, i64>,
+}
+
+impl LedgerSide {
+    pub(super) fn add(&mut self, state: &State, posting: &Posting) {
+        let order = if let PostingKind::CreditReceived(id) = posting.kind {
+            state.credit(id).and_then(|credit| credit.orders.last().copied())
+        } else {
+            posting.kind.order()
+        };
+        self.paid_by_transfer.extend(order.filter(|_| posting.by_method(Method::Transfer) > 0));
+        let (amount, payee) = (posting.by_method(Method::Online), posting.kind.order().map(|id| state.payee(id)));
+        // Orders without a payee were paid to the cluster's account, which is not read.
+        if amount != 0 && payee != Some(None) {
+            self.accounts.extend(payee.flatten());
+            *self.online.entry(posting.currency).or_default() += amount;
+        }
+    }
+}
+
 struct Comparison<'a> {
     state: &'a State,
     organization: OrganizationId,
@@ -45,11 +70,12 @@ pub(super) fn compare(
     state: &State,
     organization: OrganizationId,
     period: &MonthPeriod,
+    ledger: &LedgerSide,
     sections: &mut BTreeMap<Currency, MonthFigures>,
 ) -> Reconciliation {
     let mut comparison = Comparison { state, organization, period, sections };
     comparison.add_statements();
-    let mut unconfirmed = comparison.add_unconfirmed();
+    let mut unconfirmed = comparison.add_unconfirmed(&ledger.paid_by_transfer);
     let unconfirmed_count = unconfirmed.len() as u32;
     unconfirmed.truncate(UNCONFIRMED_LISTED_MAX);
     let lost = state.open_lost_sales().filter(|sale| sale.organization == organization);
@@ -57,7 +83,7 @@ pub(super) fn compare(
         uses_bank: state.bank_account(organization).is_some() || state.statement_until_ms(organization).is_some(),
         unconfirmed_count,
         unconfirmed,
-        provider_until_ms: comparison.add_provider(),
+        provider_until_ms: comparison.add_provider(ledger),
         lost_sales: lost.filter(|sale| ids::time_of(sale.id.0) < period.ends_at_ms).count() as u32,
     }
 }
@@ -92,19 +118,10 @@ impl Comparison<'_> {
     }
 
     /// Sums the month's transfers that only staff have recorded, and returns them.
-    fn add_unconfirmed(&mut self) -> Vec<(OrderId, Money)> {
-        let Self { state, organization, period, .. } = *self;
-        let mut orders = BTreeSet::new();
-        state.visit_postings(organization, period.time_ms(), |state, (_, posting)| {
-            let order = if let PostingKind::CreditReceived(id) = posting.kind {
-                state.credit(id).and_then(|credit| credit.orders.last().copied())
-            } else {
-                posting.kind.order()
-            };
-            orders.extend(order.filter(|_| posting.by_method(Method::Transfer) > 0));
-        });
+    fn add_unconfirmed(&mut self, orders: &BTreeSet<OrderId>) -> Vec<(OrderId, Money)> {
+        let Self { state, period, .. } = *self;
         let (mut found, mut credits) = (Vec::new(), BTreeSet::new());
-        for order in orders.into_iter().filter_map(|id| state.order(id)) {
+        for order in orders.iter().filter_map(|id| state.order(*id)) {
             for record in state.manual_records(order.id).filter(|record| period.time_ms().contains(&record.at_ms)) {
                 // One credit can pay several orders.
                 let is_new = if let Counterpart::Credit(id) = record.id { credits.insert(id) } else { true };
@@ -118,7 +135,7 @@ impl Comparison<'_> {
     }
 
     /// Compares how the balance moved, if the provider has been read for the whole month. Returns how far it has been.
-    fn add_provider(&mut self) -> Option<u64> {
+    fn add_provider(&mut self, ledger: &LedgerSide) -> Option<u64> {
         let Self { state, organization, period, .. } = *self;
         let selling = state.selling_account(organization).map(|(id, _)| id);
         // An account that was given up before the month is no longer read, and must not hold the month up.
@@ -129,14 +146,8 @@ impl Comparison<'_> {
         let mut accounts: BTreeSet<AccountId> =
             state.merchant_accounts().map(|(id, _)| id).filter(is_current).collect();
         let mut differences: BTreeMap<Currency, i64> = self.sections.keys().map(|currency| (*currency, 0)).collect();
-        state.visit_postings(organization, period.time_ms(), |state, (_, posting)| {
-            let (amount, payee) = (posting.by_method(Method::Online), posting.kind.order().map(|id| state.payee(id)));
-            // Orders without a payee were paid to the cluster's account, which is not read.
-            if amount != 0 && payee != Some(None) {
-                accounts.extend(payee.flatten());
-                *differences.entry(posting.currency).or_default() += amount;
-            }
-        });
+        accounts.extend(&ledger.accounts);
+        differences.extend(&ledger.online);
         let until_ms = accounts.iter().map(|id| state.balance_imported_until(*id).unwrap_or(0)).min()?;
         let changes: Option<Vec<_>> = accounts.iter().map(|id| state.balance_changes(*id, period.time_ms())).collect();
         if let Some(changes) = changes {
