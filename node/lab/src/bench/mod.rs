@@ -162,7 +162,7 @@ pub async fn run(args: BenchArgs, key: Option<String>, output: Output) -> anyhow
 async fn start_cluster(cluster: &mut LocalCluster, key: Option<String>) -> anyhow::Result<Target> {
     cluster.start(START_TIMEOUT).await?;
     let key = if let Some(key) = key { key } else { cluster.init("Bench").await?.key };
-    cluster.join_others(&key, START_TIMEOUT).await?;
+    cluster.join_others(&key, years::CATCH_UP_TIMEOUT).await?;
     cluster.wait_ready(START_TIMEOUT).await?;
     let nodes = cluster.nodes.iter().map(local::LocalNode::address).collect();
     Ok(Target { nodes, pids: cluster.nodes.iter().filter_map(local::LocalNode::pid).collect(), key })

@@ -10,7 +10,7 @@ use tokio::time::Instant;
 
 use super::history::{self, HistorySize, Sample};
 use super::load::{self, Placement, RunResult, Timing};
-use super::machine::resident_bytes;
+use super::machine::{peak_resident_bytes, resident_bytes};
 use super::orders::metrics;
 use super::setup::Target;
 use super::{LOCAL_NODES, Latency, STOP_TIMEOUT, histogram, memory, ratio, start_cluster, us};
@@ -18,7 +18,7 @@ use crate::local::clock::LaggingClock;
 use crate::local::{self, LocalCluster, LocalNode, Ports};
 
 const CONNECTIONS: usize = 64;
-const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(30);
+pub(super) const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(30);
 /// Longer than the pause between the leader's rounds of archiving, and than a quiet node takes for a snapshot.
 const REST_INTERVAL: Duration = Duration::from_secs(30);
 /// The replies to the last requests have expired by then.
@@ -149,6 +149,10 @@ fn largest_resident_mib(target: &Target) -> f64 {
     target.pids.iter().copied().map(resident_mib).fold(0.0, f64::max)
 }
 
+fn largest_peak_mib(target: &Target) -> f64 {
+    ratio(target.pids.iter().copied().map(peak_resident_bytes).max().unwrap_or(0), 1 << 20)
+}
+
 /// The first searches make the first node build its indexes.
 async fn build_indexes(target: &Target) -> anyhow::Result<Figures> {
     let (resident, mut rest, began) = (largest_resident_mib(target), target.rest().await?, Instant::now());
@@ -184,7 +188,7 @@ async fn compare(
             runs.push(run);
         }
     }
-    for (figures, runs) in [&mut empty, full].into_iter().zip(runs) {
+    for ((figures, target), runs) in [(&mut empty, &other_target), (full, target)].into_iter().zip(runs) {
         let median = |figure: fn(&RunResult) -> f64| {
             let mut all: Vec<f64> = runs.iter().map(figure).collect();
             *all.select_nth_unstable_by(ROUNDS / 2, f64::total_cmp).1
@@ -192,6 +196,8 @@ async fn compare(
         figures.push(("holds_per_s", median(|run| run.holds_per_s)));
         figures.push(("hold_p99_ms", median(|run| run.hold.p99_ms)));
         figures.push(("node_cpu_ms_per_1000_holds", median(|run| 1_000.0 * run.node_cpu_s_per_1000_holds)));
+        figures.push(("resident_mib_after_holds", largest_resident_mib(target)));
+        figures.push(("peak_mib", largest_peak_mib(target)));
     }
     Ok(empty)
 }
