@@ -10,7 +10,7 @@ RUN npm run build
 
 FROM rust:1-slim-trixie AS build
 WORKDIR /src
-# The C compiler is for mimalloc and aws-lc.
+# The C compiler is for jemalloc and aws-lc.
 RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev make && rm -rf /var/lib/apt/lists/*
 COPY . .
 COPY --from=ui /ui/dist ui/dist
@@ -28,6 +28,8 @@ COPY --from=build /usher /usr/bin/usher
 COPY deploy/config.toml /etc/usher/config.toml
 USER usher
 VOLUME /var/lib/usher
+# Long Excel exports use a temporary file, and the volume may be the only writable place.
+ENV TMPDIR=/var/lib/usher
 EXPOSE 8080 8180
 # A node drains and hands leadership over before it ends.
 STOPSIGNAL SIGTERM

@@ -5,6 +5,8 @@ ADD root.tar /
 ENV PATH=/usr/bin
 USER 10001:10001
 VOLUME /var/lib/usher
+# Long Excel exports use a temporary file, and the volume may be the only writable place.
+ENV TMPDIR=/var/lib/usher
 EXPOSE 8080 8180
 # A node drains and hands over leadership before it exits.
 STOPSIGNAL SIGTERM

@@ -19,7 +19,7 @@
 //!
 //! Four modules contain `unsafe` code:
 //!
-//! - `allocator`: mimalloc as the global allocator
+//! - `allocator`: jemalloc as the global allocator
 //! - `sync_file_range`: disables that system call
 //! - `batch_scheduling`: switches to `SCHED_BATCH`
 //! - `host_names`: host name resolution in a static binary

@@ -7,7 +7,7 @@
 //! - `invoice`: invoices and credit notes as PDF and as Factur-X
 //! - `accounting`: the journal, DATEV batches and a month's archive
 //! - `calendar`: iCalendar files
-//! - `spreadsheet`: CSV and Excel files
+//! - `spreadsheet`, `excel`: CSV and Excel files
 //! - `qr`: QR codes as SVG and PNG
 //!
 //! Their content:
@@ -27,6 +27,7 @@
 pub mod accounting;
 pub mod calendar;
 pub mod escape;
+pub mod excel;
 pub mod fonts;
 pub mod format;
 pub mod invoice;

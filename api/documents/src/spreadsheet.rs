@@ -2,10 +2,10 @@
 //! file. Text is escaped so that it is never interpreted as a formula or a number.
 
 use booking::money::{Currency, Money};
-use rust_xlsxwriter::{ExcelDateTime, Format as Style, Workbook, XlsxError};
 use translations::{ENGLISH, Tables, TablesFinance};
 
-use crate::money::{decimal_places, format_decimal};
+use crate::excel::{ExcelWriter, XlsxError};
+use crate::money::format_decimal;
 
 /// The byte order mark. Without it, spreadsheets do not recognise UTF-8.
 pub const BOM: char = '\u{feff}';
@@ -197,48 +197,10 @@ impl Table {
     }
 
     /// Writes the table as an Excel file.
-    #[expect(clippy::cast_precision_loss, reason = "a spreadsheet has no other numbers; they are exact to 15 digits")]
     pub fn xlsx(&self) -> Result<Vec<u8>, XlsxError> {
-        let mut workbook = Workbook::new();
-        let sheet = workbook.add_worksheet();
-        let style = |number: &str| Style::new().set_num_format(number);
-        let amounts = ["#,##0", "#,##0.0", "#,##0.00", "#,##0.000", "#,##0.0000"].map(style);
-        let [percent, day, minute] = ["0.00%", "yyyy-mm-dd", "yyyy-mm-dd hh:mm"].map(style);
-        sheet.write_row_with_format(0, 0, self.columns.iter().copied(), &Style::new().set_bold())?;
-        sheet.set_freeze_panes(1, 0)?;
-        for (row, cells) in (1..).zip(&self.rows) {
-            for (column, cell) in (0..).zip(cells) {
-                match cell {
-                    Cell::Empty => continue,
-                    Cell::Text(text) => sheet.write_string(row, column, text),
-                    Cell::Count(count) => sheet.write_number(row, column, *count as f64),
-                    Cell::Money(Money { amount, currency }) => {
-                        let digits = decimal_places(*currency);
-                        let style = amounts.get(digits as usize).unwrap_or(&percent);
-                        sheet.write_number_with_format(
-                            row,
-                            column,
-                            *amount as f64 / f64::from(10_u32.pow(digits)),
-                            style,
-                        )
-                    }
-                    Cell::Rate(rate) => {
-                        sheet.write_number_with_format(row, column, f64::from(*rate) / 10_000.0, &percent)
-                    }
-                    Cell::DateTime(text) => match ExcelDateTime::parse_from_str(text.get(..16).unwrap_or(text)) {
-                        Ok(at) => sheet.write_datetime_with_format(
-                            row,
-                            column,
-                            at,
-                            if text.len() > 10 { &minute } else { &day },
-                        ),
-                        Err(_) => sheet.write_string(row, column, text),
-                    },
-                }?;
-            }
-        }
-        sheet.set_column_range_width(0, self.columns.len() as u16, 17)?;
-        workbook.save_to_buffer()
+        let mut excel = ExcelWriter::in_memory(&self.columns)?;
+        excel.add_rows(&self.rows)?;
+        excel.finish()
     }
 }
 

@@ -2,6 +2,7 @@
 
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use documents::excel::XlsxError;
 use documents::spreadsheet::{Locale, Table};
 use serde::Deserialize;
 
@@ -21,17 +22,25 @@ pub(crate) fn locale_in_query(tag: Option<&str>) -> Result<Locale, Problem> {
     Locale::parse(tag.unwrap_or("en")).map_err(|error| Problem::malformed("query", "language", &error.to_string()))
 }
 
-/// Returns a table as a download. `name` must consist of letters, digits and hyphens.
+impl From<XlsxError> for Problem {
+    fn from(error: XlsxError) -> Self {
+        tracing::error!(%error, "cannot write an Excel file");
+        Kind::Internal.problem()
+    }
+}
+
+/// Returns a table as an [`attachment`].
 pub(crate) fn download(table: &Table, name: &str, format: Format) -> Result<Response, Problem> {
-    let (media_type, extension, bytes) = if format == Format::Xlsx {
-        let bytes = table.xlsx().map_err(|error| {
-            tracing::error!(%error, "cannot write an Excel file");
-            Kind::Internal.problem()
-        })?;
-        ("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "xlsx", bytes)
+    Ok(attachment(if format == Format::Xlsx { table.xlsx()? } else { table.csv().into_bytes() }, name, format))
+}
+
+/// `name` must consist of letters, digits and hyphens.
+pub(crate) fn attachment(bytes: Vec<u8>, name: &str, format: Format) -> Response {
+    let (media_type, extension) = if format == Format::Xlsx {
+        ("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "xlsx")
     } else {
-        ("text/csv; charset=utf-8; header=present", "csv", table.csv().into_bytes())
+        ("text/csv; charset=utf-8; header=present", "csv")
     };
     let disposition = [(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}.{extension}\""))];
-    Ok((disposition, ApiResponse::bytes(media_type, bytes.into())).into_response())
+    (disposition, ApiResponse::bytes(media_type, bytes.into())).into_response()
 }

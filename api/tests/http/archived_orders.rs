@@ -12,6 +12,7 @@ use raft::ManualClock;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
+use crate::months::{download, enter_datev_numbers};
 use crate::support::{Fixture, Node, TestResponse, id, showtime};
 
 async fn get(node: &Node, path: &str) -> TestResponse {
@@ -109,6 +110,17 @@ async fn every_answer_stays_the_same() {
 }
 
 #[tokio::test]
+async fn a_months_download_stays_the_same() {
+    let (node, ..) = past_season().await;
+    enter_datev_numbers(&node).await;
+    let before = download(&node, "2027-01", "en").await;
+    let journal_and_datev = before.iter().filter(|(name, _)| name.starts_with("journal") || name.starts_with("EXTF"));
+    assert_eq!(journal_and_datev.filter(|(_, text)| text.contains("ord_")).count(), 2, "{before:?}");
+    archive(&node).await;
+    assert_eq!(download(&node, "2027-01", "en").await, before);
+}
+
+#[tokio::test]
 async fn a_late_refund_brings_only_its_order_back() {
     let (node, _, _, orders) = past_season().await;
     archive(&node).await;
@@ -141,7 +153,7 @@ async fn a_lost_file_gives_errors_instead_of_wrong_answers_and_current_orders_st
     let file = format!("files/{}", hex::encode(node.cluster.state().order_segment(1).unwrap().file));
     let (sound, order) = (node.disk.contents(&file).unwrap(), format!("orders/{}", id(&orders[0])));
     storage::Disk::remove(&node.disk, &file).unwrap();
-    for path in [&*order, "orders", "orders?buyer=ada", "reports", "months/2027-01"] {
+    for path in [&*order, "orders", "orders?buyer=ada", "reports", "months/2027-01", "ledger?format=xlsx"] {
         get(&node, path).await.problem(503, "node-behind");
     }
     assert!(post(&node, &format!("{order}/refunds"), json!({})).await.status.is_server_error());

@@ -378,7 +378,7 @@ impl State {
     }
 
     /// An organization's postings within a time range, as of a log index, oldest first. It keeps their archived orders
-    /// in memory, which [`Self::visit_postings`] and going by [`Self::scan_steps`] avoid.
+    /// in memory, which [`Self::visit_postings`] and [`Self::try_for_each_posting`] avoid.
     pub fn postings(
         &self,
         organization: OrganizationId,
@@ -392,6 +392,23 @@ impl State {
             archived.merge_by(self.postings_in_memory(organization, step), |one, other| one.0 < other.0)
         });
         all.filter(move |(id, _)| id.index <= index)
+    }
+
+    /// Visits the same postings as [`Self::postings`] in the same order, but keeps only about a day's archived orders.
+    /// Each comes with a state that has its order at hand.
+    pub fn try_for_each_posting<E>(
+        &self,
+        organization: OrganizationId,
+        time_ms: Range<u64>,
+        index: u64,
+        mut visit: impl FnMut(&Self, (PostingId, &Posting)) -> Result<(), E>,
+    ) -> Result<(), E> {
+        let mut copy = self.clone();
+        for step in self.scan_steps(organization, time_ms) {
+            copy.postings(organization, step, index).try_for_each(|posting| visit(&copy, posting))?;
+            copy.trim_archive_cache();
+        }
+        Ok(())
     }
 
     /// Visits an organization's postings within a time range, in any order. Each comes with a state that has its order

@@ -69,8 +69,7 @@ impl<K: Ord + Copy, V: Clone> Chunk<K, V> {
     fn split_off(&mut self, at: usize) -> Option<Self> {
         let own = Arc::make_mut(&mut self.entries);
         let entries = own.split_off(at);
-        // `shrink_to_fit` would free nothing, because the allocator keeps a block that is at least half used.
-        *own = own.drain(..at).collect();
+        own.shrink_to_fit();
         Some(Self { first: entries.first()?.0, hint: 0, entries: Arc::new(entries) })
     }
 }

@@ -194,22 +194,22 @@ impl Batch<'_> {
             let row = format!("{unsigned};\"{side}\";\"\";;;\"\";{account};{contra};\"\";{date};{number};\"\";;{text}");
             write_line(out, &format!("{row}{before}0{after}"))
         };
-        let Journal { state, organization, index, .. } = self.journal;
-        for (id, posting) in state.postings(organization, period.time_ms(), index) {
-            if posting.currency == self.currency {
-                // After a change of time zone, a month can begin some hours before its first day.
-                let voucher = self.voucher(id, posting, time::date_of(id.at_ms, &zone).clamp(first, last));
-                pairs(&state.entry_lines(id, posting)).into_iter().try_for_each(|pair| book(&voucher, pair))?;
+        self.journal.try_for_each(period.time_ms(), |journal, id, posting| {
+            if posting.currency != self.currency {
+                return Ok(());
             }
-        }
+            // After a change of time zone, a month can begin some hours before its first day.
+            let voucher = Self::voucher(journal, id, posting, time::date_of(id.at_ms, &zone).clamp(first, last));
+            pairs(&journal.state.entry_lines(id, posting)).into_iter().try_for_each(|pair| book(&voucher, pair))
+        })?;
         let deferred = self.report.sections.get(&self.currency).map(|figures| figures.deferred).unwrap_or_default();
         let text = Locale::for_language(Some("de")).texts.month.deferred_revenue.to_owned();
         let voucher = Voucher { date: last, number: period.month.to_string(), text };
         book(&voucher, ("revenue_other", "deferred_revenue", deferred.added - deferred.released))
     }
 
-    fn voucher(&self, id: PostingId, posting: &Posting, date: Date) -> Voucher {
-        let number = self.journal.invoice_number(id, posting).unwrap_or_else(|| entry_number(id));
+    fn voucher(journal: Journal<'_>, id: PostingId, posting: &Posting, date: Date) -> Voucher {
+        let number = journal.invoice_number(id, posting).unwrap_or_else(|| entry_number(id));
         let is_allowed = |c: char| c.is_ascii_alphanumeric() || "$&%*+-/".contains(c);
         let number = number.chars().map(|c| if is_allowed(c) { c } else { '-' }).collect();
         let label = labels::posting_label(posting.kind, Locale::for_language(Some("de")));

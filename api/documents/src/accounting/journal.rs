@@ -1,5 +1,7 @@
 //! The journal as rows of a spreadsheet. In a closed month it shows names and dates as they were at the closing.
 
+use std::ops::Range;
+
 use booking::books::double_entry::{Account, EntryLine};
 use booking::books::ledger::{Posting, PostingId, PostingKind};
 use booking::books::month_report::MonthReport;
@@ -59,6 +61,17 @@ impl<'a> Journal<'a> {
             month.correction_reason,
             texts.booking_reference,
         ]
+    }
+
+    /// Visits a period's postings, oldest first. Each comes with a journal that has its order at hand.
+    pub fn try_for_each<E>(
+        &self,
+        time_ms: Range<u64>,
+        mut visit: impl FnMut(Journal<'_>, PostingId, &Posting) -> Result<(), E>,
+    ) -> Result<(), E> {
+        self.state.try_for_each_posting(self.organization, time_ms, self.index, |state, (id, posting)| {
+            visit(Journal { state, ..*self }, id, posting)
+        })
     }
 
     /// The closed month that a time falls in.

@@ -14,12 +14,13 @@ use zip::{CompressionMethod, ZipWriter};
 
 use super::datev::Batch;
 use super::journal::Journal;
+use crate::excel::ExcelWriter;
 use crate::fonts::Fonts;
 use crate::spreadsheet::{Cell, Locale, Table};
 use crate::{invoice, labels, time};
 
-/// An Excel file is built in memory, so a longer journal continues in another file.
-const EXCEL_ROWS_MAX: usize = 100_000;
+/// An Excel file may have to be built in memory, so a longer journal continues in another file.
+const EXCEL_ROWS_MAX: u32 = 100_000;
 
 #[derive(Debug, thiserror::Error)]
 pub enum ArchiveError {
@@ -213,7 +214,8 @@ impl MonthArchive<'_> {
         let Journal { state, organization, locale, zone, .. } = journal;
         let mut archive = Archive(ZipWriter::new(Cursor::new(Vec::new())));
         archive.add_table(&format!("summary-{name}"), &summary(report, locale))?;
-        self.add_journal(&mut archive)?;
+        self.add_csv_journal(&mut archive)?;
+        self.add_excel_journal(&mut archive)?;
         for &currency in report.sections.keys() {
             let batch = Batch { journal, report, settings: self.datev, currency, created_at_ms };
             if let Some(obstacle) = batch.obstacle() {
@@ -240,26 +242,30 @@ impl MonthArchive<'_> {
         Ok(archive.0.finish()?.into_inner())
     }
 
-    fn add_journal(&self, archive: &mut Archive) -> Result<(), ArchiveError> {
-        let Journal { state, organization, index, locale, .. } = self.journal;
-        let postings = || state.postings(organization, self.report.period.time_ms(), index);
-        let mut table = Table { locale, columns: Journal::columns(locale), rows: Vec::new() };
-        archive.add(&format!("journal-{}.csv", self.name), table.csv().as_bytes())?;
-        for row in postings().flat_map(|(id, posting)| self.journal.rows(id, posting)) {
-            archive.0.write_all(locale.csv_row(&row).as_bytes())?;
-        }
-        let mut postings = postings().peekable();
-        for part in 1_u32.. {
-            table.rows.clear();
-            while let Some((id, posting)) = postings.next_if(|_| table.rows.len() < EXCEL_ROWS_MAX) {
-                table.rows.extend(self.journal.rows(id, posting));
+    fn add_csv_journal(&self, archive: &mut Archive) -> Result<(), ArchiveError> {
+        let locale = self.journal.locale;
+        let headings = Table { locale, columns: Journal::columns(locale), rows: Vec::new() };
+        archive.add(&format!("journal-{}.csv", self.name), headings.csv().as_bytes())?;
+        self.journal.try_for_each(self.report.period.time_ms(), |journal, id, posting| {
+            let text: String = journal.rows(id, posting).iter().map(|row| locale.csv_row(row)).collect();
+            Ok(archive.0.write_all(text.as_bytes())?)
+        })
+    }
+
+    fn add_excel_journal(&self, archive: &mut Archive) -> Result<(), ArchiveError> {
+        let start_part = || ExcelWriter::with_temporary_file(&Journal::columns(self.journal.locale));
+        let (mut excel, mut parts) = (start_part()?, 0);
+        let mut finish_part = |excel: ExcelWriter| {
+            parts += 1;
+            let suffix = if parts == 1 { String::new() } else { format!("-part-{parts}") };
+            archive.add(&format!("journal-{}{suffix}.xlsx", self.name), &excel.finish()?)
+        };
+        self.journal.try_for_each(self.report.period.time_ms(), |journal, id, posting| {
+            if excel.rows() >= EXCEL_ROWS_MAX {
+                finish_part(std::mem::replace(&mut excel, start_part()?))?;
             }
-            let suffix = if part == 1 { String::new() } else { format!("-part-{part}") };
-            archive.add(&format!("journal-{}{suffix}.xlsx", self.name), &table.xlsx()?)?;
-            if postings.peek().is_none() {
-                break;
-            }
-        }
-        Ok(())
+            excel.add_rows(&journal.rows(id, posting)).map_err(ArchiveError::from)
+        })?;
+        finish_part(excel)
     }
 }

@@ -17,7 +17,7 @@ use super::period::{Period, ledger_at};
 use super::tables::{self, JournalExport};
 use super::tills::FlowJson;
 use crate::app::App;
-use crate::finance::spreadsheet::{Format, download, locale_in_query};
+use crate::finance::spreadsheet::{Format, attachment, download, locale_in_query};
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
@@ -425,5 +425,5 @@ pub(crate) async fn journal(AxumState(app): AxumState<App>, request: ReadRequest
     if format == Format::Csv {
         return Ok(export.stream(&name));
     }
-    app.finance.report_pool.run(move || download(&export.table()?, &name, format)).await?
+    app.finance.report_pool.run(move || Ok(attachment(export.excel()?, &name, format))).await?
 }

@@ -10,6 +10,7 @@ use booking::ids::OrganizationId;
 use booking::limits::DAY_MS;
 use booking::money::{Currency, Money};
 use documents::accounting::journal::Journal;
+use documents::excel::ExcelWriter;
 use documents::spreadsheet::{Cell, Locale, Table};
 use documents::{labels, time};
 use futures_util::{StreamExt as _, stream};
@@ -19,8 +20,8 @@ use super::period::Period;
 use super::reports::{FiguresJson, ReportJson, RowJson};
 use crate::http::problem::{Kind, Problem};
 
-/// The most lines of a journal as an Excel file, which is built in memory; a longer export is rejected.
-const EXCEL_LINES_MAX: usize = 250_000;
+/// The most lines of a journal as an Excel file, which may have to be built in memory; a longer export is rejected.
+const EXCEL_LINES_MAX: u32 = 250_000;
 
 /// How much of a journal in CSV is written at a time.
 const CHUNK_BYTES: usize = 32 * 1024;
@@ -170,18 +171,19 @@ impl JournalExport {
         Table { locale: self.locale, columns: Journal::columns(self.locale), rows: Vec::new() }
     }
 
-    pub(super) fn table(&self) -> Result<Table, Problem> {
-        let mut table = self.empty_table();
-        for (id, posting) in self.state.postings(self.organization, self.period.time_ms.clone(), self.index) {
-            table.rows.extend(self.journal().rows(id, posting));
-            if table.rows.len() > EXCEL_LINES_MAX {
+    pub(super) fn excel(&self) -> Result<Vec<u8>, Problem> {
+        let mut excel = ExcelWriter::with_temporary_file(&Journal::columns(self.locale))?;
+        self.journal().try_for_each(self.period.time_ms.clone(), |journal, id, posting| {
+            excel.add_rows(&journal.rows(id, posting))?;
+            if excel.rows() > EXCEL_LINES_MAX {
                 return Err(Kind::RuleViolated.detail(format!(
                     "the journal for this period has more than {EXCEL_LINES_MAX} lines: export it as CSV, or in \
                      shorter periods"
                 )));
             }
-        }
-        Ok(table)
+            Ok(())
+        })?;
+        Ok(excel.finish()?)
     }
 
     /// The CSV of the postings that follow `after`, and the last posting in it; `None` at the end.
