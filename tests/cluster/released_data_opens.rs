@@ -62,7 +62,14 @@ async fn ten_years_later() {
             released.set_clock_days(10 * 365 + days);
             super::a_cold_start_with_wrong_clocks::set_time(&cluster).await;
         }
-        let is_archived = async || (cluster.metric(1, "usher_archive_orders").await > 0.0).then_some(());
+        // The leader looks for settled orders once an hour, and its first look may come while ticks still work on them.
+        let mut hours = (10 * 365 + 8) * 24;
+        let is_archived = async || {
+            hours += 1;
+            released.set_clock_hours(hours);
+            super::a_cold_start_with_wrong_clocks::set_time(&cluster).await;
+            (cluster.metric(1, "usher_archive_orders").await > 0.0).then_some(())
+        };
         until("orders are archived", WAIT_TIMEOUT, is_archived).await;
         released.assert_responses_match(&cluster, 1).await;
         released.assert_ledger_matches_orders(&cluster, 1).await;

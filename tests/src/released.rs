@@ -104,7 +104,11 @@ impl ReleaseFixture {
 
     /// Sets the nodes' clock to `days` after the fixture was recorded, or before if that is negative.
     pub fn set_clock_days(&self, days: i64) {
-        self.clock.jump(self.clock_offset_s + days * 86_400);
+        self.set_clock_hours(days * 24);
+    }
+
+    pub fn set_clock_hours(&self, hours: i64) {
+        self.clock.jump(self.clock_offset_s + hours * 3_600);
     }
 
     fn file(&self, name: &str) -> PathBuf {
