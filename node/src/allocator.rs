@@ -8,8 +8,10 @@ use tikv_jemallocator::Jemalloc;
 static ALLOCATOR: Jemalloc = Jemalloc;
 
 // Huge pages would round every part of the heap up to 2 MiB. `cache_oblivious` would add a page to each of the state's
-// chunks, which have four.
+// chunks, which have four. A single arena lets every thread use what another has freed, and most allocations still take
+// no lock, because each thread has a cache.
 //
 // SAFETY: jemalloc defines this symbol weakly, as a pointer to a C string that it only reads.
 #[unsafe(export_name = "_rjem_malloc_conf")]
-static OPTIONS: Option<&u8> = c"thp:never,cache_oblivious:false,dirty_decay_ms:1000".to_bytes_with_nul().first();
+static OPTIONS: Option<&u8> =
+    c"thp:never,cache_oblivious:false,narenas:1,dirty_decay_ms:1000".to_bytes_with_nul().first();
