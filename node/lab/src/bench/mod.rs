@@ -161,8 +161,10 @@ pub async fn run(args: BenchArgs, key: Option<String>, output: Output) -> anyhow
 /// `key` is that of an earlier run. Without one, the cluster is initialized.
 async fn start_cluster(cluster: &mut LocalCluster, key: Option<String>) -> anyhow::Result<Target> {
     cluster.start(START_TIMEOUT).await?;
+    // In a resumed run, a node that joins may have to copy years of sales.
+    let join_timeout = if key.is_some() { years::CATCH_UP_TIMEOUT } else { START_TIMEOUT };
     let key = if let Some(key) = key { key } else { cluster.init("Bench").await?.key };
-    cluster.join_others(&key, years::CATCH_UP_TIMEOUT).await?;
+    cluster.join_others(&key, join_timeout).await?;
     cluster.wait_ready(START_TIMEOUT).await?;
     let nodes = cluster.nodes.iter().map(local::LocalNode::address).collect();
     Ok(Target { nodes, pids: cluster.nodes.iter().filter_map(local::LocalNode::pid).collect(), key })
