@@ -19,6 +19,9 @@ const RUN_SEGMENTS_MAX: u64 = 1 << SEGMENT_BITS;
 /// sled reads about ten buckets at a time, so they are small.
 const BUCKET_ENTRIES: usize = 128;
 const CACHE_BYTES: u64 = 4 << 20;
+/// sled counts a page against its cache only after 64 accesses to the page's shard, and has 256 shards. Pages that are
+/// read once would thus stay in memory by the thousand. Reading each several times fills those queues with fewer pages.
+const READS_PER_LOOKUP: usize = 8;
 const HEAD_TAG: u8 = 0;
 const BUCKET_TAG: u8 = 1;
 
@@ -90,7 +93,8 @@ impl ArchiveIndex {
     }
 
     fn get<T>(&self, key: &[u8], parse: impl FnOnce(&[u8]) -> T) -> Result<Option<T>, Error> {
-        let Some(stored) = self.with_db(|db| db.get(key))? else { return Ok(None) };
+        let stored = self.with_db(|db| (0..READS_PER_LOOKUP).try_fold(None, |_, _| db.get(key)))?;
+        let Some(stored) = stored else { return Ok(None) };
         let mut fields = FieldReader(&stored);
         if fields.u32() == Some(checksum(key, fields.0)) {
             Ok(Some(parse(fields.0)))

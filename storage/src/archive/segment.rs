@@ -29,7 +29,7 @@ const _: () = assert!(FILE_BYTES_MAX <= 1 << OFFSET_BITS);
 
 /// From the top: 33 bits of a key's hash, the position of a segment in its run, and the offset of a block.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct IndexEntry(pub(super) u64);
+pub struct IndexEntry(pub u64);
 
 impl IndexEntry {
     const HASH_MASK: u64 = u64::MAX << (SEGMENT_BITS + OFFSET_BITS);
