@@ -33,7 +33,7 @@ impl Default for ArchivePolicy {
             age_ms: 3_600_000,
             span_ms: 24 * 3_600_000,
             records_max: limits::SEGMENT_RECORDS_MAX,
-            order_age_ms: 30 * limits::DAY_MS,
+            order_age_ms: 14 * limits::DAY_MS,
             recall_grace_ms: 2_000,
         }
     }

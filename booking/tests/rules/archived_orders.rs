@@ -51,9 +51,9 @@ fn recall_for(fixture: &mut Fixture, command: Command, idempotency: Option<Idemp
 }
 
 #[test]
-fn orders_postings_and_seats_leave_memory_a_month_after_the_show() {
-    assert_eq!(due(&sold(29).0), []);
-    let (mut fixture, _) = sold(30);
+fn orders_postings_and_seats_leave_memory_two_weeks_after_the_show() {
+    assert_eq!(due(&sold(13).0), []);
+    let (mut fixture, _) = sold(14);
     assert_eq!(due(&fixture), [ADA, BEN]);
     archive(&mut fixture, &[ADA, BEN]);
     let is_archived = |record: &Record| matches!(record, Record::Order(_) | Record::Posting(_) | Record::Cells(_));
