@@ -190,15 +190,17 @@ fn judge(ticket: &Ticket, showtime: ShowtimeId, c: &ScanTicket, at_ms: u64) -> V
 fn record(ticket: &mut Ticket, scan: Scan) {
     let entered = scan.passed() && scan.direction == Direction::In;
     let entries = ticket.admission.as_ref().map_or(0, |a| a.entries).saturating_add(u16::from(entered));
-    ticket.scans.insert(insertion_index(&ticket.scans, scan.at_ms), scan);
-    if let Some(last) = ticket.scans.iter().rfind(|scan| scan.passed()) {
+    let mut scans = std::mem::take(&mut ticket.scans).into_vec();
+    scans.insert(insertion_index(&scans, scan.at_ms), scan);
+    if let Some(last) = scans.iter().rfind(|scan| scan.passed()) {
         let admission = Admission { direction: last.direction, at_ms: last.at_ms, gate: last.gate.clone(), entries };
         ticket.admission = Some(Box::new(admission));
     }
-    if ticket.scans.len() > limits::SCANS_PER_TICKET_MAX {
-        let oldest = ticket.scans.iter().position(|scan| !scan.passed()).unwrap_or(0);
-        ticket.scans.remove(oldest);
+    if scans.len() > limits::SCANS_PER_TICKET_MAX {
+        let oldest = scans.iter().position(|scan| !scan.passed()).unwrap_or(0);
+        scans.remove(oldest);
     }
+    ticket.scans = scans.into();
 }
 
 /// Whether a ticket's scans are consistent with its admission. Used by the invariant checks.

@@ -25,7 +25,7 @@ pub(crate) fn redacted_ticket(ticket: &Ticket) -> Ticket {
 
 /// Blanks the holder. Also drops the scans, because each scan has its own change event.
 fn redact_ticket(ticket: &mut Ticket) {
-    ticket.scans = Vec::new();
+    ticket.scans = Box::default();
     if let Some(holder) = &mut ticket.holder {
         **holder = Holder { name: Box::default(), email: Box::default() };
     }

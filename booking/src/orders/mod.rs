@@ -137,7 +137,7 @@ pub struct OrderPart {
     pub from_block: Option<Box<FromBlock>>,
 }
 
-/// A step in an order's history. Append-only.
+/// A step in an order's history. Append-only. Rare steps are boxed, because every step takes the room of the largest.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum OrderStep {
     Placed,
@@ -162,18 +162,18 @@ pub enum OrderStep {
     /// A refund was completed.
     Refunded(RefundId),
     /// The provider could not make a refund, for this reason.
-    RefundFailed(RefundId, Box<str>),
+    RefundFailed(Box<(RefundId, Box<str>)>),
     /// A ticket was transferred to another person.
     Transferred(TicketId),
     /// A refund was paid twice, the second time under this provider id. Staff have to recover the money.
-    RefundedTwice(RefundId, Box<str>),
+    RefundedTwice(Box<(RefundId, Box<str>)>),
     /// Staff resolved a failing payment task by hand. Has whether the task's operation did take place, and their note.
     Resolved(bool, Box<str>),
     BuyerChanged,
     NoteChanged,
     AnswersChanged,
     /// A ticket was moved, with the labels of the old and the new place.
-    Reseated(TicketId, Box<str>, Box<str>),
+    Reseated(Box<(TicketId, Box<str>, Box<str>)>),
     /// Personal data was erased from the order.
     BuyerErased,
     /// A ticket got a new code.

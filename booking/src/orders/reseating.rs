@@ -71,12 +71,8 @@ pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Rese
         change(state, cx, id, |order, now_ms| {
             for ticket_move in moves {
                 apply_move(order, ticket_move);
-                let step = OrderStep::Reseated(
-                    ticket_move.ticket,
-                    label(&plan, ticket_move.from),
-                    label(&plan, ticket_move.to),
-                );
-                add_step(order, now_ms, actor, step);
+                let change = (ticket_move.ticket, label(&plan, ticket_move.from), label(&plan, ticket_move.to));
+                add_step(order, now_ms, actor, OrderStep::Reseated(change.into()));
             }
         });
         messages::orders::notify_reseated(state, cx, id, &tickets);

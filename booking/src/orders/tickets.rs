@@ -57,7 +57,7 @@ pub struct Ticket {
     /// The last entry or exit with this ticket.
     pub admission: Option<Box<Admission>>,
     /// In chronological order; at most [`crate::limits::SCANS_PER_TICKET_MAX`].
-    pub scans: Vec<Scan>,
+    pub scans: Box<[Scan]>,
     /// Present while the ticket waits to be sold again.
     pub resale: Added<Box<Resale>, 10>,
 }
@@ -103,7 +103,7 @@ pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
                 generation: 0,
                 holder: None,
                 admission: None,
-                scans: Vec::new(),
+                scans: Box::default(),
                 resale: Added(None),
             });
         }

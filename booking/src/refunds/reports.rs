@@ -143,7 +143,7 @@ fn set_state(
         }
         match new_state {
             RefundState::Done => add_step(order, now_ms, actor, OrderStep::Refunded(id)),
-            RefundState::Failed => add_step(order, now_ms, actor, OrderStep::RefundFailed(id, why)),
+            RefundState::Failed => add_step(order, now_ms, actor, OrderStep::RefundFailed((id, why).into())),
             RefundState::Pending | RefundState::Sent | RefundState::Due => {}
         }
     });
@@ -174,7 +174,7 @@ fn record_duplicate(state: &mut State, cx: &mut Context, actor: Actor, c: &Repor
             refund.task = Some(task);
             supersede(refund, c.reference.as_deref());
         }
-        add_step(order, now_ms, actor, OrderStep::RefundedTwice(c.refund, provider_id));
+        add_step(order, now_ms, actor, OrderStep::RefundedTwice((c.refund, provider_id).into()));
     });
 }
 

@@ -102,6 +102,14 @@ fn an_idempotency_record_fits_two_cache_lines() {
     assert!(size_of::<booking::idempotency::IdempotencyRecord>() + 16 <= 128);
 }
 
+#[test]
+fn the_tickets_and_history_of_a_sale_of_two_seats_stay_small() {
+    use booking::orders::{OrderStep, Ticket};
+    // With their reference counts they just fit these sizes of the allocator.
+    assert!(2 * size_of::<Ticket>() + 16 <= 160);
+    assert!(2 * size_of::<(u64, booking::Actor, OrderStep)>() + 16 <= 128);
+}
+
 fn is_same<T: ?Sized>(one: &Shared<T>, other: &Shared<T>) -> bool {
     std::ptr::eq(&raw const **one, &raw const **other)
 }

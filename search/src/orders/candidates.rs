@@ -96,10 +96,10 @@ impl<'a> Candidates<'a> {
                     }
                     let mut rest = &*indexed.texts;
                     for block in &indexed.blocks {
-                        let texts = rest.split_off(..block.orders as usize).ok_or(Unreadable)?;
+                        let texts = rest.split_off(..usize::from(block.orders)).ok_or(Unreadable)?;
                         if texts.iter().any(|text| self.is_match(*text)) {
                             let source = Source::Block { segment, offset: block.offset, texts };
-                            self.push(order_ids_minted(&block.time_ms), source);
+                            self.push(order_ids_minted(&block.time_ms(&segment.time_ms)), source);
                         }
                     }
                 }

@@ -9,7 +9,7 @@ mod candidates;
 mod texts;
 
 use std::collections::{BTreeMap, HashMap};
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::sync::{Arc, Weak};
 
 use booking::State;
@@ -25,9 +25,29 @@ const OUTDATED_MAX: usize = 1_000;
 
 struct IndexedBlock {
     offset: u32,
-    orders: u32,
-    /// The times in its orders' ids.
-    time_ms: Range<u64>,
+    orders: u16,
+    /// The earliest and the latest time in its orders' ids, in 256ths of the segment's span. There is a block for every
+    /// few orders, so exact times would take almost as much memory as the numbers of their texts.
+    first: u8,
+    last: u8,
+}
+
+impl IndexedBlock {
+    fn new(span_ms: &RangeInclusive<u64>, offset: u32, times_ms: impl Iterator<Item = u64> + Clone) -> Self {
+        let steps = times_ms.map(|at_ms| (at_ms.saturating_sub(*span_ms.start()) / Self::step_ms(span_ms)) as u8);
+        let (first, last) = (steps.clone().min().unwrap_or(0), steps.clone().max().unwrap_or(0));
+        Self { offset, orders: steps.count() as u16, first, last }
+    }
+
+    const fn step_ms(span_ms: &RangeInclusive<u64>) -> u64 {
+        (*span_ms.end() - *span_ms.start()) / 256 + 1
+    }
+
+    /// Includes the times in all its orders' ids, and lies within the segment's span.
+    fn time_ms(&self, span_ms: &RangeInclusive<u64>) -> Range<u64> {
+        let at_ms = |step: u64| span_ms.start() + step * Self::step_ms(span_ms);
+        at_ms(self.first.into())..at_ms(u64::from(self.last) + 1).min(span_ms.end() + 1)
+    }
 }
 
 struct IndexedSegment {
@@ -97,10 +117,26 @@ impl OrderIndex {
         for offset in offsets {
             let orders = store.read(segment, offset)?;
             texts.extend(orders.iter().map(|one| self.texts.intern(&one.order)));
-            let times = orders.iter().map(|one| time_of(one.order.id.0));
-            let time_ms = times.clone().min().unwrap_or(0)..times.max().unwrap_or(0) + 1;
-            blocks.push(IndexedBlock { offset, orders: orders.len() as u32, time_ms });
+            blocks.push(IndexedBlock::new(&segment.time_ms, offset, orders.iter().map(|one| time_of(one.order.id.0))));
         }
         Ok(IndexedSegment { blocks, texts: texts.into() })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_rounded_times_of_a_block_include_its_orders() {
+        for length_ms in [0, 1, 255, 256, 257, 511, 512, 10_000] {
+            let span_ms = 1_000..=1_000 + length_ms;
+            for at_ms in span_ms.clone() {
+                let rounded = IndexedBlock::new(&span_ms, 0, [at_ms].into_iter()).time_ms(&span_ms);
+                assert!(rounded.contains(&at_ms) && rounded.end - rounded.start <= length_ms / 200 + 1, "{rounded:?}");
+            }
+            let whole = IndexedBlock::new(&span_ms, 0, span_ms.clone().rev());
+            assert_eq!(whole.time_ms(&span_ms), 1_000..1_001 + length_ms);
+        }
     }
 }

@@ -67,10 +67,10 @@ pub struct LogOptions {
 }
 
 impl LogOptions {
-    /// Defaults to segments of 64 MiB, and 16 MiB of entries in memory, which is a few seconds at full load. A follower
+    /// Defaults to segments of 64 MiB, and 8 MiB of entries in memory, which is a few seconds at full load. A follower
     /// that is further behind is served from disk.
     pub fn new(identity: Identity, on_fatal: Box<dyn Fn(&io::Error) + Send + Sync>) -> Self {
-        Self { identity, segment_bytes: 64 << 20, cached_bytes: 16 << 20, on_fatal }
+        Self { identity, segment_bytes: 64 << 20, cached_bytes: 8 << 20, on_fatal }
     }
 }
 

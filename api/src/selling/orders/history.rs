@@ -58,9 +58,12 @@ pub(super) fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: O
         OrderStep::Cancelled => ("cancelled", None, None),
         OrderStep::Refunding(refund) => ("refunding", None, Some(*refund)),
         OrderStep::Refunded(refund) => ("refunded", None, Some(*refund)),
-        OrderStep::RefundFailed(refund, why) => ("refund_failed", Some(&**why), Some(*refund)),
+        OrderStep::RefundFailed(failure) => {
+            let (refund, why) = &**failure;
+            ("refund_failed", Some(&**why), Some(*refund))
+        }
         OrderStep::Transferred(_) => ("transferred", None, None),
-        OrderStep::RefundedTwice(refund, _) => ("refunded_twice", None, Some(*refund)),
+        OrderStep::RefundedTwice(twice) => ("refunded_twice", None, Some(twice.0)),
         OrderStep::Resolved(_, note) => ("resolved", Some(&**note), None),
         OrderStep::BuyerChanged => ("buyer_changed", None, None),
         OrderStep::BuyerErased => ("buyer_erased", None, None),
@@ -79,18 +82,18 @@ pub(super) fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: O
         OrderStep::Returned(_) => ("returned", None, None),
         OrderStep::TakenBack(_) => ("taken_back", None, None),
     };
-    let ticket = if let OrderStep::Transferred(id)
-    | OrderStep::Reseated(id, ..)
+    let (ticket, from, to) = if let OrderStep::Transferred(id)
     | OrderStep::Reissued(id)
     | OrderStep::Returned(id)
     | OrderStep::TakenBack(id) = order_step
     {
-        Some(*id)
+        (Some(*id), None, None)
+    } else if let OrderStep::Reseated(moved) = order_step {
+        let (id, from, to) = &**moved;
+        (Some(*id), Some(&**from), Some(&**to))
     } else {
-        None
+        (None, None, None)
     };
-    let (from, to) =
-        if let OrderStep::Reseated(_, from, to) = order_step { (Some(&**from), Some(&**to)) } else { (None, None) };
     let exchange = if let OrderStep::Exchanged(id) = order_step { Some(*id) } else { None };
     StepJson {
         at: Time(*at_ms),

@@ -41,7 +41,7 @@ pub(super) fn order() -> Order {
         generation: 1,
         holder: Some(Box::new(holder())),
         admission: Some(Box::new(admission.clone())),
-        scans: verdicts().map(scan).to_vec(),
+        scans: verdicts().map(scan).into(),
     };
     let tickets = [ticket(TicketPlace::Seat(1), TicketState::Valid), ticket(TicketPlace::Area(1), TicketState::Void)];
     let steps = vec![
@@ -56,15 +56,15 @@ pub(super) fn order() -> Order {
         OrderStep::Cancelled,
         OrderStep::Refunding(REFUND),
         OrderStep::Refunded(REFUND),
-        OrderStep::RefundFailed(REFUND, "g".into()),
+        OrderStep::RefundFailed(Box::new((REFUND, "g".into()))),
         OrderStep::Transferred(TicketId(0x1a)),
-        OrderStep::RefundedTwice(RefundId(0x1c), "re_2".into()),
+        OrderStep::RefundedTwice(Box::new((RefundId(0x1c), "re_2".into()))),
         OrderStep::Resolved(true, "in cash".into()),
         OrderStep::BuyerChanged,
         OrderStep::BuyerErased,
         OrderStep::NoteChanged,
         OrderStep::AnswersChanged,
-        OrderStep::Reseated(TicketId(0x1a), "A-1".into(), "A-2".into()),
+        OrderStep::Reseated(Box::new((TicketId(0x1a), "A-1".into(), "A-2".into()))),
     ];
     let refund = |state| Refund {
         id: REFUND,
