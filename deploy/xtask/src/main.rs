@@ -47,7 +47,7 @@ cargo xtask test --failed  only what has failed and not passed since
 cargo xtask test --changed only the checks for files that differ from main; --changed=REV: from that commit;
                            --dry-run: print the selection without running it
 cargo xtask nightly [STEP…] what is random or takes long, or only: seeds defects browser commands schema stripe
-                           torture upgrade drill proxies failover packages
+                           torture years upgrade drill proxies failover packages
 cargo xtask package        a Debian package, an archive and an image definition in target/package;
                            --arch amd64|arm64: for that processor; --program FILE: of a static program that is already built
 cargo xtask faults         the long fault runs: ten times longer, and many random seeds; up to two hours

@@ -22,7 +22,7 @@ const TORTURE_SECONDS: &str = "90";
 
 type Step = (&'static str, fn(&Lane<'_>) -> Result<()>);
 
-const STEPS: [Step; 12] = [
+const STEPS: [Step; 13] = [
     ("seeds", seeds),
     ("defects", |lane| lane.run("defects", &mut named_test_command(lane, suite::DEFECTS)?, 60 * MINUTE)),
     ("browser", |lane| ui::run_scenarios(lane, &["--nightly"])),
@@ -30,6 +30,7 @@ const STEPS: [Step; 12] = [
     ("schema", schema::check_nightly),
     ("stripe", clients::stripe),
     ("torture", torture),
+    ("years", years),
     ("drill", drill),
     ("upgrade", upgrade),
     ("proxies", proxies),
@@ -89,6 +90,13 @@ fn torture(lane: &Lane<'_>) -> Result<()> {
         )?;
     }
     Ok(())
+}
+
+/// A small run of `usher bench --years`, which reads archived orders and replaces a node during sales.
+fn years(lane: &Lane<'_>) -> Result<()> {
+    let mut bench = Command::new(build_program(lane, "usher")?);
+    bench.args(["bench", "--years", "1", "--orders-per-year", "5000", "--seconds", "1", "--warmup", "1"]);
+    lane.run("a year of sales", &mut bench, 30 * MINUTE)
 }
 
 /// Destroys a cluster under load with its disks, restores it from a bucket, and prints what was lost.
