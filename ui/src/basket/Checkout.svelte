@@ -258,7 +258,7 @@
         <p><strong>{say('pay.test')}</strong></p>
       </div>{/if}
     {#if method && receipt && due}
-      <SaleTerms {organization} events={lines.map(({ show }) => show.event)} currency={due.currency}>
+      <SaleTerms {organization} sold={lines.map(({ show }) => show)} currency={due.currency}>
         <button
           class="button main wide pay"
           form="order"

@@ -22,3 +22,12 @@ export function noticePeriod(minutes: number, language: string): string {
   const [unit, size] = isDays ? ['day', 24 * 60] : minutes % 60 ? ['minute', 1] : ['hour', 60];
   return new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(minutes / size);
 }
+
+export type SoldShowtime = { event: SoldEvent; showtime: { starts_at: string } };
+
+/** The showtimes whose event allows refunds or exchanges, but which start too soon for them. */
+export const pastDeadline = (sold: SoldShowtime[], rule: 'refunds' | 'exchanges', nowMs: number): SoldShowtime[] =>
+  sold.filter(({ event, showtime }) => {
+    const minutes = event[rule]?.until_minutes_before_start;
+    return minutes !== undefined && Date.parse(showtime.starts_at) - minutes * 60_000 <= nowMs;
+  });

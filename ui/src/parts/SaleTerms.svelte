@@ -1,18 +1,20 @@
 <!-- What a buyer must know before ordering: the refund rule, the right of withdrawal, the terms and the seller. The order
-     button goes between them, as the child. Without events, the order is for a gift voucher. -->
+     button goes between them, as the child. Without showtimes, the order is for a gift voucher. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Schemas } from '../api/client';
+  import { now } from '../api/now.svelte';
   import { list } from '../i18n/format';
   import { language } from '../i18n/words.svelte';
   import { exchangeTerms } from '../legal/exchange-terms';
-  import { groupByRefundRule, noticePeriod, type SoldEvent } from '../legal/refund-rules';
+  import { groupByRefundRule, noticePeriod, pastDeadline, type SoldShowtime } from '../legal/refund-rules';
   import { tell } from '../legal/words';
   import { brand } from './brand.svelte';
 
-  type Props = { organization: string; events?: SoldEvent[]; currency?: string; children?: Snippet };
-  let { organization, events, currency, children }: Props = $props();
+  type Props = { organization: string; sold?: SoldShowtime[]; currency?: string; children?: Snippet };
+  let { organization, sold, currency, children }: Props = $props();
 
+  const events = $derived(sold?.map(({ event }) => event));
   const groups = $derived(groupByRefundRule(events ?? []));
   const exchanges = $derived.by(() => {
     if (!events || !currency) return [];
@@ -40,6 +42,13 @@
   {before}<a href="{path}?of={organization}" target="_blank">{label ?? inside}</a>{after}
 {/snippet}
 
+{#snippet tooLate(rule: 'refunds' | 'exchanges')}
+  {@const late = pastDeadline(sold ?? [], rule, now()).length}
+  {#if late}
+    <p class="small"><strong>{tell(`sale.late.${rule}.${late === sold?.length ? 'all' : 'some'}`)}</strong></p>
+  {/if}
+{/snippet}
+
 <p class="small" data-refund-rule>
   {#if events}
     <strong>{tell('sale.refund')}</strong>
@@ -51,7 +60,9 @@
     {@render linked(tell('sale.withdrawal'), '/withdraw')}
   {/if}
 </p>
+{@render tooLate('refunds')}
 {#each exchanges as text (text)}<p class="small" data-exchange-rule>{text}</p>{/each}
+{@render tooLate('exchanges')}
 {@render children?.()}
 <p class="small dim" data-sale-terms>
   {@render linked(tell('sale.terms'), '/terms')}
