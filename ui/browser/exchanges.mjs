@@ -50,6 +50,16 @@ async function theatre(demo, rules, size = { rows: 4, seats: 8 }) {
 }
 
 export const exchanges = (demo) => ({
+  'the checkout says when it is already too late for a refund': async () => {
+    const rules = { refunds: REFUNDS, exchanges: { ...RULE, until_minutes_before_start: 60 } };
+    const { call, tuesday, hold } = await theatre(demo, rules);
+    await call('PATCH', `/showtimes/${tuesday}`, { starts_at: new Date(Date.now() + 5 * 3_600_000).toISOString() });
+    const [page, { id, token }] = [await visitor(SMALL_PHONE), await hold(tuesday, [0, 1])];
+    await page.goto(`${demo.url}/c/${id}#${token}`);
+    await page.getByText('The refund deadline for these tickets has already passed.').waitFor();
+    assert.equal(await page.getByText('The exchange deadline').count(), 0);
+  },
+
   'a buyer changes date on a phone and pays the difference': async () => {
     const { call, event, friday, hold, book } = await theatre(demo, { exchanges: RULE, refunds: REFUNDS });
     const page = await visitor(SMALL_PHONE);
