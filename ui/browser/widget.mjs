@@ -152,13 +152,14 @@ export const widget = (demo) => ({
 
     let made;
     await page.route('**/holds', async (route) => {
-      made = await (await route.fetch()).json();
+      made ??= await (await route.fetch()).json();
       await route.abort();
     });
     await button(page, 'In den Warenkorb').click();
     await until('the seats are held', () => made);
-    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    // The widget tries again by itself, so answers are lost until the page has gone.
     await page.reload();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await live(page);
     await button(page, 'In den Warenkorb').click();
     await button(page, 'Zur Kasse').waitFor();
