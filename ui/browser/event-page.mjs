@@ -59,7 +59,7 @@ export const eventPage = (demo) => ({
       await api(demo, 'POST', `/api/v1/showtimes/${showtime}/holds`, { places });
     };
     const page = await visitor(PHONE);
-    const card = page.locator('li.event', { has: page.locator(`a[href="${path}"]`) });
+    const card = page.locator('li.event', { has: page.locator(`a[href^="${path}"]`) });
     const shows = (pattern) =>
       until(`the card shows ${pattern}`, async () => {
         await page.goto(`${demo.url}/?q=${title}&from=2099-01-01T00:00:00Z`);
@@ -71,6 +71,33 @@ export const eventPage = (demo) => ({
     await shows(/2 Jan.*from €13.*Last tickets/s);
     await hold(showtimes[1], ['S1-12']);
     await shows(/Vienna\s*Sold out/);
+  },
+
+  'programme: after a search by date, the event offers that date': async () => {
+    const starts = ['2098-01-01T19:00:00Z', '2098-01-03T23:30:00Z', '2098-01-05T19:00:00Z'];
+    const { event, showtimes } = await house(demo, { starts });
+    const { path, title } = await api(demo, 'GET', `/api/v1/events/${event}`);
+    const page = await visitor(PHONE);
+    const card = page.locator(`li.event a[href^="${path}"]`);
+    await until('the event is found', async () => {
+      await page.goto(`${demo.url}/?q=${title}&from=2098-01-03T00:00:00Z`);
+      await page.locator('.found').waitFor();
+      return card.count();
+    });
+    await card.tap();
+    const offered = () => page.locator('#app').getByRole('link', { name: 'Book this date' }).getAttribute('href');
+    assert.equal(await offered(), `/s/${showtimes[1]}`);
+    const chosen = page.url();
+    await page.goto(`${demo.url}${path}?date=2098-01-02`);
+    assert.equal(await offered(), `/s/${showtimes[0]}`, 'a day without a performance gives the next date');
+
+    await api(demo, 'PATCH', `/api/v1/events/${event}`, { timed_entry: true });
+    await until('the time slots are shown', async () => {
+      await page.goto(chosen);
+      await page.locator('#app .next-date').waitFor();
+      return page.locator('.slot').count();
+    });
+    assert.equal(await page.locator('.slot').getAttribute('href'), `/s/${showtimes[1]}`);
   },
 
   'programme: Back and reload return to the same place, also after "Show more"': async () => {

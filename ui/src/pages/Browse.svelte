@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../api/client';
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { dayAndTime, dayShort, money, time } from '../i18n/format';
+  import { dayAndTime, dayKey, dayShort, money, time } from '../i18n/format';
   import { say, sayIf } from '../i18n/words.svelte';
   import { brand, home } from '../parts/brand.svelte';
   import Combobox from '../parts/Combobox.svelte';
@@ -89,6 +89,8 @@
   const onPaper = (event: Schemas['FoundEvent'], nth: number) => (nth % 5 === 4 && !filtered ? event.image?.colors : undefined);
   /** During an upgrade, an older node gives no `path`. */
   const pathOf = (event: Schemas['FoundEvent']) => event.path ?? `/e/${event.id}`;
+  /** After a search by date, the event's page offers the date that its card shows. */
+  const dateQuery = ({ next_showtime: next }: Schemas['FoundEvent']) => (next && get('from') ? `?date=${dayKey(next.starts_at, next.zone)}` : '');
   const shortage = ({ tickets }: Schemas['FoundEvent']) => tickets && tickets.status !== 'available' && say(tickets.status === 'few' ? 'state.last' : 'state.soldout');
   const categoryName = (name: string) => sayIf(`category.${name}`) ?? name.charAt(0).toUpperCase() + name.slice(1);
 </script>
@@ -151,7 +153,7 @@
             <li class="event" class:paper={colors} style:--light={colors?.paper} style:--dark={colors?.dark_paper} style:--on-light={colors?.ink}>
               {#if event.image?.files?.length}<Poster image={{ ...event.image, alt: '' }} sizes={colors ? '(min-width: 56rem) 27vw, 100vw' : '(min-width: 56rem) 22vw, 45vw'} eager={!lead && i < 2} />{:else}<div class="poster blank" aria-hidden="true">{event.title.map(({ text }) => text).join('')}</div>{/if}
               <div>
-                <h2 class="title"><a href={pathOf(event)}>{@render pieces(event.title)}</a></h2>
+                <h2 class="title"><a href={pathOf(event) + dateQuery(event)}>{@render pieces(event.title)}</a></h2>
                 {#if colors}<p>{@render pieces(event.snippet)}</p>{/if}
                 {#if next}<p class="when">{dayShort(next.starts_at, next.zone)}, <Exact text={time(next.starts_at, next.zone)} />{@render dates(event)}</p>{/if}
                 <p class="dim">{@render where(event)}</p>

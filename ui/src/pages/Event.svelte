@@ -55,6 +55,7 @@
   const opensIn = (s: Showtime) => sale.opensIn(s, now());
   const buyable = (s: Showtime) => sale.buyable(s, now());
   const hasTickets = (s: Showtime) => buyable(s) && !sale.isSoldOut(s);
+  const wantedDay = $derived(new URLSearchParams(here.query).get('date')?.match(/^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/)?.[0]);
   const coming = $derived(sale.upcoming(showtimes, now()));
 
   async function load(): Promise<void> {
@@ -133,7 +134,7 @@
       <div class="hero-text">
         <h1 class="show-title" style:--letters={letters(event.title)}>{event.title}</h1>
         {#if event.summary}<p class="say" class:long={event.summary.length > SHORT_SUMMARY_MAX}>{event.summary}</p>{/if}
-        <NextDate {coming} />
+        <NextDate {coming} {wantedDay} />
         <p class="small hero-facts"><strong>{houses.map(({ name, city }) => (city ? `${name}, ${city}` : name)).join(' · ')}</strong><br />{facts.join(' · ')}</p>
       </div>
     </div>
@@ -152,7 +153,7 @@
         <h2>{say('showtimes')}</h2>
         <p>{say('showtimes.none')}</p>
       {:else if week}
-        <Slots event={id} {week} />
+        <Slots event={id} {week} {wantedDay} />
       {:else if asMonth}
         <Month showtimes={coming} buyable={hasTickets} {lowest} />
       {:else}

@@ -7,10 +7,12 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { buyable, isSoldOut, lowest, opensIn, stateOf, zone } from '../../show/sale';
+  import { dayOf } from '../../show/slots';
   import { nextDate } from './next';
 
-  const { coming }: { coming: Schemas['Showtime'][] } = $props();
-  const next = $derived(nextDate(coming, now()));
+  const { coming, wantedDay }: { coming: Schemas['Showtime'][]; wantedDay?: string } = $props();
+  const wanted = $derived(coming.filter((showtime) => dayOf(showtime) === wantedDay));
+  const next = $derived(nextDate(wanted.length ? wanted : coming, now()));
 
   function mainLink(showtime: Schemas['Showtime']): { href: string; text: string } | undefined {
     const isOpen = buyable(showtime, now());
@@ -38,7 +40,7 @@
   {@const label = sells && next !== coming[0] ? 'next.available' : 'next.date'}
   <div class="next-date">
     <p>
-      <span class="dim">{say(coming.length === 1 ? 'next.only' : label)}</span>
+      <span class="dim">{say(coming.length === 1 || wanted.length ? 'next.only' : label)}</span>
       <strong><Exact text={dayAndTime(next.starts_at, zone(next))} /></strong>
       {#if price}
         <Filled text={say(price.amount ? 'next.price' : 'price.free')} price={money(price, true)} />

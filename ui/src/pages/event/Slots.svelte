@@ -1,5 +1,6 @@
 <!-- Timed entry: first the day, then the time. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { now } from '../../api/now.svelte';
   import { day, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
@@ -10,12 +11,15 @@
   import { leftIn, pathOf, sells, type Week } from '../../show/slots';
   import '../../show/slots.css';
 
-  let { event, week }: { event: string; week: Week } = $props();
+  let { event, week, wantedDay }: { event: string; week: Week; wantedDay?: string } = $props();
   // svelte-ignore state_referenced_locally
   const picker = new SlotPicker(event, week, (to) => (picked = to));
   let picked: Picked = $state.raw(picker.state);
   const earlier = $derived(picker.before(picked));
   const slots = $derived(picked.days.find(([one]) => one === picked.day)?.[1] ?? []);
+  onMount(() => {
+    if (wantedDay) void picker.choose(wantedDay);
+  });
 </script>
 
 <h2>{say('slots.title')}</h2>
