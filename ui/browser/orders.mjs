@@ -6,6 +6,29 @@ import { openWatched, smallHouse } from './small-house.mjs';
 import { DESK, fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
 
 export const orders = (demo) => ({
+  'orders: Back from an order returns to the same place, also after "Show more"': async () => {
+    const { sell, owner } = await smallHouse(demo, 'Long List');
+    for (let nth = 0; nth < 60; nth += 1) await sell(['adult'], 'cash', { name: 'Robin Ash' });
+    const page = await visitor(PHONE);
+    await signIn(demo, page, owner);
+    await page.goto(`${demo.url}/admin/orders`);
+    await button(page, 'Show more').tap();
+    const rows = page.locator('tbody tr');
+    const link = rows.nth(52).getByRole('link').first();
+    const scrollY = () => page.evaluate(() => Math.round(window.scrollY));
+    await link.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    const position = await scrollY();
+    await link.tap();
+    await page.locator('[data-balance]').waitFor();
+    await page.goBack();
+    await link.waitFor();
+    await until('the list is where it was', async () => (await scrollY()) === position);
+
+    await page.locator('form[role=search] input').first().fill('Robin');
+    await button(page, 'Show more').waitFor();
+    assert.equal(await rows.count(), 50, 'another search starts with one page');
+  },
+
   'orders: 200 tickets fit on one screen, and refunding an admitted one warns first': async () => {
     const { showtime, call, sell, member } = await smallHouse(demo, 'Tallow Lane');
     const types = [...Array(190).fill('child'), ...Array(10).fill('adult')];

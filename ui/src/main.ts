@@ -20,7 +20,7 @@ async function start(): Promise<void> {
   await Promise.all([loadWords(), ownerAtFirst && wear(ownerAtFirst)]);
   // Buyers load nothing of the pages for staff.
   const staff = routeOf(location.pathname).page === 'admin';
-  if (!staff) keepPositions(() => here.path + here.query);
+  keepPositions(() => here.path + here.query);
   const target = document.getElementById('app') as HTMLElement;
   // What the node wrote into the page stays until the same is ready here, and is then replaced between two frames.
   const prerendered = document.getElementById('prerendered');

@@ -1,4 +1,4 @@
-//! Back, Forward and a reload return to the same place on a buyer's page. The browser cannot do that itself, because the
+//! Back, Forward and a reload return to the same place on a page. The browser cannot do that itself, because the
 //! content arrives after it has given up.
 import { visit } from './api/storage';
 

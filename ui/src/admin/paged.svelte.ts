@@ -12,6 +12,9 @@ export class Paged<T> {
   problem: Problem | undefined = $state.raw();
   #read: Read<T> | undefined;
   #latest = 0;
+  #pages = 0;
+  /** After Back or a reload, the list is read as far as it was shown. */
+  #pagesToRestore = (history.state as { pages?: number } | null)?.pages ?? 0;
 
   constructor(read?: Read<T>) {
     this.#read = read;
@@ -24,6 +27,7 @@ export class Paged<T> {
   }
 
   more(): Promise<void> {
+    if (this.next) history.replaceState({ pages: this.#pages + 1 }, '');
     return this.#page(this.next);
   }
 
@@ -33,6 +37,9 @@ export class Paged<T> {
       const page = await this.#read?.({ limit: PAGE, ...(cursor ? { cursor } : {}) });
       if (!page || turn !== this.#latest) return;
       [this.items, this.next, this.problem] = [[...(cursor ? (this.items ?? []) : []), ...page.items], page.next_cursor ?? undefined, undefined];
+      this.#pages = cursor ? this.#pages + 1 : 1;
+      if (this.next && this.#pages < this.#pagesToRestore) await this.#page(this.next);
+      else this.#pagesToRestore = 0;
     } catch (error) {
       if (turn === this.#latest) this.problem = problemOf(error);
     }
