@@ -12,7 +12,7 @@ use booking::{Command, Idempotency, Payload, Position, Record, Rejection};
 
 use super::accounts::assert_invariants;
 use super::fixture::{Fixture, MIDNIGHT_MS, SHOP, SHOW_START_MS, archived_twin, place_hold};
-use super::mailings::{advance_to, buy, showtime_fixture};
+use super::mailings::{advance_to, buy, showtime_fixture, update_showtime};
 
 const ADA: OrderId = OrderId::mint(MIDNIGHT_MS, 1);
 const BEN: OrderId = OrderId::mint(MIDNIGHT_MS, 2);
@@ -60,6 +60,18 @@ fn orders_postings_and_seats_leave_memory_two_weeks_after_the_show() {
     fixture.state.records(&mut |key, record| assert!(!is_archived(&record), "{key:?}"));
     assert_eq!(&*fixture.state.order(BEN).unwrap().buyer.email, "ben@x.org");
     assert_invariants(&fixture);
+}
+
+#[test]
+fn an_order_is_no_longer_due_once_its_show_is_moved_into_the_future() {
+    let (mut fixture, showtime) = sold(30);
+    assert!(fixture.state.is_due_for_archive(ADA, ArchivePolicy::default()));
+    update_showtime(&mut fixture, showtime, |details| details.starts_at_ms += 60 * DAY_MS);
+    advance_to(&mut fixture, SHOW_START_MS + 31 * DAY_MS);
+    let at = position(&mut fixture);
+    archived_twin::send_messages(&mut fixture.state, at);
+    assert_eq!(fixture.state.for_next_segment(&[ADA]).len(), 1, "only the date keeps it in memory");
+    assert!(!fixture.state.is_due_for_archive(ADA, ArchivePolicy::default()));
 }
 
 #[test]

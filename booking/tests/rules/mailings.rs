@@ -64,7 +64,7 @@ fn recipients(state: &State) -> Vec<String> {
     from_mailings.map(|message| message.to.to_string()).collect()
 }
 
-fn update_showtime(fixture: &mut Fixture, id: ShowtimeId, edit: impl FnOnce(&mut ShowtimeDetails)) {
+pub(crate) fn update_showtime(fixture: &mut Fixture, id: ShowtimeId, edit: impl FnOnce(&mut ShowtimeDetails)) {
     let showtime = fixture.state.showtime(id).unwrap().clone();
     let mut details = showtime.details.clone();
     edit(&mut details);
