@@ -5,6 +5,7 @@ use axum::response::Response;
 use booking::State;
 use booking::customers::Customer;
 use booking::customers::consent::{Channel, ConsentState};
+use documents::excel::ExcelWriter;
 use documents::spreadsheet::{Cell, Locale, Table};
 use documents::time::format_wall_time;
 use serde::Deserialize;
@@ -13,9 +14,12 @@ use super::activity::attended;
 use super::filter::Filter;
 use super::list::select;
 use crate::app::App;
-use crate::finance::spreadsheet::{Format, download, locale_in_query};
-use crate::http::problem::Problem;
+use crate::finance::spreadsheet::{Format, attachment, locale_in_query};
+use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+
+/// All the rows of a sheet but that of the headings.
+const EXCEL_ROWS_MAX: usize = 1_048_575;
 
 #[derive(Debug, Deserialize)]
 struct ExportQuery {
@@ -48,6 +52,16 @@ fn row(state: &State, customer: &Customer, locale: Locale, now_ms: u64) -> Vec<C
     known.into_iter().map(Cell::Text).chain([visits, last]).chain(consents).collect()
 }
 
+fn excel(columns: &[&str], mut rows: impl Iterator<Item = Vec<Cell>>) -> Result<Vec<u8>, Problem> {
+    let mut excel = ExcelWriter::with_temporary_file(columns)?;
+    rows.by_ref().take(EXCEL_ROWS_MAX).try_for_each(|row| excel.add_rows(&[row]))?;
+    if rows.next().is_some() {
+        let detail = format!("an Excel file can have {EXCEL_ROWS_MAX} customers: export them as CSV, or use a filter");
+        return Err(Kind::RuleViolated.detail(detail));
+    }
+    Ok(excel.finish()?)
+}
+
 #[utoipa::path(get, path = "/api/v1/customer-export", tag = "Customers", summary = "Download customers as a spreadsheet",
     params(Filter, ("format" = Option<String>, Query, description = "`csv` (the default) or `xlsx`"),
         ("language" = Option<String>, Query, description = "Language of the headings")),
@@ -72,8 +86,13 @@ pub(crate) async fn read(
     app.must_have_memory()?;
     ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     select(&app, organization, filter, None, move |state, found| {
-        let rows = found.map(|customer| row(state, customer, locale, now_ms)).collect();
-        download(&Table { locale, columns, rows }, "customers", query.format.unwrap_or(Format::Csv))
+        let rows = found.map(|customer| row(state, customer, locale, now_ms));
+        if query.format == Some(Format::Xlsx) {
+            return Ok(attachment(excel(&columns, rows)?, "customers", Format::Xlsx));
+        }
+        let mut text = Table { locale, columns, rows: Vec::new() }.csv();
+        text.extend(rows.map(|row| locale.csv_row(&row)));
+        Ok(attachment(text.into_bytes(), "customers", Format::Csv))
     })
     .await?
 }
