@@ -77,7 +77,7 @@ mod watched;
 mod wire;
 mod write_behind;
 
-pub use archive::checked::{check_archive_reads, check_archive_reads_sync};
+pub use archive::checked::{check_archive_reads, check_archive_reads_for, check_archive_reads_sync};
 pub use archive::orders::decode_orders;
 pub use backup_file::{count_missing_segments, unpack_archive};
 pub use blocking::{BlockingExecutor, Job, ThreadExecutor};

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use api::internals::http::blocking_pool::BlockingPool;
 use api::internals::selling::orders::index::SharedOrderIndex;
 use booking::Request;
 use booking::command::ReportMessage;
@@ -162,7 +163,7 @@ async fn a_lost_file_gives_errors_instead_of_wrong_answers_and_current_orders_st
     assert_eq!(get(&node, &order).await.expect(200)["state"], "paid");
 }
 
-/// Follows the cursors of short pages in both directions.
+/// Follows the cursors of short pages in both directions, and compares the result with the export.
 async fn search(node: &Node, query: &str) -> Vec<String> {
     let mut found = [Vec::new(), Vec::new()];
     for (sort, found) in ["oldest", "newest"].iter().zip(&mut found) {
@@ -175,6 +176,9 @@ async fn search(node: &Node, query: &str) -> Vec<String> {
     }
     let [oldest_first, newest_first] = found;
     assert!(oldest_first.iter().eq(newest_first.iter().rev()), "{query}");
+    let csv = get(node, &format!("orders.csv?{query}")).await;
+    let lines = std::str::from_utf8(&csv.body).unwrap().lines().skip(1);
+    assert_eq!(lines.map(|line| line.split(',').next().unwrap()).collect::<Vec<_>>(), oldest_first, "{query}");
     oldest_first
 }
 
@@ -228,4 +232,39 @@ async fn a_long_backlog_is_indexed_in_the_background() {
         tokio::task::yield_now().await;
     }
     assert_eq!(backlog(6), Some(0));
+}
+
+#[tokio::test]
+async fn searches_and_exports_by_name_or_state_read_only_files_with_a_match() {
+    let (node, _, _, orders) = past_season().await;
+    archive(&node).await;
+    assert_eq!(search(&node, "state=refunded").await, [""; 0]);
+    let file = format!("files/{}", hex::encode(node.cluster.state().order_segment(1).unwrap().file));
+    storage::Disk::remove(&node.disk, &file).unwrap();
+    post(&node, &format!("orders/{}/refunds", id(&orders[3])), json!({})).await.expect(201);
+    for query in ["state=refunded", "state=refunded&buyer=ben"] {
+        assert_eq!(search(&node, query).await, [id(&orders[3])]);
+    }
+    assert_eq!(search(&node, "state=refunded&buyer=ada").await, [""; 0]);
+    assert_eq!(get(&node, "orders.csv?buyer=nobody").await.status, 200);
+}
+
+#[tokio::test]
+async fn a_job_reads_no_more_of_the_archive_once_its_caller_has_gone() {
+    let (node, _, _, orders) = past_season().await;
+    archive(&node).await;
+    let (state, order) = (Box::new(node.cluster.state().clone()), id(&orders[0]).parse().unwrap());
+    let (resume, paused) = std::sync::mpsc::channel();
+    let (report, mut is_found) = tokio::sync::mpsc::unbounded_channel();
+    let job = move || {
+        report.send(state.clone().order(order).is_some()).unwrap();
+        paused.recv().unwrap();
+        report.send(state.order(order).is_some()).unwrap();
+    };
+    let caller = tokio::spawn(async { BlockingPool::new("reports", 0).run(job).await });
+    assert_eq!(is_found.recv().await, Some(true));
+    caller.abort();
+    assert!(caller.await.is_err());
+    resume.send(()).unwrap();
+    assert_eq!(is_found.recv().await, Some(false));
 }

@@ -2,6 +2,7 @@
 //! results on runs them through one of these functions, which turn such a result into an error.
 
 use std::cell::Cell;
+use std::sync::Weak;
 
 use futures_util::FutureExt as _;
 
@@ -9,6 +10,7 @@ use crate::error::Error;
 
 tokio::task_local! {
     static IS_INCOMPLETE: Cell<bool>;
+    static CALLER: Weak<()>;
 }
 
 pub(super) fn report_incomplete() {
@@ -32,4 +34,14 @@ pub fn check_archive_reads_sync<T>(work: impl FnOnce() -> T) -> Result<T, Error>
         let result = work();
         ensure_complete().map(|()| result)
     })
+}
+
+/// Like [`check_archive_reads_sync`], but all reads fail once `caller` has been dropped. That ends a long scan whose
+/// result nobody waits for.
+pub fn check_archive_reads_for<T>(caller: Weak<()>, work: impl FnOnce() -> T) -> Result<T, Error> {
+    CALLER.sync_scope(caller, || check_archive_reads_sync(work))
+}
+
+pub(super) fn is_cancelled() -> bool {
+    CALLER.try_with(|caller| caller.strong_count() == 0).unwrap_or(false)
 }

@@ -83,6 +83,9 @@ impl OrderStore {
         segment: &ArchiveSegment,
         part: impl FnOnce(&dyn DiskFile) -> Result<T, storage::Error>,
     ) -> Result<T, Unreadable> {
+        if super::checked::is_cancelled() {
+            return Err(Unreadable);
+        }
         self.files.open_unverified(&segment.file).and_then(|file| part(&*file)).map_err(|error| {
             if lock(&self.suspects).insert(segment.file) {
                 tracing::debug!(%error, segment = segment.number(), "cannot read a file of the archive");

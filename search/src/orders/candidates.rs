@@ -8,14 +8,16 @@ use std::sync::Arc;
 use booking::State;
 use booking::archive::{ArchiveSegment, Unreadable};
 use booking::ids::{OrderId, OrganizationId};
-use booking::orders::{Order, OrderChunk, order_ids_minted};
+use booking::orders::{Order, OrderChunk, OrderState, order_ids_minted};
 
 use super::{OrderIndex, address};
 use crate::names::NameQuery;
 
 pub struct OrderQuery<'a> {
     pub organization: OrganizationId,
+    /// If empty, every text matches.
     pub any_of: &'a [NameQuery],
+    pub state: Option<OrderState>,
     pub ids: RangeInclusive<OrderId>,
     pub is_newest_first: bool,
 }
@@ -42,7 +44,7 @@ impl OrderIndex {
     /// and ends.
     pub fn candidates<'a>(&'a mut self, state: &'a State, query: OrderQuery<'a>) -> impl Iterator<Item = Arc<Order>> {
         self.catch_up(state);
-        let matching = self.texts.matching(query.organization, query.any_of);
+        let matching = self.texts.matching(&query);
         let mut found = Candidates { index: self, state, query, matching, queue: BTreeMap::new(), queued: 0 };
         for chunk in state.order_chunks() {
             if let Some((first, last)) = chunk.first().zip(chunk.last()) {

@@ -1,5 +1,5 @@
-//! Narrows a search for any part of a name, an address or a note down to the orders that may match, in memory and in
-//! the archive. The caller checks each of them.
+//! Narrows a search for a state, or any part of a name, an address or a note, down to the orders that may match, in
+//! memory and in the archive. The caller checks each of them.
 //!
 //! The index has the number of each order's text, for each segment of the archive and each chunk of the orders in
 //! memory. Neither ever changes, so catching up means adding the new ones and dropping those that are gone. Like the

@@ -5,10 +5,10 @@ use std::collections::HashMap;
 use std::hash::BuildHasher as _;
 
 use booking::ids::OrganizationId;
-use booking::orders::Order;
+use booking::orders::{Order, OrderState};
 use memchr::memmem::Finder;
 
-use super::old_number;
+use super::{OrderQuery, old_number};
 use crate::names::{NameQuery, folded_spellings};
 
 #[derive(Default)]
@@ -21,8 +21,10 @@ struct OwnTexts {
 #[derive(Default)]
 pub(super) struct Texts {
     by_organization: HashMap<OrganizationId, OwnTexts>,
-    /// By a keyed hash of the organization and the text.
+    /// By a keyed hash of the organization, the order's state and the text.
     numbers: HashMap<[u8; 8], u32>,
+    /// For each number. Nearly all orders are paid, so few texts are stored a second time for another state.
+    states: Vec<OrderState>,
 }
 
 impl Texts {
@@ -33,20 +35,39 @@ impl Texts {
     /// Returns the number of the order's text: its buyer's name and address, its old number and its note.
     pub(super) fn intern(&mut self, order: &Order) -> u32 {
         let fields = [&*order.buyer.name, &order.buyer.email, old_number(order).unwrap_or_default(), &order.note];
-        let (hash, number) = (self.numbers.hasher().hash_one((order.organization, fields)), self.len() as u32);
+        let hash = self.numbers.hasher().hash_one((order.organization, order.state, fields));
+        let number = self.len() as u32;
         *self.numbers.entry(hash.to_le_bytes()).or_insert_with(|| {
             let own = self.by_organization.entry(order.organization).or_default();
             let text = fields.map(folded_spellings).concat().join("\n");
             own.folded.extend_from_slice(text.as_bytes());
             own.entries.push((text.len() as u32, number));
+            self.states.push(order.state);
             number
         })
     }
 
-    /// For each number, whether its text is the organization's and has all words of one of the queries.
-    pub(super) fn matching(&self, organization: OrganizationId, queries: &[NameQuery]) -> Vec<bool> {
+    /// For each number, whether its orders may match.
+    pub(super) fn matching(&self, query: &OrderQuery<'_>) -> Vec<bool> {
+        let mut matching = self.with_words(query.organization, query.any_of);
+        if let Some(wanted) = query.state {
+            matching.iter_mut().zip(&self.states).for_each(|(is_match, state)| *is_match &= *state == wanted);
+        }
+        matching
+    }
+
+    /// For each number, whether its text is the organization's and has all words of one of the queries, if any.
+    fn with_words(&self, organization: OrganizationId, queries: &[NameQuery]) -> Vec<bool> {
         let mut is_match = vec![false; self.len()];
         let Some(own) = self.by_organization.get(&organization) else { return is_match };
+        let mut mark = |number: u32| {
+            if let Some(is_match) = is_match.get_mut(number as usize) {
+                *is_match = true;
+            }
+        };
+        if queries.is_empty() {
+            own.entries.iter().for_each(|(_, number)| mark(*number));
+        }
         for query in queries {
             let mut words: Vec<Vec<_>> =
                 query.words.iter().map(|word| word.iter().map(Finder::new).collect()).collect();
@@ -54,10 +75,8 @@ impl Texts {
             words.sort_by_key(|spellings| spellings.first().map(|finder| finder.needle().len()));
             for longest in words.pop().unwrap_or_default() {
                 own.find(&longest, |text, number| {
-                    if words.iter().all(|spellings| spellings.iter().any(|word| word.find(text).is_some()))
-                        && let Some(is_match) = is_match.get_mut(number as usize)
-                    {
-                        *is_match = true;
+                    if words.iter().all(|spellings| spellings.iter().any(|word| word.find(text).is_some())) {
+                        mark(number);
                     }
                 });
             }

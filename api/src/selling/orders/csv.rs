@@ -108,6 +108,11 @@ fn machine_readable_line(app: &App, order: &Order) -> String {
     order_line(order, &showtimes.unwrap_or_default(), method)
 }
 
+/// The response has begun, so it can only be broken off.
+#[derive(Debug, thiserror::Error)]
+#[error("the export was interrupted: {0:?}")]
+struct Interrupted(Problem);
+
 /// A running export: the orders that remain to be written.
 pub(crate) struct Export {
     app: App,
@@ -129,24 +134,29 @@ impl Export {
         let copy = app.cluster.detach();
         let (state, index) = (Box::new(copy.state().clone()), copy.index());
         let filter = Arc::new(OrderFilter::from_query(&state, organization, query)?);
-        let OrderPage { orders, next } = filter.find(&state, organization, None, BATCH_LEN);
-        Ok(Self { app, state, organization, filter, batch: orders.into_iter(), after: next, index })
+        Self { app, state, organization, filter, batch: Vec::new().into_iter(), after: None, index }.read_batch().await
     }
 
-    /// The next chunk of the file. `None` at the end.
-    fn next_chunk(&mut self, lines: impl Fn(&App, &Order) -> String) -> Option<String> {
-        if self.batch.as_slice().is_empty() {
+    async fn read_batch(mut self) -> Result<Self, Problem> {
+        let app = self.app.clone();
+        let read = move || {
             self.state.trim_archive_cache();
-            let page = self.filter.find(&self.state, self.organization, Some(self.after?), BATCH_LEN);
-            (self.batch, self.after) = (page.orders.into_iter(), page.next);
-        }
+            let OrderPage { orders, next } =
+                self.filter.find(&self.app.selling.order_index, &self.state, self.organization, self.after, BATCH_LEN);
+            Self { batch: orders.into_iter(), after: next, ..self }
+        };
+        app.selling.order_pool.run(read).await
+    }
+
+    /// The next chunk of the file, from the current batch.
+    fn next_chunk(&mut self, lines: impl Fn(&App, &Order) -> String) -> String {
         let mut chunk = String::new();
         while chunk.len() < CHUNK_BYTES
             && let Some(order) = self.batch.next()
         {
             chunk.push_str(&lines(&self.app, &order));
         }
-        Some(chunk)
+        chunk
     }
 
     /// Streams a CSV file that consists of `head` and the `lines` of each order.
@@ -160,8 +170,14 @@ impl Export {
         let rest = stream::try_unfold((self, lines), |(mut export, lines)| async move {
             // A fast client must not starve other requests on this thread.
             tokio::task::yield_now().await;
+            if export.batch.as_slice().is_empty() {
+                if export.after.is_none() {
+                    return Ok(None);
+                }
+                export = export.read_batch().await.map_err(Interrupted)?;
+            }
             let chunk = raft::check_archive_reads_sync(|| export.next_chunk(&lines))?;
-            Ok::<_, raft::Error>(chunk.map(|chunk| (chunk, (export, lines))))
+            Ok::<_, axum::BoxError>(Some((chunk, (export, lines))))
         });
         let chunks = stream::iter([Ok(head)]).chain(rest);
         let mut response = Response::new(Body::from_stream(chunks));

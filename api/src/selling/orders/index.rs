@@ -1,4 +1,4 @@
-//! This node's index for searching orders by text. The first search starts to build it.
+//! This node's index for searching orders by text or state. The first search starts to build it.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;

@@ -9,7 +9,7 @@
 //! - `paying`, `options`: the requested payment method, and the available ones
 //! - `payment_status`: whether an order was paid, for browsers without its token
 //! - `remote`: the gift vouchers and bank transfers in an order's JSON
-//! - `search`, `index`: filters for staff, and the index for those by text
+//! - `search`, `index`: filters for staff, and the index for those by text or state
 //! - `view`, `history`, `exchanges`: an order's JSON, and those parts of it
 //! - `waiver`: free places and waived fees
 //!
@@ -305,7 +305,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let search = move || {
         let copy = cluster.detach();
         let filter = OrderFilter::from_query(copy.state(), organization, &query);
-        filter.map(|filter| (filter.find_with_index(&by_text, copy.state(), organization, after, limit), copy.index()))
+        filter.map(|filter| (filter.find(&by_text, copy.state(), organization, after, limit), copy.index()))
     };
     let (OrderPage { orders, next }, index) = Box::pin(app.selling.order_pool.run(search)).await??;
     let found = {

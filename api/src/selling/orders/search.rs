@@ -179,19 +179,8 @@ impl OrderFilter {
             && self.changed_since_ms.is_none_or(|since_ms| state.updated_at_ms(order) >= since_ms)
     }
 
-    /// Up to `limit` of the organization's matching orders after the order `after`.
+    /// Up to `limit` of the organization's matching orders after the order `after`. Blocks.
     pub(super) fn find(
-        &self,
-        state: &State,
-        organization: OrganizationId,
-        after: Option<OrderId>,
-        limit: usize,
-    ) -> OrderPage {
-        self.page(state, self.candidates(state, organization, self.ids_after(after)).cloned(), limit)
-    }
-
-    /// Like [`Self::find`], but skips the orders that lack the text, if that is the narrowest filter. Blocks.
-    pub(super) fn find_with_index(
         &self,
         index: &Arc<SharedOrderIndex>,
         state: &State,
@@ -203,12 +192,14 @@ impl OrderFilter {
             Some(spellings) => spellings.iter().map(|email| NameQuery::new(email)).collect(),
             None => self.buyer.iter().chain(&self.note).take(1).cloned().collect(),
         };
-        let is_by_text = self.referenced.is_none() && self.showtime.is_none() && !any_of.is_empty();
-        let Some(mut index) = is_by_text.then(|| index.get(state, BACKLOG_MAX)).flatten() else {
-            return self.find(state, organization, after, limit);
+        let is_rare = !any_of.is_empty() || self.state.is_some_and(|state| state != OrderState::Paid);
+        let uses_index = is_rare && self.referenced.is_none() && self.showtime.is_none();
+        let ids = self.ids_after(after);
+        let Some(mut index) = uses_index.then(|| index.get(state, BACKLOG_MAX)).flatten() else {
+            return self.page(state, self.candidates(state, organization, ids).cloned(), limit);
         };
         let is_newest_first = matches!(self.sort, Sort::Newest);
-        let query = OrderQuery { organization, any_of: &any_of, ids: self.ids_after(after), is_newest_first };
+        let query = OrderQuery { organization, any_of: &any_of, state: self.state, ids, is_newest_first };
         self.page(state, index.candidates(state, query), limit)
     }
 
