@@ -1,5 +1,6 @@
 // The order page, and what the desk writes on an order.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { button, clean, clerk, hold, look, printed, shows } from './clerk.mjs';
 import { letters, signIn, until } from './demo.mjs';
 import { openWatched, smallHouse } from './small-house.mjs';
@@ -27,6 +28,34 @@ export const orders = (demo) => ({
     await page.locator('form[role=search] input').first().fill('Robin');
     await button(page, 'Show more').waitFor();
     assert.equal(await rows.count(), 50, 'another search starts with one page');
+  },
+
+  'orders: a search goes on past empty pages, and a slow export shows itself and can be cancelled': async () => {
+    const { sell, owner } = await smallHouse(demo, 'Slow List');
+    await sell(['adult'], 'cash', { name: 'Robin Ash' });
+    const newer = await sell(['adult'], 'cash', { name: 'Kim Lee' });
+    const page = await visitor({ ...PHONE, serviceWorkers: 'block' });
+    await signIn(demo, page, owner);
+    let isScanning = true;
+    await page.route('**/api/v1/orders?*', (route) =>
+      isScanning ? route.fulfill({ json: { items: [], next_cursor: newer.id } }) : route.continue(),
+    );
+    await page.goto(`${demo.url}/admin/orders?buyer=robin`);
+    await page.getByText('Searching older orders').waitFor();
+    isScanning = false;
+    await page.locator('tbody').getByText('Robin Ash').waitFor();
+
+    const exports = [];
+    await page.route('**/orders.csv?*', (route) => exports.push(route));
+    await button(page, 'Export orders (CSV)').tap();
+    await button(page, 'Cancel download').tap();
+    await page.getByText('Preparing orders.csv').waitFor({ state: 'detached' });
+    assert.equal(await page.getByRole('alert').count(), 0);
+    await button(page, 'Export orders (CSV)').tap();
+    await page.getByText('Preparing orders.csv').waitFor();
+    await look(page, 'orders-export');
+    const [file] = await Promise.all([page.waitForEvent('download'), exports[1].continue()]);
+    assert.match(await readFile(await file.path(), 'utf8'), /Robin Ash/);
   },
 
   'orders: 200 tickets fit on one screen, and refunding an admitted one warns first': async () => {

@@ -21,6 +21,7 @@
   import Watch from './changes/Watch.svelte';
   import { confirmation } from './frame/confirmation.svelte';
   import ConfirmPassword from './frame/ConfirmPassword.svelte';
+  import Downloads from './frame/Downloads.svelte';
   import Head from './frame/Head.svelte';
   import { entriesFor, homeOf } from './frame/menu';
   import NotAllowed from './frame/NotAllowed.svelte';
@@ -83,6 +84,7 @@
     {:else}
       <Head title={say('notfound.title')} />
     {/if}
+    <Downloads />
   </main>
   {#if house && may('manage')}{#key house}<Watch {address} />{/key}{/if}
   {#if known() && !works()}<footer class="foot no-print"><Choices /></footer>{/if}

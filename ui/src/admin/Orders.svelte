@@ -9,6 +9,7 @@
   import { go, here } from '../router.svelte';
   import { startOf } from './days';
   import Head from './frame/Head.svelte';
+  import Waiting from './frame/Waiting.svelte';
   import { toPayOut, transferDue } from './orders/owed';
   import Table from './orders/Table.svelte';
   import { word } from './orders/words';
@@ -37,6 +38,7 @@
   let showsMore = $state(false);
   let asked: Filters = NOTHING;
   const [list, saving] = [new Paged<Schemas['Order']>(), new Work()];
+  list.fillsPages = true;
   const tab = $derived(TABS.find((one) => one === new URLSearchParams(here.query).get('view')) ?? 'all');
 
   $effect(() => {
@@ -101,9 +103,10 @@
 {:else if list.items}
   {#if !list.items.length && !list.next}<p class="dim">{tab === 'all' ? tell('orders.none') : word(`orders.tab.${tab}.none`)}</p>
   {:else}
-    {#if tab === 'all' && may('finance')}<p class="row"><span class="small dim">{tell('orders.newest')}</span><button class="button quiet small" type="button" onclick={() => saveAll('order')}>{tell('orders.table')}</button><button class="button quiet small" type="button" onclick={() => saveAll('ticket')}>{tell('orders.table.tickets')}</button></p>{/if}
+    {#if tab === 'all' && may('finance')}<p class="row"><span class="small dim">{tell('orders.newest')}</span><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('order')}>{tell('orders.table')}</button><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('ticket')}>{tell('orders.table.tickets')}</button></p>{/if}
     <div class="stacked" role="presentation" onclick={openRow}><Table orders={list.items} owed={OWED[tab]} /></div>
-    {#if list.next}<p class="next"><button class="button" type="button" onclick={() => list.more()}>{say('more')}</button></p>{/if}
+    {#if list.isFilling}<Waiting text={tell('orders.searching')} />
+    {:else if list.next}<p class="next"><button class="button" type="button" onclick={() => list.more()}>{say('more')}</button></p>{/if}
   {/if}
 {:else}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}
 

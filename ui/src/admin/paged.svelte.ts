@@ -1,5 +1,6 @@
 //! A list that is read a page at a time. An answer to an older search is dropped.
 import { type Problem, problemOf } from '../api/problem';
+import { here } from '../router.svelte';
 
 type Query = { limit: number; cursor?: string };
 type Read<T> = (query: Query) => Promise<{ items: T[]; next_cursor?: string | null }>;
@@ -10,11 +11,13 @@ export class Paged<T> {
   items: T[] | undefined = $state.raw();
   next: string | undefined = $state();
   problem: Problem | undefined = $state.raw();
+  /** For a search whose pages can end early: it then goes on by itself. */
+  fillsPages = false;
   #read: Read<T> | undefined;
   #latest = 0;
-  #pages = 0;
-  /** After Back or a reload, the list is read as far as it was shown. */
-  #pagesToRestore = (history.state as { pages?: number } | null)?.pages ?? 0;
+  /** Reading goes on until there are this many items. After Back or a reload, these are as many as were shown. */
+  #wanted = $state(0);
+  readonly #step = here.steps;
 
   constructor(read?: Read<T>) {
     this.#read = read;
@@ -23,12 +26,24 @@ export class Paged<T> {
   /** Starts from the first page: of another search, or of the same one again. */
   load(read?: Read<T>): Promise<void> {
     this.#read = read ?? this.#read;
+    this.#want(PAGE);
     return this.#page(undefined);
   }
 
   more(): Promise<void> {
-    if (this.next) history.replaceState({ pages: this.#pages + 1 }, '');
+    const shown = this.items?.length ?? 0;
+    this.#want(shown + PAGE);
+    if (this.next) history.replaceState({ shown: shown + PAGE }, '');
     return this.#page(this.next);
+  }
+
+  get isFilling(): boolean {
+    return !!this.next && (this.items?.length ?? 0) < this.#wanted;
+  }
+
+  #want(count: number): void {
+    const restored = this.#latest ? undefined : (history.state as { shown?: number } | null)?.shown;
+    this.#wanted = restored ?? (this.fillsPages ? count : 0);
   }
 
   async #page(cursor: string | undefined): Promise<void> {
@@ -37,9 +52,7 @@ export class Paged<T> {
       const page = await this.#read?.({ limit: PAGE, ...(cursor ? { cursor } : {}) });
       if (!page || turn !== this.#latest) return;
       [this.items, this.next, this.problem] = [[...(cursor ? (this.items ?? []) : []), ...page.items], page.next_cursor ?? undefined, undefined];
-      this.#pages = cursor ? this.#pages + 1 : 1;
-      if (this.next && this.#pages < this.#pagesToRestore) await this.#page(this.next);
-      else this.#pagesToRestore = 0;
+      if (this.isFilling && this.#step === here.steps) await this.#page(this.next);
     } catch (error) {
       if (turn === this.#latest) this.problem = problemOf(error);
     }

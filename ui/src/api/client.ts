@@ -20,6 +20,9 @@ export const paymentMethod: string | undefined = meta('payment')[0];
 const PATIENCE_MS = 8_000;
 /** The same for a picture or a large file, which the node has to work on, and for trying Stripe, a mail server or a bucket. */
 const LONG_MS = 60_000;
+/** Reports and exports may read years of orders, and asking again would only start that anew. It includes the download. */
+const REPORT_MS = 15 * 60_000;
+const REPORTS = /^\/api\/v1\/(reports|ledger|sales|months\/[^?]+|customer-export|[^?]+\.csv)(\?|$)/;
 const LARGE_BYTES = 64 * 1024;
 /** The slowest upload that a node accepts, in bytes a second. */
 const UPLOAD_RATE_MIN = 16 * 1024;
@@ -54,7 +57,7 @@ async function attempt(node: string, path: string, request: Request, body: Array
   if (least) headers.set('x-min-log-index', String(least));
   const size = body?.byteLength ?? 0;
   const isLong = size > LARGE_BYTES || headers.get('content-type')?.startsWith('image/') || /\/test(-payment)?$|cluster\/\w+\/settings$/.test(path);
-  const signal = deadline((isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000, request.signal);
+  const signal = deadline((REPORTS.test(path) ? REPORT_MS : isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000, request.signal);
   try {
     return await globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });
   } catch (error) {

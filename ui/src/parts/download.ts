@@ -1,5 +1,5 @@
 //! A file that the browser is to save.
-import { bytes } from '../api/client';
+import { fetchFile } from './downloads.svelte';
 
 const KEPT_MS = 10_000;
 
@@ -14,5 +14,7 @@ export const downloadJson = (data: unknown, name: string): void =>
   download(new Blob([JSON.stringify(data, null, 2)], { type: 'application/json' }), name);
 
 /** Saves what the interface answers; throws as it refuses. */
-export const save = async (path: string, headers: Record<string, string>, name: string): Promise<void> =>
-  download(await (await bytes(path, headers)).blob(), name);
+export async function save(path: string, headers: Record<string, string>, name: string): Promise<void> {
+  const file = await fetchFile(path, headers, name);
+  if (file) download(file, name);
+}

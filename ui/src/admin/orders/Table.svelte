@@ -14,6 +14,8 @@
 
   let { orders, owed }: { orders: Schemas['Order'][]; owed?: { name: string; of: (order: Schemas['Order']) => Money } | undefined } = $props();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const isThisYear = (at: string) => new Date(at).getFullYear() === new Date(now()).getFullYear();
+  const playedOn = (at: string, local: string) => (isThisYear(at) ? dayShort(at, local) : date(at, local, { dateStyle: 'medium' }));
 </script>
 
 <div class="table-scroll" tabindex="-1">
@@ -23,7 +25,7 @@
       {#each orders as order (order.id)}
         <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, zone, { dateStyle: 'short', timeStyle: 'short' })}</a><br /><span class="small dim"><Exact text={order.booking_reference} /></span></td>
           <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}</td>
-          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each currentPerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{dayShort(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
+          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each currentPerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{playedOn(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
           <td class="whole"><Exact text={placesIn(order.exchanges?.length ? [placesOf(currentTickets(order))] : order.items)} /></td>
           <td><State {order} />
             {#if awaitsTransfer(order)}

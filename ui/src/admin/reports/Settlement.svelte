@@ -7,6 +7,7 @@
   import { organizationName } from '../books/organization';
   import '../books/print.css';
   import Head from '../frame/Head.svelte';
+  import Waiting from '../frame/Waiting.svelte';
   import Refusal from '../Refusal.svelte';
   import Attendance from './Attendance.svelte';
   import Export from './Export.svelte';
@@ -25,23 +26,27 @@
   let shown: { filter: Filter; report: Report } | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   let exporting = $state(false);
+  /** The node stops adding up a report that is no longer wanted. */
+  let controller = new AbortController();
 
   const filter = $derived(filterOf(here.query));
   const loading = $derived(shown?.filter !== filter && !problem);
 
   async function load(): Promise<void> {
-    const asked = filter;
+    const [asked, { signal }] = [filter, controller];
     const query = paramsOf({ ...asked, time_zone: asked.time_zone || localZone });
     problem = undefined;
     try {
-      const report = await readReport(query);
-      if (asked === filter) shown = { filter: asked, report };
+      const report = await readReport(query, signal);
+      if (!signal.aborted) shown = { filter: asked, report };
     } catch (error) {
-      if (asked === filter) [shown, problem] = [undefined, problemOf(error)];
+      if (!signal.aborted) [shown, problem] = [undefined, problemOf(error)];
     }
   }
   $effect(() => {
+    controller = new AbortController();
     if (filter) untrack(() => void load());
+    return () => controller.abort();
   });
 </script>
 
@@ -58,6 +63,7 @@
   </div>
 {/if}
 {#if problem}<Refusal {problem} retry={load} />{/if}
+{#if loading}<Waiting text={word('reports.waiting')} />{/if}
 {#if shown}
   {@const { report, filter: made } = shown}
   <div class="stack for-paper" aria-busy={loading}>

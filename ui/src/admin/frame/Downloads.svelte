@@ -1,0 +1,35 @@
+<!-- The downloads that are under way. They go on when staff open another page. -->
+<script lang="ts">
+  import { language } from '../../i18n/words.svelte';
+  import { downloads } from '../../parts/downloads.svelte';
+  import { tell } from '../words';
+  import Waiting from './Waiting.svelte';
+
+  const megabytes = (bytes: number) =>
+    (bytes / 1e6).toLocaleString(language(), { style: 'unit', unit: 'megabyte', maximumFractionDigits: 1 });
+</script>
+
+<div class="downloads">
+  {#each downloads as download (download)}
+    <Waiting text={tell('download.preparing', { name: download.name })}>
+      {#if download.receivedBytes}<span class="num">{megabytes(download.receivedBytes)}</span>{/if}
+      <button class="button small" type="button" onclick={download.cancel}>{tell('download.cancel')}</button>
+    </Waiting>
+  {/each}
+</div>
+
+<style>
+  .downloads {
+    position: fixed;
+    inset-block-end: var(--s4);
+    inset-inline-end: var(--s4);
+    z-index: 10;
+    max-inline-size: calc(100% - 2 * var(--s4));
+    overflow-wrap: anywhere;
+    background: var(--card);
+    box-shadow: 0 8px 24px rgb(0 0 0 / 0.16);
+  }
+  .downloads :global(.note) {
+    margin: 0;
+  }
+</style>
