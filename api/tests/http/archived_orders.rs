@@ -261,10 +261,11 @@ async fn a_job_reads_no_more_of_the_archive_once_its_caller_has_gone() {
         paused.recv().unwrap();
         report.send(state.order(order).is_some()).unwrap();
     };
-    let caller = tokio::spawn(async { BlockingPool::new("reports", 0).run(job).await });
-    assert_eq!(is_found.recv().await, Some(true));
-    caller.abort();
-    assert!(caller.await.is_err());
+    let pool = BlockingPool::new("reports", 0);
+    tokio::select! {
+        _ = pool.run(job) => panic!("the job has not paused"),
+        first = is_found.recv() => assert_eq!(first, Some(true)),
+    }
     resume.send(()).unwrap();
     assert_eq!(is_found.recv().await, Some(false));
 }
