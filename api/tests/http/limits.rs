@@ -192,7 +192,11 @@ async fn waiting_requests_time_out() {
     node.request("GET", "/api/v1/events", &headers, &Value::Null).await.problem(504, "outcome-unknown");
     let key = format!("Bearer {}", node.key);
     let headers = [headers[0], ("authorization", &key)];
-    node.request("GET", "/api/v1/cluster", &headers, &Value::Null).await.problem(503, "node-behind");
+    let exempt = "cluster reports ledger sales months/2027-01 months/2027-01/download customer-export".split(' ');
+    let waits_longer = async |path| {
+        node.request("GET", &format!("/api/v1/{path}"), &headers, &Value::Null).await.problem(503, "node-behind");
+    };
+    futures_util::future::join_all(exempt.map(waits_longer)).await;
 }
 
 #[tokio::test]

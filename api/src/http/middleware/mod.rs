@@ -128,11 +128,25 @@ fn track_body(request: Request) -> (Request, UnreadBody) {
     (Request::from_parts(parts, body), unread_body)
 }
 
+/// These may read years of orders, or every customer, at a lower priority than sales.
+const REPORT_PATHS: [&str; 6] = [
+    "/api/v1/reports",
+    "/api/v1/ledger",
+    "/api/v1/sales",
+    "/api/v1/months/{month}",
+    "/api/v1/months/{month}/download",
+    "/api/v1/customer-export",
+];
+const REPORT_TIMEOUT: Duration = Duration::from_mins(10);
+
 /// How long a request may take, including the upload of its body.
 fn request_timeout(app: &App, route: RouteMatch, request: &Request) -> Duration {
     // Operators may wait for a backup, however long it takes.
     if route.class() == Class::Cluster {
         return Duration::MAX;
+    }
+    if REPORT_PATHS.contains(&route.path) {
+        return REPORT_TIMEOUT;
     }
     app.config.request_timeout + upload_time(request.body().size_hint().upper().unwrap_or(u64::MAX))
 }
