@@ -41,7 +41,7 @@ export const orders = (demo) => ({
       isScanning ? route.fulfill({ json: { items: [], next_cursor: newer.id } }) : route.continue(),
     );
     await page.goto(`${demo.url}/admin/orders?buyer=robin`);
-    await page.getByText('Searching older orders').waitFor();
+    await page.getByRole('progressbar', { name: 'Searching older orders' }).waitFor();
     isScanning = false;
     await page.locator('tbody').getByText('Robin Ash').waitFor();
 
@@ -56,6 +56,17 @@ export const orders = (demo) => ({
     await look(page, 'orders-export');
     const [file] = await Promise.all([page.waitForEvent('download'), exports[1].continue()]);
     assert.match(await readFile(await file.path(), 'utf8'), /Robin Ash/);
+
+    await button(page, 'Export orders (CSV)').tap();
+    await page.getByText('Preparing orders.csv').waitFor();
+    await page.setViewportSize(PHONE.viewport);
+    await page.locator('.thumb').getByRole('link', { name: 'Door' }).tap();
+    await page.locator('form[role=search]').waitFor({ state: 'detached' });
+    await exports[2].fulfill({ status: 500, json: {} });
+    await page.getByText('orders.csv could not be downloaded.').waitFor();
+    await look(page, 'orders-export-failed');
+    await button(page, 'Dismiss').tap();
+    assert.equal(await page.locator('.downloads').innerText(), '');
   },
 
   'orders: 200 tickets fit on one screen, and refunding an admitted one warns first': async () => {

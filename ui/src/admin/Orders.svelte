@@ -98,6 +98,7 @@
     </details>
   </form>
 {:else}<p class="lead">{word(`orders.tab.${tab}.more`)}</p>{/if}
+{#if list.items && list.isFilling && !list.problem}<Waiting text={tell('orders.searching')} />{/if}
 {#if saving.problem}<Refusal problem={saving.problem} />{/if}
 {#if list.problem}<Refusal problem={list.problem} retry={() => list.load()} />
 {:else if list.items}
@@ -105,8 +106,7 @@
   {:else}
     {#if tab === 'all' && may('finance')}<p class="row"><span class="small dim">{tell('orders.newest')}</span><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('order')}>{tell('orders.table')}</button><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('ticket')}>{tell('orders.table.tickets')}</button></p>{/if}
     <div class="stacked" role="presentation" onclick={openRow}><Table orders={list.items} owed={OWED[tab]} /></div>
-    {#if list.isFilling}<Waiting text={tell('orders.searching')} />
-    {:else if list.next}<p class="next"><button class="button" type="button" onclick={() => list.more()}>{say('more')}</button></p>{/if}
+    {#if list.next}<p class="next"><button class="button" type="button" aria-disabled={list.isFilling} onclick={() => list.isFilling || list.more()}>{list.isFilling ? tell('orders.searching') : say('more')}</button></p>{/if}
   {/if}
 {:else}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}
 

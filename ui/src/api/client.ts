@@ -22,7 +22,9 @@ const PATIENCE_MS = 8_000;
 const LONG_MS = 60_000;
 /** Reports and exports may read years of orders, and asking again would only start that anew. It includes the download. */
 const REPORT_MS = 15 * 60_000;
-const REPORTS = /^\/api\/v1\/(reports|ledger|sales|months\/[^?]+|customer-export|[^?]+\.csv)(\?|$)/;
+const REPORTS = /^\/api\/v1\/(reports|ledger|sales|months\/[^?]+|customer-(export|counts|duplicates)|[^?]+\.csv)(\?|$)/;
+/** Without a name to search for, a filter may read every customer. */
+const CUSTOMER_SCAN = /^\/api\/v1\/customers\?(?!(.*&)?q=)/;
 const LARGE_BYTES = 64 * 1024;
 /** The slowest upload that a node accepts, in bytes a second. */
 const UPLOAD_RATE_MIN = 16 * 1024;
@@ -56,7 +58,7 @@ async function attempt(node: string, path: string, request: Request, body: Array
   const least = request.method === 'GET' && (node === location.origin ? written : seen);
   if (least) headers.set('x-min-log-index', String(least));
   const size = body?.byteLength ?? 0;
-  const isLong = size > LARGE_BYTES || headers.get('content-type')?.startsWith('image/') || /\/test(-payment)?$|cluster\/\w+\/settings$/.test(path);
+  const isLong = size > LARGE_BYTES || CUSTOMER_SCAN.test(path) || headers.get('content-type')?.startsWith('image/') || /\/test(-payment)?$|cluster\/\w+\/settings$/.test(path);
   const signal = deadline((REPORTS.test(path) ? REPORT_MS : isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000, request.signal);
   try {
     return await globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });

@@ -1,7 +1,8 @@
 <!-- The downloads that are under way. They go on when staff open another page. -->
 <script lang="ts">
   import { language } from '../../i18n/words.svelte';
-  import { downloads } from '../../parts/downloads.svelte';
+  import { downloads, failedDownloads } from '../../parts/downloads.svelte';
+  import Refusal from '../Refusal.svelte';
   import { tell } from '../words';
   import Waiting from './Waiting.svelte';
 
@@ -15,6 +16,15 @@
       {#if download.receivedBytes}<span class="num">{megabytes(download.receivedBytes)}</span>{/if}
       <button class="button small" type="button" onclick={download.cancel}>{tell('download.cancel')}</button>
     </Waiting>
+  {/each}
+  {#each failedDownloads as failed, at (failed)}
+    <div class="note row">
+      <span>{tell('download.failed', { name: failed.name })}</span>
+      <button class="button small" type="button" onclick={() => failedDownloads.splice(at, 1)}>
+        {tell('download.dismiss')}
+      </button>
+    </div>
+    <Refusal problem={failed.problem} />
   {/each}
 </div>
 
@@ -31,5 +41,11 @@
   }
   .downloads :global(.note) {
     margin: 0;
+  }
+  /* Phones have the menu at the bottom. */
+  @media (max-width: 40em) {
+    .downloads {
+      inset-block-end: calc(4.5rem + env(safe-area-inset-bottom));
+    }
   }
 </style>

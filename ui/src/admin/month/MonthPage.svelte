@@ -7,6 +7,8 @@
   import { Work } from '../../parts/work.svelte';
   import { dateTime } from '../books/format';
   import Head from '../frame/Head.svelte';
+  import Waiting from '../frame/Waiting.svelte';
+  import { tell } from '../words';
   import Refusal from '../Refusal.svelte';
   import { credentials } from '../session.svelte';
   import Balances from './Balances.svelte';
@@ -117,6 +119,7 @@
   </div>
   {#if isClosing}<Close {month} ondone={finishClosing} />{/if}
 {:else if !work.problem}
+  <Waiting text={tell('figures.waiting')} />
   <div class="skeleton" aria-hidden="true">
     <div></div>
     <div></div>

@@ -12,6 +12,8 @@
   import { go, here } from '../../router.svelte';
   import { events as readEvents } from '../dates/reading';
   import Head from '../frame/Head.svelte';
+  import Waiting from '../frame/Waiting.svelte';
+  import { tell } from '../words';
   import { every, type Listed, pages } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -90,7 +92,7 @@
     {#if filter.showtime}<a class="button quiet" href="/admin/orders?showtime={filter.showtime}">{word('sales.orders.see')}</a>{/if}
   </div>
 {/if}
-{#if problem}<Refusal {problem} retry={load} />{/if}
+{#if problem}<Refusal {problem} retry={load} />{:else if loading}<Waiting text={tell('figures.waiting')} />{/if}
 <p class="vh" role="status">{report ? word('sales.status', { n: total(report.current, tickets), days: report.filter.days }) : ''}</p>
 {#if report}
   {@const { current, previous, dates, filter: { days, showtime } } = report}
