@@ -68,8 +68,8 @@ pub struct Config {
     pub header_timeout: Duration,
     /// The time that a request's body has to arrive, in addition to what its size takes at the slowest accepted rate.
     pub body_timeout: Duration,
-    /// The timeout for handling a request, apart from its upload. Reports and operators are exempt, and can take
-    /// longer.
+    /// The timeout for handling a request, apart from its upload. Reports have a longer one. Operators are exempt,
+    /// because a backup can take longer.
     pub request_timeout: Duration,
     /// How long requests in flight may take to finish at shutdown.
     pub drain_timeout: Duration,

@@ -301,11 +301,11 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let query: ListQuery = request.query()?;
     ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (limit, after) = (query.limit()?, query.after::<OrderId>()?);
-    let (cluster, by_text) = (app.cluster.clone(), app.selling.order_index.clone());
+    let (cluster, order_index) = (app.cluster.clone(), app.selling.order_index.clone());
     let search = move || {
         let copy = cluster.detach();
         let filter = OrderFilter::from_query(copy.state(), organization, &query);
-        filter.map(|filter| (filter.find(&by_text, copy.state(), organization, after, limit), copy.index()))
+        filter.map(|filter| (filter.find(&order_index, copy.state(), organization, after, limit), copy.index()))
     };
     let (OrderPage { orders, next }, index) = Box::pin(app.selling.order_pool.run(search)).await??;
     let found = {
