@@ -36,6 +36,7 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
     let tasks = &node.tasks;
     tasks.spawn(Arc::clone(&node.proposer).run());
     tasks.spawn(track_leadership(Arc::clone(node), raft.clone()));
+    tasks.spawn(track_own_majority(Arc::clone(node)));
     tasks.spawn(tick(Arc::clone(node)));
     tasks.spawn(rules::raise(Arc::clone(node)));
     tasks.spawn(timekeeper::run(Arc::clone(node)));
@@ -85,6 +86,18 @@ async fn track_leadership(node: Arc<Node>, raft: Raft) {
             }
             return;
         }
+    }
+}
+
+/// A leader hears no other leader. Without this task, its whole term would count as time without one once it steps
+/// down, and it would refuse requests instead of waiting for its successor.
+async fn track_own_majority(node: Arc<Node>) {
+    let (me, mut leadership) = (node.own_ids().node_id, node.leadership.subscribe());
+    while leadership.wait_for(|now| now.leader == Some(me)).await.is_ok() {
+        if node.leaderless_for().is_zero() {
+            node.reset_leaderless_time();
+        }
+        tokio::time::sleep(Duration::from_millis(node.options.timings.election_max_ms / 2)).await;
     }
 }
 

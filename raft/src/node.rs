@@ -138,9 +138,9 @@ pub(crate) struct Node {
     pub(crate) standby: watched::Sender<bool>,
     /// The boot-clock time at which a leader was last heard.
     leader_heard_ms: AtomicU64,
-    /// The boot-clock time at which Raft started on this node. Time without a leader is counted from here at the
-    /// earliest.
-    started_ms: AtomicU64,
+    /// Time without a leader is counted from this boot-clock time at the earliest: when Raft started on this node, or
+    /// when this node last led a majority.
+    leaderless_from_ms: AtomicU64,
     pub(crate) identity: OnceLock<Identity>,
     pub(crate) core: OnceLock<Core>,
     /// Set, with the reason, if this node has lost durable data and stays out of the cluster.
@@ -198,7 +198,7 @@ impl Node {
             leadership: watched::Sender::new(Leadership::default()),
             standby: watched::Sender::new(false),
             leader_heard_ms: AtomicU64::new(0),
-            started_ms: AtomicU64::new(0),
+            leaderless_from_ms: AtomicU64::new(0),
             identity: OnceLock::new(),
             core: OnceLock::new(),
             damaged: OnceLock::new(),
@@ -341,9 +341,9 @@ impl Node {
         self.leader_heard_ms_ago() < self.options.timings.silence_max_ms()
     }
 
-    /// Records when Raft started, which is the earliest time at which this node could hear a leader.
-    pub(crate) fn record_start(&self) {
-        self.started_ms.store(self.deps.clock.boot_ms(), Ordering::Relaxed);
+    /// Counts the time without a leader from now on.
+    pub(crate) fn reset_leaderless_time(&self) {
+        self.leaderless_from_ms.store(self.deps.clock.boot_ms(), Ordering::Relaxed);
     }
 
     /// How long this node has been without a working leader: it hears no leader, or is the leader and hears no
@@ -366,8 +366,8 @@ impl Node {
                 }
             }
         }
-        let running_ms = self.deps.clock.boot_ms().saturating_sub(self.started_ms.load(Ordering::Relaxed));
-        Duration::from_millis(self.leader_heard_ms_ago().min(running_ms))
+        let longest_ms = self.deps.clock.boot_ms().saturating_sub(self.leaderless_from_ms.load(Ordering::Relaxed));
+        Duration::from_millis(self.leader_heard_ms_ago().min(longest_ms))
     }
 
     /// Whether the leader seems alive. A request to a silent leader would wait until its deadline and end with an

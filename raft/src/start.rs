@@ -361,7 +361,7 @@ impl Node {
     fn run(self: &Arc<Self>, core: Core) {
         let raft = core.raft.clone();
         self.proposer.start(self.own_ids().node_id, raft.clone());
-        self.record_start();
+        self.reset_leaderless_time();
         self.core.set(core).ok();
         maintenance::start(self, &raft);
     }

@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use raft::{Cluster, Error, FormerSecret, Role, Secret};
+use tokio::time::Instant;
 
 use crate::harness::{Harness, address, wait_for};
 
@@ -161,5 +162,22 @@ async fn mutual_tls_works_and_is_required() {
     let refused = tokio::time::timeout(Duration::from_secs(10), h.node(0).add_learner(&address(2).to_string())).await;
     assert!(refused.unwrap().is_err(), "a node without TLS stays outside");
     let _keep = Arc::new(folder);
+    h.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_long_standing_leader_that_steps_down_waits_for_its_successor() {
+    const LEADERLESS_MAX: Duration = Duration::from_secs(10);
+    let h = Harness::with_options(3, |o| o.leaderless_max = LEADERLESS_MAX).await;
+    let elected = Instant::now();
+    wait_for("a term longer than requests wait", || (elected.elapsed() > LEADERLESS_MAX).then_some(())).await;
+    h.network.isolate(address(0));
+    let successor = h.leader(&[1, 2]).await;
+    // The old leader learns of the new term from the third node, and does not hear its successor yet.
+    h.network.reconnect(address(3 - successor));
+    wait_for("it steps down", || (h.node(0).status().role != Role::Leader).then_some(())).await;
+    let (written, read, ()) =
+        tokio::join!(h.make_organization(0, 1), h.node(0).linearizable(), async { h.network.heal() });
+    assert_eq!((written.err(), read.err()), (None, None));
     h.shutdown().await;
 }
