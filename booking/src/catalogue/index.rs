@@ -7,12 +7,16 @@ use crate::catalogue::Showtime;
 use crate::catalogue::changes::pending::PendingChange;
 use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use crate::mailings::timetable::ShowtimeStart;
+use crate::prices::Prices;
 use crate::rejection::Rejection;
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
 use crate::store::quota::QuotaCounter;
 use crate::store::table::{Index, Table};
 use crate::{limits, rules_version, text};
+
+/// Enough for a week with different prices for matinées and weekends.
+const PRICES_COMPARED_MAX: usize = 16;
 
 pub(crate) type Showtimes = Table<Showtime, ShowtimeIndex>;
 
@@ -110,6 +114,14 @@ impl State {
     /// All showtimes, oldest first.
     pub fn showtimes(&self) -> impl DoubleEndedIterator<Item = &Arc<Showtime>> {
         self.catalogue.showtimes.iter().map(|(_, s)| s)
+    }
+
+    /// Saves memory if one of the newest showtimes has equal prices, as most showtimes of a season do.
+    pub(crate) fn share_prices(&self, prices: &mut Arc<Prices>) {
+        let mut newest = self.showtimes().rev().take(PRICES_COMPARED_MAX).map(|showtime| &showtime.details.prices);
+        if let Some(equal) = newest.find(|other| *other == prices) {
+            *prices = equal.clone();
+        }
     }
 
     /// The showtimes of an event, oldest first.

@@ -193,8 +193,9 @@ pub(crate) fn insert(
     id: ShowtimeId,
     organization: OrganizationId,
     event: EventId,
-    validated: ValidatedShowtime,
+    mut validated: ValidatedShowtime,
 ) -> Arc<Showtime> {
+    state.share_prices(&mut validated.details.prices);
     state.inventories.create(id, &validated.plan, cx.at.index);
     let was_offered = validated.details.state != ShowtimeState::Draft;
     let showtime = Arc::new(Showtime {

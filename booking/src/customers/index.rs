@@ -1,5 +1,6 @@
 //! The tables of customers, and the queries that their index answers.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::settings::CustomerSettings;
@@ -21,6 +22,12 @@ pub(crate) struct Customers {
 
 owner!(Customers { all: Customer, settings: CustomerSettings });
 
+impl Customers {
+    pub(crate) fn finish_loading(&mut self, all: Table<Customer>) {
+        self.all = all.indexed();
+    }
+}
+
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct CustomerIndex {
     /// Nested, because the organization's id would be half of most keys.
@@ -38,20 +45,57 @@ struct OwnCustomers {
     maintained: ChunkMap<(u64, CustomerId), ()>,
 }
 
+fn key_entries(customer: &Customer) -> impl Iterator<Item = (u128, CustomerId)> {
+    let addresses = customer.details.emails.iter().filter_map(|email| text::address_key(email));
+    addresses.chain(customer.details.contact_key()).map(|key| (key, customer.id))
+}
+
+fn maintained_entry(customer: &Customer) -> Option<(u64, CustomerId)> {
+    Some((customer.maintenance.maintained_at_ms?, customer.id))
+}
+
+fn merged_entry(customer: &Customer) -> Option<(CustomerId, CustomerId)> {
+    Some((customer.maintenance.merged.as_ref()?.into, customer.id))
+}
+
 impl OwnCustomers {
+    fn new(all: &[&Customer]) -> Self {
+        let unmerged = || all.iter().copied().filter(|customer| customer.maintenance.merged.is_none());
+        Self {
+            by_version: all.iter().map(|customer| (customer.version, customer.id)).collect(),
+            ids: unmerged().map(|customer| customer.id).collect(),
+            by_key: unmerged().flat_map(key_entries).collect(),
+            maintained: unmerged().filter_map(maintained_entry).collect(),
+        }
+    }
+
     fn set(&mut self, customer: &Customer, is_present: bool) {
-        let Customer { id, ref details, ref maintenance, .. } = *customer;
-        self.by_version.set((customer.version, id), (), is_present);
-        if maintenance.merged.is_some() {
+        self.by_version.set((customer.version, customer.id), (), is_present);
+        if customer.maintenance.merged.is_some() {
             return;
         }
-        self.ids.set(id, (), is_present);
-        for key in details.emails.iter().filter_map(|email| text::address_key(email)).chain(details.contact_key()) {
-            self.by_key.set((key, id), (), is_present);
+        self.ids.set(customer.id, (), is_present);
+        for entry in key_entries(customer) {
+            self.by_key.set(entry, (), is_present);
         }
-        if let Some(at_ms) = maintenance.maintained_at_ms {
-            self.maintained.set((at_ms, id), (), is_present);
+        if let Some(entry) = maintained_entry(customer) {
+            self.maintained.set(entry, (), is_present);
         }
+    }
+}
+
+impl<'a> FromIterator<&'a Customer> for CustomerIndex {
+    fn from_iter<I: IntoIterator<Item = &'a Customer>>(customers: I) -> Self {
+        let (mut grouped, mut merged) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
+        for customer in customers {
+            grouped.entry(customer.organization).or_default().push(customer);
+            merged.extend(merged_entry(customer));
+        }
+        let mut by_organization = ChunkMap::default();
+        for (organization, own) in grouped {
+            by_organization.insert(organization, Arc::new(OwnCustomers::new(&own)));
+        }
+        Self { by_organization, merged: merged.into_iter().collect() }
     }
 }
 
@@ -71,8 +115,8 @@ impl Index<Customer> for CustomerIndex {
     }
 
     fn set(&mut self, customer: &Arc<Customer>, is_present: bool) {
-        if let Some(merge) = &customer.maintenance.merged {
-            self.merged.set((merge.into, customer.id), (), is_present);
+        if let Some(entry) = merged_entry(customer) {
+            self.merged.set(entry, (), is_present);
         }
         if !self.by_organization.contains(&customer.organization) {
             self.by_organization.insert(customer.organization, Arc::default());

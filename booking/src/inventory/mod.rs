@@ -290,16 +290,21 @@ impl Inventory {
             }
         };
         let mut free = vec![0_u64; self.plan.seats.len().div_ceil(64)];
-        for (number, cell) in self.seats().enumerate() {
-            if let (PlaceState::Free, Some(word)) = (cell.state(), free.get_mut(number / 64)) {
-                *word |= 1 << (number % 64);
+        let mut cells = self.seats().enumerate();
+        // A start counts every seat of every past showtime, so the sums are updated once for each row.
+        for run in self.plan.seats.chunk_by(|a, b| (a.row, a.category) == (b.row, b.category)) {
+            let mut counts = Counts::default();
+            for (number, cell) in cells.by_ref().take(run.len()) {
+                *counts.slot(cell.state()) += 1;
+                if let (PlaceState::Free, Some(word)) = (cell.state(), free.get_mut(number / 64)) {
+                    *word |= 1 << (number % 64);
+                }
+            }
+            if let Some(seat) = run.first() {
+                add_counts(Some(seat.category), self.plan.section_of(seat), counts);
             }
         }
-        for (seat, cell) in self.plan.seats.iter().zip(self.seats()) {
-            let mut one = Counts::default();
-            *one.slot(cell.state()) = 1;
-            add_counts(Some(seat.category), self.plan.section_of(seat), one);
-        }
+        drop(cells);
         for (area, counts) in self.plan.areas.iter().zip(self.areas.iter()) {
             add_counts(area.category, area.section, counts.counts());
         }

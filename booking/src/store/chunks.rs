@@ -94,6 +94,18 @@ impl<K: Ord + Copy, V: Clone + PartialEq> PartialEq for ChunkMap<K, V> {
     }
 }
 
+/// Sorts the keys first, because an insertion at a random position moves half a chunk.
+impl<K: Ord + Copy> FromIterator<K> for ChunkMap<K, ()> {
+    fn from_iter<I: IntoIterator<Item = K>>(keys: I) -> Self {
+        let (mut keys, mut map) = (Vec::from_iter(keys), Self::default());
+        keys.sort_unstable();
+        for key in keys {
+            map.insert(key, ());
+        }
+        map
+    }
+}
+
 impl<K: Ord + Copy> ChunkMap<K, u32> {
     /// Increments or decrements the count under a key. A count of zero removes the entry.
     pub(crate) fn adjust_count(&mut self, key: K, increment: bool) {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::change_feed::Object;
+use crate::customers::Customer;
 use crate::holds::Hold;
 use crate::ids::ShowtimeId;
 use crate::inventory::StoredPlaces;
@@ -12,7 +13,7 @@ use crate::orders::Order;
 use crate::reply::Reply;
 use crate::state::State;
 use crate::store::record::{Record, RecordKey};
-use crate::store::table::Journal;
+use crate::store::table::{Journal, Table};
 use crate::{alerts, legacy};
 
 /// Why stored records do not add up to a state.
@@ -38,6 +39,8 @@ pub enum LoadError {
 pub struct Loader {
     state: State,
     loading: Loading,
+    /// After years of sales most records are customers, and indexing them all at once is faster than one by one.
+    customers: Table<Customer>,
 }
 
 #[derive(Debug, Default)]
@@ -66,12 +69,19 @@ impl Loader {
     pub fn put(&mut self, key: RecordKey, mut record: Record) -> Result<(), LoadError> {
         self.loading.clear_journal();
         deduplicate(&self.state, &mut record);
-        self.state.load(&mut self.loading, key, record)
+        match (key, record) {
+            (RecordKey::Customer(id), Record::Customer(customer)) => {
+                self.customers.insert(&mut self.loading.journal, id, customer);
+                Ok(())
+            }
+            (key, record) => self.state.load(&mut self.loading, key, record),
+        }
     }
 
     /// Returns the state. Fails if the records contradict each other.
     pub fn finish(self) -> Result<State, LoadError> {
-        let Self { mut state, mut loading } = self;
+        let Self { mut state, mut loading, customers } = self;
+        state.customers.finish_loading(customers);
         // The digest offset is still zero, because records in the legacy form have no added fields yet.
         loading.journal.legacy_offset = state.legacy_offset();
         legacy::records::merge(&mut state, &mut loading)?;
@@ -106,6 +116,8 @@ fn deduplicate(state: &State, record: &mut Record) {
                 part.places.share_with(&hold.places);
             }
         }
+    } else if let Record::Showtime(showtime) = record {
+        state.share_prices(&mut Arc::make_mut(showtime).details.prices);
     } else if let Record::IdempotencyRecord(idempotency_record) = record {
         match &mut Arc::make_mut(idempotency_record).reply {
             Ok(Reply::Order(order)) => share_order(order, state.order_in_memory(order.id)),

@@ -184,6 +184,14 @@ impl<V: Stored, I: Default, M: Default> Default for Table<V, I, M> {
     }
 }
 
+impl<V: Stored> Table<V> {
+    /// Adds an index that is built from all records at once.
+    pub(crate) fn indexed<I: Index<V> + for<'a> FromIterator<&'a V>>(self) -> Table<V, I> {
+        let index = self.iter().map(|(_, record)| &**record).collect();
+        Table { map: self.map, index, marker: PhantomData }
+    }
+}
+
 impl<V: Stored, I> Table<V, I> {
     pub(crate) fn chunks(&self) -> impl Iterator<Item = &SharedEntries<V::Key, Arc<V>>> {
         self.map.chunks()

@@ -82,7 +82,25 @@ fn versions_of_a_hold_and_an_order_share_their_memory_after_a_restart_too() {
         assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());
     };
     check(&mut fixture, false);
+    restart(&mut fixture);
+    check(&mut fixture, true);
+}
 
+#[test]
+fn showtimes_share_equal_prices_after_a_restart_too() {
+    let mut fixture = Fixture::new();
+    let ids = [fixture.open(10, &arena(PLAN)), fixture.open(11, &arena(PLAN))];
+    let are_shared = |fixture: &Fixture| {
+        let [first, second] = ids.map(|id| &fixture.state.showtime(id).unwrap().details.prices);
+        Arc::ptr_eq(first, second)
+    };
+    assert!(are_shared(&fixture));
+    restart(&mut fixture);
+    assert!(are_shared(&fixture));
+}
+
+/// Replaces the state with one that is loaded from its records.
+pub(crate) fn restart(fixture: &mut Fixture) {
     let mut loader = Loader::new();
     fixture.state.records_by_age(&mut |key, record| {
         // Serialize each record, as when loading from disk, so that nothing is shared any more.
@@ -92,7 +110,6 @@ fn versions_of_a_hold_and_an_order_share_their_memory_after_a_restart_too() {
     let digest = fixture.state.digest();
     fixture.state = loader.finish().unwrap();
     assert_eq!(fixture.state.digest(), digest);
-    check(&mut fixture, true);
 }
 
 #[test]

@@ -234,6 +234,8 @@ fn random_changes_keep_the_invariants_and_a_merge_is_undone_exactly() {
                 undone += 1;
             }
         }
+        super::bounds::restart(&mut shop.0);
+        assert_eq!(invariants::check(&shop.0.state), [""; 0], "seed {seed}");
     }
     assert!(undone > 50, "{undone}");
 }
