@@ -9,10 +9,10 @@ use std::time::Duration;
 use client::{Connection, HeaderMap, HttpError, Method, RestClient, RestError, header_map};
 use hdrhistogram::Histogram;
 use serde::Serialize;
-use tokio::sync::mpsc;
+use tokio::sync::{RwLock, mpsc};
 use tokio::time::Instant;
 
-use super::machine::CpuSample;
+use super::machine::{CpuSample, CpuUse};
 use super::random::Random;
 use super::setup::{self, ROWS, SEATS, SEATS_PER_ROW, Target};
 use super::verify::{self, CheckReport};
@@ -26,6 +26,8 @@ const RETRY_PAUSE: Duration = Duration::from_millis(10);
 /// Enough showtimes are created for this hold rate, given that half of the holds become sales of two seats. A faster
 /// run ends early.
 const HOLDS_PER_S_MAX: u64 = 25_000;
+/// In a comparison the clusters take turns of this length, because the speed of a shared machine drifts within seconds.
+const TURN: Duration = Duration::from_millis(250);
 
 /// Which nodes the connections go to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -66,6 +68,8 @@ pub(super) struct Workload {
     sold: Cell<u64>,
     measuring: Cell<bool>,
     stopping: Cell<bool>,
+    /// Buyers hold the read lock during a round, so the write lock pauses them between rounds.
+    pause: RwLock<()>,
     /// Incremented at each kill of the leader. A hold that is sent and acknowledged within one generation is reported
     /// on `ack_sender`.
     pub(super) generation: Cell<u64>,
@@ -120,6 +124,7 @@ impl Workload {
             sold: Cell::new(0),
             measuring: Cell::new(false),
             stopping: Cell::new(false),
+            pause: RwLock::new(()),
             generation: Cell::new(0),
             ack_sender: RefCell::new(None),
             owners: RefCell::new(vec![false; showtimes.len() * SEATS as usize]),
@@ -151,7 +156,7 @@ impl Workload {
             let buyer = Buyer::new(Rc::clone(self), i, node_index);
             local.spawn_local(buyer.shop());
         }
-        Buyers(local)
+        Buyers { tasks: local, connections, placement }
     }
 
     pub(super) fn stop(&self) {
@@ -175,17 +180,21 @@ impl Workload {
     }
 }
 
-pub(super) struct Buyers(tokio::task::LocalSet);
+pub(super) struct Buyers {
+    tasks: tokio::task::LocalSet,
+    connections: usize,
+    placement: Placement,
+}
 
 impl Buyers {
     /// Runs `work` while driving the buyers.
     pub(super) async fn during<T>(&self, work: impl Future<Output = T>) -> T {
-        self.0.run_until(work).await
+        self.tasks.run_until(work).await
     }
 
     /// Waits until all buyers have stopped.
     pub(super) async fn join(self) {
-        self.0.await;
+        self.tasks.await;
     }
 }
 
@@ -212,6 +221,48 @@ pub(super) async fn run(
             (seconds, before.until(CpuSample::take(&target.pids)))
         })
         .await;
+    finish(&workload, buyers, seconds, used).await
+}
+
+/// Runs the workload on two clusters in turns, each for the whole `timing`. A cluster's CPU includes what it uses
+/// during the other's turns, so that work in the background counts.
+pub(super) async fn compare(
+    targets: [&Target; 2],
+    connections: usize,
+    timing: Timing,
+) -> anyhow::Result<[RunResult; 2]> {
+    let length = timing.warmup + timing.measured;
+    let workloads = [Workload::prepare(targets[0], length).await?, Workload::prepare(targets[1], length).await?];
+    let buyers = workloads.each_ref().map(|workload| workload.spawn_buyers(connections, Placement::Spread, 0));
+    let take_turns = async |length: Duration| {
+        let mut took = [Duration::ZERO; 2];
+        for _ in 0..length.as_millis() / TURN.as_millis() {
+            for ((workload, buyers), took) in workloads.iter().zip(&buyers).zip(&mut took) {
+                let began = Instant::now();
+                buyers.during(tokio::time::sleep(TURN)).await;
+                // The buyers stay between two rounds until they are driven again.
+                drop(buyers.during(workload.pause.write()).await);
+                *took += began.elapsed();
+            }
+        }
+        took.map(|took| took.as_secs_f64())
+    };
+    let set_measuring = |is_on| workloads.iter().for_each(|workload| workload.measuring.set(is_on));
+    let sample = || targets.map(|target| CpuSample::take(&target.pids));
+    take_turns(timing.warmup).await;
+    set_measuring(true);
+    let (before, seconds, after) = (sample(), take_turns(timing.measured).await, sample());
+    set_measuring(false);
+    let [first, second] = buyers;
+    Ok([
+        finish(&workloads[0], first, seconds[0], before[0].until(after[0])).await?,
+        finish(&workloads[1], second, seconds[1], before[1].until(after[1])).await?,
+    ])
+}
+
+/// Stops the buyers, and checks what they were told.
+async fn finish(workload: &Workload, buyers: Buyers, seconds: f64, used: CpuUse) -> anyhow::Result<RunResult> {
+    let Buyers { connections, placement, .. } = buyers;
     let ended_early = workload.stopping.get();
     workload.stop();
     buyers.join().await;
@@ -300,7 +351,9 @@ impl Buyer {
     }
 
     async fn shop(mut self) {
-        while !self.workload.stopping.get() {
+        let workload = Rc::clone(&self.workload);
+        while !workload.stopping.get() {
+            let _unpaused = workload.pause.read().await;
             self.round().await;
         }
     }

@@ -12,7 +12,7 @@ use super::setup;
 
 #[derive(Debug, Clone, Default, Serialize)]
 pub(super) struct CheckReport {
-    acknowledged_sales: usize,
+    pub(super) acknowledged_sales: usize,
     /// Sales that were acknowledged, but are missing or have different seats.
     missing_sales: usize,
     /// Seats that appear in more than one order.

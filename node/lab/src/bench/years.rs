@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::history::{self, HistorySize, Sample};
-use super::load::{self, Placement, RunResult, Timing};
+use super::load::{self, Placement, Timing};
 use super::machine::{peak_resident_bytes, resident_bytes};
 use super::orders::metrics;
 use super::setup::Target;
@@ -23,8 +23,6 @@ pub(super) const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(30);
 const REST_INTERVAL: Duration = Duration::from_secs(30);
 /// The replies to the last requests have expired by then.
 const REST_MIN: Duration = Duration::from_secs(75);
-/// The two clusters take turns with this many runs of holds each, because the speed of a machine drifts.
-const ROUNDS: usize = 5;
 const SAVED_RUN_FILE: &str = "bench.json";
 
 type Figures = Vec<(&'static str, f64)>;
@@ -177,25 +175,13 @@ async fn compare(
     let mut other_target = start_cluster(other, None).await?;
     let mut empty = build_indexes(&other_target).await?;
     empty.extend(measure_nodes(&mut other_target, other).await?);
-    let mut runs = [Vec::new(), Vec::new()];
-    for _ in 0..ROUNDS {
-        for (target, runs) in [&other_target, target].into_iter().zip(&mut runs) {
-            let run = load::run(target, CONNECTIONS, Placement::Spread, timing).await?;
-            anyhow::ensure!(
-                run.checked.is_sound(),
-                NegativeResult("the check of the holds found violations".to_owned())
-            );
-            runs.push(run);
-        }
-    }
-    for ((figures, target), runs) in [(&mut empty, &other_target), (full, target)].into_iter().zip(runs) {
-        let median = |figure: fn(&RunResult) -> f64| {
-            let mut all: Vec<f64> = runs.iter().map(figure).collect();
-            *all.select_nth_unstable_by(ROUNDS / 2, f64::total_cmp).1
-        };
-        figures.push(("holds_per_s", median(|run| run.holds_per_s)));
-        figures.push(("hold_p99_ms", median(|run| run.hold.p99_ms)));
-        figures.push(("node_cpu_ms_per_1000_holds", median(|run| 1_000.0 * run.node_cpu_s_per_1000_holds)));
+    let runs = load::compare([&other_target, target], CONNECTIONS, timing).await?;
+    for ((figures, target), run) in [(&mut empty, &other_target), (full, target)].into_iter().zip(runs) {
+        anyhow::ensure!(run.checked.is_sound(), NegativeResult("the check of the holds found violations".to_owned()));
+        figures.push(("holds_per_s", run.holds_per_s));
+        figures.push(("hold_p99_ms", run.hold.p99_ms));
+        figures.push(("node_cpu_ms_per_1000_holds", 1_000.0 * run.node_cpu_s_per_1000_holds));
+        figures.push(("orders_from_holds", ratio(run.checked.acknowledged_sales as u64, 1)));
         figures.push(("resident_mib_after_holds", largest_resident_mib(target)));
         figures.push(("peak_mib", largest_peak_mib(target)));
     }
