@@ -70,6 +70,7 @@
 
   let showtimes: Record<string, Schemas['Showtime']> = $state({});
   const tiers = $derived(Object.fromEntries(Object.values(showtimes).map((one) => [one.id, one.price_tiers])));
+  const isOver = ({ showtime }: Schemas['Ticket']) => Date.parse(showtimes[showtime]?.ends_at ?? showtimes[showtime]?.starts_at ?? '') < clock();
   const isCalledOff = ({ showtime }: Schemas['Ticket']) => ['cancelled', 'postponed'].includes(showtimes[showtime]?.state ?? '');
 
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
@@ -289,7 +290,7 @@
   {:else if asks === 'refund'}
     <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={refundLabel} {busy} ready={!!sum} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={picked} />
-      <p>{tell('refund.sure.more', { places: chosen.length > UNGROUPED_MAX ? word('order.count', { n: chosen.length }) : chosen.map(labelOf).join(' · ') })}</p>
+      <p>{tell(picked.some((ticket) => isCalledOff(ticket) || isOver(ticket)) ? 'refund.sure.off-sale' : 'refund.sure.more', { places: chosen.length > UNGROUPED_MAX ? word('order.count', { n: chosen.length }) : chosen.map(labelOf).join(' · ') })}</p>
       {@render reasonField()}
       <label class="check"><input type="checkbox" bind:checked={keepFees} />{tell('refund.fees')}</label>
       {#if preview.problem}<Refusal problem={preview.problem} />{/if}

@@ -271,7 +271,7 @@
     <Targets dates={coming} {of} {isAlike} bind:some bind:chosen {busy} onshow={(one) => void show(one).catch((error) => (problem = problemOf(error)))} />
   </div>
 {:else if event && !coming.length}
-  <div class="card empty"><h2>{word('prices.empty')}</h2><p>{word('prices.empty.why')}</p><a class="button main" href="/admin/dates/{id}">{word('prices.empty.do')}</a></div>
+  <div class="card empty"><h2>{word(dates.length ? 'prices.over' : 'prices.empty')}</h2><p>{word(dates.length ? 'prices.over.why' : 'prices.empty.why')}</p><a class="button main" href="/admin/dates/{id}">{word('prices.empty.do')}</a></div>
 {:else if !problem}
   <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
 {/if}
