@@ -8,7 +8,7 @@ use super::{Customer, CustomerDetails};
 use crate::ids::{CustomerId, OrganizationId};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
-use crate::store::table::{Index, Table, owner};
+use crate::store::table::{Index, Journal, Table, owner};
 use crate::text;
 
 const FIRST: CustomerId = CustomerId(0);
@@ -22,9 +22,20 @@ pub(crate) struct Customers {
 
 owner!(Customers { all: Customer, settings: CustomerSettings });
 
+/// The customers that a start has read so far. After years of sales they are most of the records, and indexing them all
+/// at once is faster than one by one.
+#[derive(Default)]
+pub(crate) struct UnindexedCustomers(Table<Customer>);
+
+impl UnindexedCustomers {
+    pub(crate) fn insert(&mut self, journal: &mut Journal, id: CustomerId, customer: Arc<Customer>) {
+        self.0.insert(journal, id, customer);
+    }
+}
+
 impl Customers {
-    pub(crate) fn finish_loading(&mut self, all: Table<Customer>) {
-        self.all = all.indexed();
+    pub(crate) fn finish_loading(&mut self, loaded: UnindexedCustomers) {
+        self.all = loaded.0.indexed();
     }
 }
 

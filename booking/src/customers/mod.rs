@@ -32,7 +32,7 @@ use crate::state::{Context, State};
 use crate::store::sparse::{SharedDefault, Sparse};
 use consent::Consent;
 pub use details::{CustomerDetails, CustomerProfile};
-pub(crate) use index::Customers;
+pub(crate) use index::{Customers, UnindexedCustomers};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Customer {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::change_feed::Object;
-use crate::customers::Customer;
+use crate::customers::UnindexedCustomers;
 use crate::holds::Hold;
 use crate::ids::ShowtimeId;
 use crate::inventory::StoredPlaces;
@@ -13,7 +13,7 @@ use crate::orders::Order;
 use crate::reply::Reply;
 use crate::state::State;
 use crate::store::record::{Record, RecordKey};
-use crate::store::table::{Journal, Table};
+use crate::store::table::Journal;
 use crate::{alerts, legacy};
 
 /// Why stored records do not add up to a state.
@@ -39,8 +39,7 @@ pub enum LoadError {
 pub struct Loader {
     state: State,
     loading: Loading,
-    /// After years of sales most records are customers, and indexing them all at once is faster than one by one.
-    customers: Table<Customer>,
+    customers: UnindexedCustomers,
 }
 
 #[derive(Debug, Default)]

@@ -6,6 +6,7 @@ use booking::change_feed::{FeedPosition, Object};
 use booking::ids::{OrderId, PlanId};
 use booking::inventory::PlaceState;
 use booking::limits::EXPIRED_PER_TICK_MAX;
+use booking::store::added;
 use booking::store::shared::Shared;
 use booking::{Change, Command, Idempotency, Loader, RULES_VERSION, Reply, invariants};
 
@@ -104,8 +105,9 @@ pub(crate) fn restart(fixture: &mut Fixture) {
     let mut loader = Loader::new();
     fixture.state.records_by_age(&mut |key, record| {
         // Serialize each record, as when loading from disk, so that nothing is shared any more.
-        let bytes = bincode::serialize(&record).unwrap();
-        loader.put(key, bincode::deserialize(&bytes).unwrap()).unwrap();
+        let mut bytes = Vec::new();
+        added::encode(&mut bytes, |bytes| bincode::serialize_into(bytes, &record).unwrap());
+        loader.put(key, added::decode(&bytes, |body| bincode::deserialize(body)).unwrap().unwrap()).unwrap();
     });
     let digest = fixture.state.digest();
     fixture.state = loader.finish().unwrap();
