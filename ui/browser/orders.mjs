@@ -123,6 +123,20 @@ export const orders = (demo) => ({
     assert.deepEqual([refused, page.complaints], [[], []]);
   },
 
+  'orders: after the performance, a refund promises no sale and the prices page says why it is empty': async () => {
+    const { owner, showtime, call, sell } = await smallHouse(demo, 'Last Season');
+    const order = await sell(['adult', 'adult'], 'cash', { name: 'Robin Ash' });
+    const { event } = await call('PATCH', `/showtimes/${showtime}`, { starts_at: new Date().toISOString() });
+    const page = await visitor(PHONE);
+    await signIn(demo, page, owner);
+    await page.goto(`${demo.url}/admin/order/${order.id}`);
+    await page.getByLabel('Select all tickets').check();
+    await button(page, /^Refund 2 tickets/).click();
+    await page.getByRole('dialog').getByText('They will no longer be valid: ').waitFor();
+    await page.goto(`${demo.url}/admin/prices/${event}`);
+    await page.getByRole('heading', { name: 'No performances to come' }).waitFor();
+  },
+
   'orders: a failed refund is still owed, and is paid out another way': async () => {
     const { owner, showtime, call } = await smallHouse(demo, 'Lantern Court');
     const customer = await visitor(PHONE);
