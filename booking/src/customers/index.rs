@@ -23,7 +23,7 @@ pub(crate) struct Customers {
 owner!(Customers { all: Customer, settings: CustomerSettings });
 
 /// The customers that a start has read so far. After years of sales they are most of the records, and indexing them all
-/// at once is faster than one by one.
+/// at once takes less CPU than one by one.
 #[derive(Default)]
 pub(crate) struct UnindexedCustomers(Table<Customer>);
 
