@@ -6,10 +6,10 @@ use booking::change_feed::{FeedPosition, Object};
 use booking::ids::{OrderId, PlanId};
 use booking::inventory::PlaceState;
 use booking::limits::EXPIRED_PER_TICK_MAX;
-use booking::store::added;
 use booking::store::shared::Shared;
 use booking::{Change, Command, Idempotency, Loader, RULES_VERSION, Reply, invariants};
 
+use super::added_fields::{decode, encode};
 use super::fixture::{Fixture, arena, place_hold, sell};
 
 const PLAN: PlanId = PlanId(1);
@@ -105,9 +105,7 @@ pub(crate) fn restart(fixture: &mut Fixture) {
     let mut loader = Loader::new();
     fixture.state.records_by_age(&mut |key, record| {
         // Serialize each record, as when loading from disk, so that nothing is shared any more.
-        let mut bytes = Vec::new();
-        added::encode(&mut bytes, |bytes| bincode::serialize_into(bytes, &record).unwrap());
-        loader.put(key, added::decode(&bytes, |body| bincode::deserialize(body)).unwrap().unwrap()).unwrap();
+        loader.put(key, decode(&encode(&record).0)).unwrap();
     });
     let digest = fixture.state.digest();
     fixture.state = loader.finish().unwrap();
