@@ -1488,7 +1488,7 @@ export interface paths {
         post?: never;
         /**
          * Undo a merge
-         * @description The other gets back its details and orders, and those placed with its e-mail addresses since.
+         * @description The other gets back its details and orders, and those placed with its e-mail addresses since. Nothing else is corrected: for that, use `…/undo`.
          */
         delete: operations["delete_customers_customer_merges_other"];
         options?: never;
@@ -1507,6 +1507,43 @@ export interface paths {
         get: operations["get_customers_customer_merges_other_preview"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/customers/{customer}/merges/{other}/undo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Undo a merge, and correct what was booked and spent since */
+        post: operations["post_customers_customer_merges_other_undo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/customers/{customer}/merges/{other}/undo/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * See what was booked and spent since a merge
+         * @description Changes nothing.
+         */
+        post: operations["post_customers_customer_merges_other_undo_preview"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2418,6 +2455,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders-to-invoice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List orders whose invoice has to be issued again
+         * @description An exchange has cancelled their invoice, and the new one would lack what `invoice_missing` names.
+         */
+        get: operations["get_orders-to-invoice"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders.csv": {
         parameters: {
             query?: never;
@@ -2735,7 +2792,7 @@ export interface paths {
         put?: never;
         /**
          * Pay out a refund
-         * @description For a refund with `to_pay_out`. The tenders add up to its `amount` less `credited` and `deducted`. `gift` without a code issues a new voucher.
+         * @description For a refund with `to_pay_out`. The tenders add up to its `amount` less `credited`, `deducted` and `charged_back`. `gift` without a code issues a new voucher. Refused while a payment of the order is disputed.
          */
         post: operations["post_orders_order_payouts"];
         delete?: never;
@@ -2824,6 +2881,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{order}/returns": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return several tickets for resale
+         * @description Returns all of them or none. The buyer gets one e-mail, and the waitlist is offered the places together.
+         */
+        post: operations["post_orders_order_returns"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders/{order}/tickets": {
         parameters: {
             query?: never;
@@ -2859,6 +2936,27 @@ export interface paths {
          */
         post: operations["post_orders_order_withdrawal"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{order}/write-off": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Write off a chargeback
+         * @description Takes it off the list `to_do`, and no more credit is taken back for it. The books already count it as a loss, and later refunds are still set off against it.
+         */
+        put: operations["put_orders_order_write-off"];
+        post?: never;
+        /** Undo a write-off */
+        delete: operations["delete_orders_order_write-off"];
         options?: never;
         head?: never;
         patch?: never;
@@ -4876,7 +4974,7 @@ export interface paths {
         put?: never;
         /**
          * Return a ticket for resale
-         * @description The ticket becomes void, and its place goes to the waitlist or on sale. Its price without fees is refunded when the place is sold. For staff with the scope `sell`, and for buyers if the event has `resale` and the price tier is sold out.
+         * @description The ticket becomes void, and its place goes to the waitlist or on sale. Its price without fees is refunded when one more place is sold. For staff with the scope `sell`, and for buyers if the event has `resale` and the price tier is sold out.
          */
         post: operations["post_tickets_ticket_return"];
         /**
@@ -4920,7 +5018,7 @@ export interface paths {
         put?: never;
         /**
          * Transfer a ticket
-         * @description The ticket gets a new code, and the old one stops working. For the buyer, the current holder (whose response only has `token`), and staff with the scope `sell`. Give the `token` to the new holder, for example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the ticket and its code until the ticket is transferred again.
+         * @description The ticket gets a new code, and the old one stops working. For the buyer until the ticket has a holder, for that holder (whose response only has `token`), and for staff with the scope `sell`. Give the `token` to the new holder, for example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the ticket and its code until the ticket is transferred again.
          */
         post: operations["post_tickets_ticket_transfer"];
         delete?: never;
@@ -6612,6 +6710,27 @@ export interface components {
             id: string;
             label: string;
         };
+        /** @enum {string} */
+        BookingKind: "order" | "reservation";
+        BookingSinceMerge: {
+            booking_reference?: string | null;
+            email: string;
+            id: string;
+            kind: components["schemas"]["BookingKind"];
+            made_at: components["schemas"]["Time"];
+            /** @description Who has it afterwards. */
+            owner: components["schemas"]["MergeSide"];
+            /** @description What `correct_contacts` gives it; may be empty. */
+            right_email: string;
+            right_phone: string;
+            starts_at?: components["schemas"]["Time"] | null;
+            /** @description Of its first showtime; empty for the purchase of a gift voucher. */
+            title: string;
+            total: components["schemas"]["Money"];
+            /** @description Whether it has the other person's name, e-mail address or phone number. */
+            wrong_contact: boolean;
+            zone?: string | null;
+        };
         /**
          * @description How a sale at the box office is paid.
          * @enum {string}
@@ -7156,6 +7275,14 @@ export interface components {
             /** Format: int64 */
             value: number;
         };
+        /** @description Credit that an order of the other person has spent since the merge. */
+        CreditSpentSinceMerge: {
+            amount: components["schemas"]["Money"];
+            booking_reference: string;
+            order: string;
+            /** @description Whose credit it was. */
+            owner: components["schemas"]["MergeSide"];
+        };
         CurrentTill: {
             /** @description The cash rounding step of each currency whose step is not 1. */
             cash_steps: {
@@ -7177,8 +7304,22 @@ export interface components {
         };
         /** @description A gift voucher that was issued for one of the customer's refunds. Its code pays like that of any other. */
         CustomerCredit: {
+            /** @description What can be spent now. */
             balance: components["schemas"]["Money"];
             code: string;
+            id: string;
+        };
+        CustomerCreditUse: {
+            /** @description Negative if the credit became less. */
+            amount: components["schemas"]["Money"];
+            at: components["schemas"]["Time"];
+            booking_reference?: string | null;
+            /** @description Whether the order is not this customer's. */
+            by_other: boolean;
+            gift_voucher: string;
+            /** @description `refund`, `spent`, `charged_back`, `restored` (after a merge was undone), `voided` or `reversed`. */
+            kind: string;
+            order?: string | null;
         };
         CustomerDetails: {
             /** @default  */
@@ -7232,6 +7373,10 @@ export interface components {
             consent_history: components["schemas"]["MarketingConsent"][];
             /** @description The gift vouchers that make up the credit. Empty without the scope `sell`. */
             credit: components["schemas"]["CustomerCredit"][];
+            /** @description The last 200 changes to the credit, newest first. */
+            credit_history: components["schemas"]["CustomerCreditUse"][];
+            /** @description Newest first. */
+            merge_history: components["schemas"]["MergeStep"][];
             /** @description The records that are part of this customer. Those with its ID as `merged_into` can be separated again. */
             merged: components["schemas"]["CustomerRecord"][];
             /** @description The next 100, with reservations. */
@@ -7308,13 +7453,15 @@ export interface components {
         /** @description Amounts are listed for each currency, unless they are zero. */
         CustomerTotals: {
             credit: components["schemas"]["Money"][];
+            /** @description Credit that cannot be spent while a payment is disputed. */
+            credit_withheld: components["schemas"]["Money"][];
             last_visit_at?: components["schemas"]["Time"] | null;
             orders: number;
             /** @description Refunds that have not reached the customer yet. */
             owed: components["schemas"]["Money"][];
             /** @description On orders of the last twelve months, less refunds. */
             spent: components["schemas"]["Money"][];
-            /** @description Unpaid invoices and awaited bank transfers. */
+            /** @description Unpaid invoices, awaited bank transfers, and money that went back twice and has not been written off. */
             unpaid: components["schemas"]["Money"][];
             /** @description The showtimes that the customer came to. */
             visits: number;
@@ -7514,6 +7661,7 @@ export interface components {
         DisputedOrder: {
             disputes: components["schemas"]["Dispute"][];
             order: string;
+            repaid_twice?: components["schemas"]["Money"] | null;
         };
         DoorList: {
             /** @description Get the next page with `?cursor=`; null on the last page. */
@@ -7623,6 +7771,8 @@ export interface components {
             refunds?: components["schemas"]["RefundRule"] | null;
             /** @description Whether buyers can return a ticket for resale once its price tier is sold out. */
             resale?: boolean;
+            /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. */
+            resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
             /** @description A one-sentence summary. */
             summary?: string;
@@ -7663,6 +7813,8 @@ export interface components {
             refunds?: components["schemas"]["RefundRule"] | null;
             /** @description Whether buyers can return a ticket for resale once its price tier is sold out. */
             resale?: boolean;
+            /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. */
+            resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
             /** @description A one-sentence summary. */
             summary?: string;
@@ -7714,6 +7866,7 @@ export interface components {
             questions?: components["schemas"]["Question"][];
             refunds?: components["schemas"]["RefundRule"] | null;
             resale?: boolean;
+            resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
             summary?: string;
             tags?: string[];
@@ -7837,7 +7990,7 @@ export interface components {
             starts_at: components["schemas"]["Time"];
             zone: string;
         };
-        /** @description Where a negative difference goes. */
+        /** @description Where a refund or the lower price of an exchange goes. */
         ExchangeReturn: {
             /** @description Set off against an unpaid invoice or a chargeback. */
             deducted: components["schemas"]["Money"];
@@ -8230,6 +8383,8 @@ export interface components {
             balance: number;
             code: string;
             currency: string;
+            /** @description The customer whose credit it is; omitted in lists. */
+            customer?: string | null;
             /** @description When it was blocked, replaced or voided, oldest first; omitted in lists. */
             history?: components["schemas"]["GiftVoucherStep"][] | null;
             id: string;
@@ -8246,6 +8401,11 @@ export interface components {
             /** @description The last 200 uses; omitted in lists. */
             uses?: components["schemas"]["GiftVoucherUse"][] | null;
             voiding?: components["schemas"]["GiftVoucherVoiding"] | null;
+            /**
+             * Format: int64
+             * @description The part of the balance that cannot be spent while a payment is disputed; omitted in lists.
+             */
+            withheld?: number | null;
         };
         GiftVoucherBody: {
             /** Format: int64 */
@@ -8278,7 +8438,7 @@ export interface components {
              */
             amount: number;
             at: components["schemas"]["Time"];
-            /** @description `issued`, `spent`, `refund` (credited to it), `voided`, `moved` (in a replacement) or `reversed`. */
+            /** @description `issued`, `spent`, `refund` (credited to it), `voided`, `moved` (in a replacement), `reversed`, `charged_back` (for a lost dispute) or `restored` (after a merge of customers was undone). */
             kind: string;
             order?: string | null;
         };
@@ -8945,9 +9105,23 @@ export interface components {
             other_register?: boolean | null;
             role: components["schemas"]["Role"];
         };
+        /** @enum {string} */
+        MergeAction: "merged" | "separated";
         MergePreview: {
             consents: components["schemas"]["MarketingConsent"][];
             details: components["schemas"]["CustomerDetails"];
+        };
+        /**
+         * @description `customer` and `other` are the two in the path.
+         * @enum {string}
+         */
+        MergeSide: "customer" | "other";
+        MergeStep: {
+            action: components["schemas"]["MergeAction"];
+            at: components["schemas"]["Time"];
+            /** @description Absent if the other customer has no name, or has been erased. */
+            name?: string | null;
+            other: string;
         };
         Message: {
             /**
@@ -9452,12 +9626,16 @@ export interface components {
         Order: {
             /** @description The questions and the buyer's answers. */
             asked?: components["schemas"]["Asked"][];
+            balance?: components["schemas"]["OrderBalance"] | null;
             /**
              * @description The name by which customers and staff know the order. It is unique in the organization, never changes, and gives access to nothing.
              * @example K7TM-4QXP
              */
             booking_reference: string;
             buyer: components["schemas"]["Buyer"];
+            /** @description The credit from this order's refunds that can be spent. */
+            credit?: components["schemas"]["CustomerCredit"][];
+            credit_withheld?: components["schemas"]["Money"] | null;
             /** @description Only visible to staff; absent for an anonymous sale. */
             customer?: string | null;
             /** @description Staff only. */
@@ -9467,6 +9645,8 @@ export interface components {
             gift?: components["schemas"]["OrderedGift"] | null;
             history: components["schemas"]["OrderStep"][];
             id: string;
+            /** @description The fields for lack of which no new invoice was issued after an exchange; staff only. */
+            invoice_missing?: string[];
             /** @description Payments made against the invoice so far. */
             invoice_payments?: components["schemas"]["Tender"][];
             items: components["schemas"]["OrderItem"][];
@@ -9501,6 +9681,28 @@ export interface components {
             /** @description When anything in the order last changed, including its tickets, refunds and scans. */
             updated_at: components["schemas"]["Time"];
             waiver?: components["schemas"]["Waiver"] | null;
+        };
+        /** @description What was paid for an order and its exchanges, what went back, and what either side still owes. */
+        OrderBalance: {
+            /** @description In lost disputes. */
+            charged_back: components["schemas"]["Money"];
+            /** @description To gift vouchers and credit. */
+            credited: components["schemas"]["Money"];
+            /** @description In open disputes. */
+            disputed: components["schemas"]["Money"];
+            /** @description The unpaid invoice, and chargebacks that no refund has been set off against. */
+            owed_by_buyer: components["schemas"]["Money"];
+            /** @description Refunds that have not reached the buyer yet. */
+            owed_to_buyer: components["schemas"]["Money"];
+            /** @description An invoice counts once it is paid, with the method of that payment. */
+            paid: components["schemas"]["OrderPaid"][];
+            /** @description By staff. */
+            paid_out: components["schemas"]["Money"];
+            /** @description Through the payment provider. */
+            refunded: components["schemas"]["Money"];
+            /** @description The part of those chargebacks that had already gone back in another way, and could not be taken back. */
+            repaid_twice: components["schemas"]["Money"];
+            written_off: boolean;
         };
         OrderBody: {
             /** @description Answers to the events' `questions`. Optional at the box office. */
@@ -9560,6 +9762,10 @@ export interface components {
             /** @description The valid ones. */
             tickets: components["schemas"]["TicketOptions"][];
         };
+        OrderPaid: {
+            amount: components["schemas"]["Money"];
+            method: components["schemas"]["Method"];
+        };
         OrderPayment: {
             amount: components["schemas"]["Money"];
             captured: components["schemas"]["Money"];
@@ -9575,8 +9781,11 @@ export interface components {
             /** @description Where the buyer can pay, while payment is due. */
             page?: string | null;
             pays_until?: components["schemas"]["Time"] | null;
+            /** @description The `order` in the metadata that the provider has with this payment; staff only. */
+            provider_order?: string | null;
             /** @description The provider's ID of the payment, or the reference of a tender. */
             reference?: string | null;
+            refunded?: components["schemas"]["Money"] | null;
             /** @description `creating` (waiting for the provider), `awaiting_buyer`, `capturing` (authorized, seats are kept) or `captured`; `lapsing`, `voiding` and `voided` if it will not be paid. Until its order is paid, a transfer is `awaiting_transfer` and a gift voucher `reserved`. */
             state: string;
         };
@@ -9590,7 +9799,7 @@ export interface components {
             /** @description For `reseated`: the ticket's previous place. */
             from?: string | null;
             refund?: string | null;
-            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`, `exchanged`, `exchange_failed`, `returned`, `taken_back`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task) and `note_changed`. */
+            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`, `exchanged`, `exchange_failed`, `returned`, `taken_back`, `charged_back`, `appeal_won`, `credit_restored`, `reduced`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task), `note_changed`, `written_off` and `write_off_undone`. */
             step: string;
             ticket?: string | null;
             to?: string | null;
@@ -10542,7 +10751,7 @@ export interface components {
              */
             tickets: string[];
             /**
-             * @description Refund to a gift voucher instead of in money: to the voucher that paid for the order, or to a new one.
+             * @description Refund to a gift voucher instead of in money: vouchers get back what they paid, and the rest becomes the customer's own credit.
              * @default false
              */
             to_gift_voucher: boolean;
@@ -10553,6 +10762,7 @@ export interface components {
         };
         RefundPreview: {
             amount: components["schemas"]["Money"];
+            returned: components["schemas"]["ExchangeReturn"];
         };
         /** @description When buyers can get a refund without asking staff. */
         RefundRule: {
@@ -10732,6 +10942,9 @@ export interface components {
              * @description Months (of 30 days) after the last showtime of an order; null to keep the data for as long as the order exists.
              */
             months?: number | null;
+        };
+        ReturnsBody: {
+            tickets: string[];
         };
         ReversalBody: {
             reason: string;
@@ -11502,7 +11715,7 @@ export interface components {
             place?: string | null;
             /** @description The current seat's price tier, if staff moved the ticket to a seat in another tier. The ticket's price did not change. */
             place_tier?: string | null;
-            /** @description The ticket that this one was exchanged for. */
+            /** @description The ticket that this one was exchanged for. The holder's token opens that one too. */
             replaced_by?: string | null;
             /** @description For a returned ticket: `offered`, `wanted_back` or `sold`. */
             resale?: string | null;
@@ -11782,6 +11995,28 @@ export interface components {
         TypeBody: {
             id: string;
             quantity: number;
+        };
+        UndoMergeBody: {
+            /**
+             * @description Whether bookings lose the name, e-mail address and phone number of the one whose they are not.
+             * @default false
+             */
+            correct_contacts: boolean;
+            /**
+             * @description IDs of orders and reservations since the merge that go to the one of the two who would not get them otherwise.
+             * @default []
+             */
+            move: string[];
+            /**
+             * @description Whether credit goes back that an order of the other person has spent. That order then has it as `unpaid`.
+             * @default false
+             */
+            restore_credit: boolean;
+        };
+        UndoMergePreview: {
+            /** @description Made since the merge, oldest first. */
+            bookings: components["schemas"]["BookingSinceMerge"][];
+            credit: components["schemas"]["CreditSpentSinceMerge"][];
         };
         /** @description Scans of an offline door, in any order. */
         UploadBody: {
@@ -15457,6 +15692,62 @@ export interface operations {
             };
         };
     };
+    post_customers_customer_merges_other_undo: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the customer */
+                customer: components["parameters"]["customer"];
+                /** @description ID of the other customer */
+                other: components["parameters"]["other"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UndoMergeBody"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-4"];
+        };
+    };
+    post_customers_customer_merges_other_undo_preview: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the customer */
+                customer: components["parameters"]["customer"];
+                /** @description ID of the other customer */
+                other: components["parameters"]["other"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UndoMergeBody"];
+            };
+        };
+        responses: {
+            /** @description What can be corrected */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UndoMergePreview"];
+                };
+            };
+        };
+    };
     put_customers_customer_orders_order: {
         parameters: {
             query?: never;
@@ -15519,7 +15810,7 @@ export interface operations {
             query?: {
                 /** @description `oldest` (the default) or `newest` first */
                 sort?: components["parameters"]["sort"];
-                /** @description `open`: with an undecided dispute. `to_do`: also those with a chargeback and valid tickets for a later showtime */
+                /** @description `open`: with an undecided dispute. `to_do`: also those with a chargeback that is not written off, and with `repaid_twice`, valid tickets for a later showtime or a gift voucher that can be spent */
                 state?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
@@ -17031,6 +17322,28 @@ export interface operations {
             201: components["responses"]["201-9"];
         };
     };
+    "get_orders-to-invoice": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-3"];
+        };
+    };
     get_orders_csv: {
         parameters: {
             query?: {
@@ -17664,6 +17977,28 @@ export interface operations {
             200: components["responses"]["201-9"];
         };
     };
+    post_orders_order_returns: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReturnsBody"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-9"];
+        };
+    };
     get_orders_order_tickets: {
         parameters: {
             query?: {
@@ -17695,6 +18030,42 @@ export interface operations {
         };
     };
     post_orders_order_withdrawal: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-9"];
+        };
+    };
+    "put_orders_order_write-off": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-9"];
+        };
+    };
+    "delete_orders_order_write-off": {
         parameters: {
             query?: never;
             header?: {
