@@ -106,3 +106,19 @@ pub const TERMS: u32 = 11;
 pub const RESULT_LIMITS: u32 = 11;
 /// A ticket for a showtime that is called off is refunded with its share of the order's charges.
 pub const CALLED_OFF_CHARGES: u32 = 11;
+/// Every way of repaying asks the order's balance, so that money goes back once and to whoever paid it.
+pub const BALANCES: u32 = 11;
+/// Credit names its customer, and undoing a merge can correct what was booked and spent meanwhile.
+pub const NAMED_CREDIT: u32 = 11;
+/// A returned ticket is repaid only when one more place is sold.
+pub const NET_RESALE: u32 = 11;
+/// A refund to a gift voucher counts in the till of the clerk who makes it.
+pub const CREDIT_IN_TILLS: u32 = 11;
+/// An invoice that an exchange replaces keeps its due date, and is not issued while it lacks a detail.
+pub const REPLACED_INVOICES: u32 = 11;
+/// A transfer that arrived before a refund pays the invoice as it was on that day.
+pub const EARLY_TRANSFERS: u32 = 11;
+/// An order that awaits a transfer keeps its other showtimes when one is cancelled.
+pub const REDUCED_ORDERS: u32 = 11;
+/// The buyer cannot transfer a ticket that somebody else holds.
+pub const HOLDERS_KEEP_TICKETS: u32 = 11;

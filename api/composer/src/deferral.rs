@@ -64,10 +64,12 @@ impl Deferrable {
             MessageKind::TicketsVoided(order, _)
             | MessageKind::Reseated(order, _)
             | MessageKind::InvoiceDue(order, _)
+            | MessageKind::DisputeDecided(order, _)
             | MessageKind::BankTransfer(
                 order,
                 transfers::TransferMessage::DueSoon
                 | transfers::TransferMessage::Outstanding
+                | transfers::TransferMessage::Reduced
                 | transfers::TransferMessage::Ended,
             ) => Self::for_order(state, *order),
             MessageKind::Waitlist(entry, event) => {

@@ -23,10 +23,15 @@ pub(crate) struct RefundAmounts {
     pub(crate) unpaid: i64,
 }
 
+/// The time as of which a message describes the ledger.
+pub(crate) fn written_at_ms(message: &Message) -> u64 {
+    if let DeliveryStatus::Sent { at_ms } = message.delivery { at_ms } else { u64::MAX }
+}
+
 impl RefundAmounts {
     pub(crate) fn for_message(state: &State, message: &Message, order: OrderId, id: RefundId) -> Option<Self> {
         let total = state.order(order)?.refunds.iter().find(|refund| refund.id == id)?.amount;
-        let until_ms = if let DeliveryStatus::Sent { at_ms } = message.delivery { at_ms } else { u64::MAX };
+        let until_ms = written_at_ms(message);
         let postings: Vec<&Posting> =
             state.postings_of(order).filter(|(id, _)| id.at_ms <= until_ms).map(|(_, posting)| posting).collect();
         let settled_by = |kind: PostingKind| -> i64 {

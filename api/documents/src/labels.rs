@@ -90,6 +90,8 @@ pub fn posting_label(kind: PostingKind, locale: Locale) -> &'static str {
         PostingKind::GiftSold(_) | PostingKind::GiftOrdered(_) => labels.gift_voucher_sold,
         PostingKind::SetOff(..) => labels.refund_off_invoice,
         PostingKind::Credited(..) => labels.refund_to_gift_voucher,
+        PostingKind::CreditRestored(_) => labels.credit_restored,
+        PostingKind::EarlyTransfer(..) => labels.early_transfer,
         PostingKind::CreditReceived(_) => labels.transfer_received,
         PostingKind::CreditReturned(_) => labels.transfer_returned,
         PostingKind::Movement => labels.cash_movement,

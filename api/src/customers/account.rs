@@ -7,8 +7,8 @@ use booking::ids::OrganizationId;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::activity::CreditJson;
 use super::consents::{AnswerBody, ConsentJson, answer_for};
+use super::credit::CreditJson;
 use super::view::DetailsJson;
 use crate::app::App;
 use crate::http::problem::Problem;

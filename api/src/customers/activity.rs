@@ -5,14 +5,14 @@ use std::sync::Arc;
 
 use booking::catalogue::{EventState, Showtime, ShowtimeState};
 use booking::customers::activity::{UsualSeats, Visit};
-use booking::identity::accounts::User;
-use booking::ids::{CustomerId, EventId, GiftId, HoldId, OrderId, OrganizationId, ShowtimeId};
+use booking::ids::{CustomerId, EventId, HoldId, OrderId, ShowtimeId};
 use booking::selling::orders::{BookingReference, Order, TicketPlace};
 use booking::{State, limits};
 use documents::showtime_view::ShowtimeView;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::credit::{self, CreditJson};
 use crate::catalogue::programme::tickets::{is_or_will_be_on_sale, sales_begin_ms};
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
@@ -136,33 +136,6 @@ impl UsualSeatsJson {
     }
 }
 
-/// A gift voucher that was issued for one of the customer's refunds. Its code pays like that of any other.
-#[derive(Debug, Serialize, ToSchema)]
-#[schema(as = CustomerCredit)]
-pub(crate) struct CreditJson {
-    code: String,
-    pub(crate) balance: MoneyJson,
-}
-
-impl CreditJson {
-    fn new(state: &State, id: GiftId) -> Option<Self> {
-        let (gift, balance) = (state.gift(id)?, state.available_gift_balance(id));
-        (balance > 0).then(|| Self { code: gift.code.to_string(), balance: MoneyJson::new(balance, gift.currency) })
-    }
-
-    pub(crate) fn of_customer(state: &State, id: CustomerId) -> Vec<Self> {
-        let issued = state.orders_in_memory_of_customer(id).flat_map(|order| state.credit_vouchers(order));
-        let current: BTreeSet<_> = issued.map(|gift| state.current_gift(gift)).collect();
-        current.into_iter().filter_map(|gift| Self::new(state, gift)).collect()
-    }
-
-    /// Only from the account's own orders, so that a mistaken merge cannot give anybody's money away.
-    pub(crate) fn of_account(state: &State, user: &User, organization: OrganizationId) -> Vec<Self> {
-        let orders = state.orders_in_memory_of_user(user).filter(|order| order.organization == organization);
-        orders.flat_map(|order| state.credit_vouchers(order)).filter_map(|gift| Self::new(state, gift)).collect()
-    }
-}
-
 /// The positive sums, one for each currency.
 pub(crate) fn sums(amounts: impl Iterator<Item = MoneyJson>) -> Vec<MoneyJson> {
     let mut sums = BTreeMap::new();
@@ -189,11 +162,13 @@ pub(super) struct TotalsJson {
     last_visit_at: Option<Time>,
     /// On orders of the last twelve months, less refunds.
     spent: Vec<MoneyJson>,
-    /// Unpaid invoices and awaited bank transfers.
+    /// Unpaid invoices, awaited bank transfers, and money that went back twice and has not been written off.
     pub(super) unpaid: Vec<MoneyJson>,
     /// Refunds that have not reached the customer yet.
     pub(super) owed: Vec<MoneyJson>,
     pub(super) credit: Vec<MoneyJson>,
+    /// Credit that cannot be spent while a payment is disputed.
+    credit_withheld: Vec<MoneyJson>,
 }
 
 impl TotalsJson {
@@ -219,11 +194,14 @@ impl TotalsJson {
                 if order.awaits_transfer() {
                     state.still_to_pay(order)
                 } else {
-                    state.unpaid(order.organization, order.id)
+                    let disputed = state.disputes_of_order(order).next().map(|_| state.balance(order));
+                    let twice = disputed.filter(|balance| !balance.is_written_off).map_or(0, |one| one.repaid_twice());
+                    state.unpaid(order.organization, order.id) + twice
                 }
             }),
             owed: sum(&|order| state.owed_to_buyer(order)),
             credit: sums(CreditJson::of_customer(state, id).into_iter().map(|credit| credit.balance)),
+            credit_withheld: sums(credit::withheld_of_customer(state, id)),
         }
     }
 }

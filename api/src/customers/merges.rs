@@ -140,7 +140,8 @@ pub(crate) async fn merge(
 }
 
 #[utoipa::path(delete, path = "/api/v1/customers/{customer}/merges/{other}", tag = "Customers", summary = "Undo a merge",
-    description = "The other gets back its details and orders, and those placed with its e-mail addresses since.",
+    description = "The other gets back its details and orders, and those placed with its e-mail addresses since. \
+        Nothing else is corrected: for that, use `…/undo`.",
     responses((status = 200, description = "The customer", body = ProfileJson)))]
 pub(crate) async fn undo(
     AxumState(app): AxumState<App>,

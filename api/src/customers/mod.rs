@@ -8,12 +8,14 @@
 pub(crate) mod account;
 pub(crate) mod activity;
 pub(crate) mod consents;
+pub(crate) mod credit;
 pub(crate) mod export;
 mod filter;
 pub(crate) mod import;
 pub(crate) mod indexes;
 pub(crate) mod list;
 pub(crate) mod merges;
+pub(crate) mod separating;
 pub(crate) mod settings;
 pub(crate) mod view;
 

@@ -10,8 +10,10 @@ use search::names::{key, tidy};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::activity::{CreditJson, TotalsJson, UsualSeatsJson, VisitJson};
+use super::activity::{TotalsJson, UsualSeatsJson, VisitJson};
 use super::consents::ConsentJson;
+use super::credit::{CreditJson, CreditUseJson};
+use super::separating::MergeStepJson;
 use crate::http::problem::Problem;
 use crate::json::people;
 use crate::json::time::Time;
@@ -167,6 +169,10 @@ pub(super) struct ProfileJson {
     usual_seats: Option<UsualSeatsJson>,
     /// The gift vouchers that make up the credit. Empty without the scope `sell`.
     credit: Vec<CreditJson>,
+    /// The last 200 changes to the credit, newest first.
+    credit_history: Vec<CreditUseJson>,
+    /// Newest first.
+    merge_history: Vec<MergeStepJson>,
     /// Oldest first, with those of merged records.
     consent_history: Vec<ConsentJson>,
     /// The records that are part of this customer. Those with its ID as `merged_into` can be separated again.
@@ -185,6 +191,8 @@ impl ProfileJson {
             past_visits: past.iter().rev().take(VISITS_MAX).filter_map(|visit| VisitJson::new(state, visit)).collect(),
             usual_seats: UsualSeatsJson::new(state, &visits, now_ms),
             credit: if may_sell { CreditJson::of_customer(state, customer.id) } else { Vec::new() },
+            credit_history: CreditUseJson::recent(state, customer.id),
+            merge_history: MergeStepJson::of_records(state, &records),
             consent_history: consents.into_iter().map(ConsentJson::new).collect(),
             merged: records.iter().skip(1).map(|record| RecordJson::new(state, record)).collect(),
         }

@@ -373,15 +373,22 @@ impl Caller {
     }
 
     /// Whether the caller has the token of this transferred ticket and is still its holder.
-    pub(crate) fn has_ticket(&self, app: &App, ticket: &Ticket) -> bool {
-        ticket.holder.is_some() && app.tokens.has_ticket_token(&self.ticket_tokens, ticket.id, ticket.generation)
+    pub(crate) fn has_ticket(&self, app: &App, order: &Order, ticket: &Ticket) -> bool {
+        ticket.holder.is_some() && self.has_ticket_token(app, order, ticket.id, ticket.generation)
+    }
+
+    /// A ticket keeps its generation in an exchange, so the token of the old ticket opens the new one.
+    fn has_ticket_token(&self, app: &App, order: &Order, id: TicketId, generation: u16) -> bool {
+        !self.ticket_tokens.is_empty()
+            && order
+                .with_predecessors(id)
+                .any(|one| app.tokens.has_ticket_token(&self.ticket_tokens, one.id, generation))
     }
 
     /// The ticket generation that the caller's token was issued for, even if the ticket has been transferred again
     /// since. `None` if the caller has no token for this ticket.
-    pub(crate) fn ticket_generation(&self, app: &App, id: TicketId) -> Option<u16> {
-        (1..=TRANSFERS_PER_TICKET_MAX)
-            .find(|generation| app.tokens.has_ticket_token(&self.ticket_tokens, id, *generation))
+    pub(crate) fn ticket_generation(&self, app: &App, order: &Order, id: TicketId) -> Option<u16> {
+        (1..=TRANSFERS_PER_TICKET_MAX).rev().find(|generation| self.has_ticket_token(app, order, id, *generation))
     }
 }
 

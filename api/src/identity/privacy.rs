@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::customers::activity::{self, CreditJson};
+use crate::customers::activity;
+use crate::customers::credit::CreditJson;
 use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};

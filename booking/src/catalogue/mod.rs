@@ -109,6 +109,8 @@ pub struct EventDetails {
     pub exchanges: Added<ExchangeRule, 10>,
     /// Present if buyers may return their tickets for resale.
     pub resale: Added<(), 10>,
+    /// Present if a returned place is not sold for less than its seller gets back.
+    pub resale_same_price: Added<(), 11>,
 }
 
 impl EventDetails {

@@ -59,7 +59,7 @@ pub use payloads::certificates::{CertificateChange, ChangeCertificate};
 pub use payloads::contacts::{ChangeContact, ContactChange};
 pub use payloads::corrections::{ChangeMethod, ReversePosting};
 pub use payloads::customers::{
-    ChangeCustomer, CreateCustomer, CustomerChange, EraseCustomer, ImportCustomers, SetCustomerSettings,
+    ChangeCustomer, CreateCustomer, CustomerChange, EraseCustomer, ImportCustomers, SetCustomerSettings, UndoMerge,
 };
 pub use payloads::desk::{ChangeGift, GiftChange, SetDeskSettings};
 pub use payloads::example::{ExampleEvent, ExampleSale, MakeExample, RemoveExample};
@@ -71,7 +71,7 @@ pub use payloads::issuer::{
 };
 pub use payloads::mail_server::{ChangeMailServer, MailServerChange};
 pub use payloads::mailings::{SendAnnouncement, SetMessages, StopAnnouncement};
-pub use payloads::merchants::{ChangeMerchant, MerchantChange, ReportDispute};
+pub use payloads::merchants::{ChangeMerchant, MerchantChange, ReportDispute, WriteOffChargeback};
 pub use payloads::messages::{
     AskAlert, FindOrders, ReportMessage, ReportPause, ReportTemplate, RetryMessage, SaveTemplate, SendTickets,
     SetQuietHours, Subscribe, TryTemplate, UseTemplate,

@@ -46,10 +46,10 @@ use crate::messages::templates::TemplateId;
 use crate::messages::{self, contacts, mailings, sale_alerts};
 use crate::operations::{backups, certificates};
 use crate::rules_version::{
-    ARCHIVE, BACKUPS, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES,
-    FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES,
-    PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME,
-    SHOWTIME_CHANGES, WAITLISTS, WITHDRAWALS,
+    ARCHIVE, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES, CHANGE_FEED, CORRECTIONS, CUSTOMERS,
+    EXCHANGES, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS, LOST_SALES, MAIL_SERVER, MERCHANTS,
+    MESSAGES, NAMED_CREDIT, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES,
+    SET_TIME, SHOWTIME_CHANGES, WAITLISTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::holds::{self, Hold};
@@ -71,7 +71,7 @@ commands! {
     }
     /// Raises the rules version, once every node supports it.
     1 RaiseRulesVersion(u32) -> () {
-        rule: state.raise_rules_version(cx, *c),
+        rule: state.raise_rules_version(cx, *c)?,
         since: FIRST, priority: New, weight: 1,
         audit: None,
     }
@@ -1046,10 +1046,10 @@ commands! {
         since: EXCHANGES, priority: InProgress, weight: 16,
         audit: entry(c.staff?.organization, A::TicketsExchanged, c.order),
     }
-    /// Returns a ticket for resale, or takes it back.
+    /// Returns tickets for resale, or takes them back.
     175 SetResale(SetResale) -> Arc<Order> {
         rule: refunds::resale::set(state, cx, actor, c)?,
-        since: EXCHANGES, priority: InProgress, weight: 4,
+        since: EXCHANGES, priority: InProgress, weight: 16,
         audit: entry(c.organization?, if c.is_returned { A::TicketReturned } else { A::TicketTakenBack }, c.ticket),
     }
     176 OfferChoice(Box<OfferChoice>) -> Arc<Showtime> {
@@ -1071,5 +1071,16 @@ commands! {
         rule: crate::operations::archive::orders::recall(state, &mut cx.journal, c),
         since: ARCHIVE, priority: InProgress, weight: ALONE,
         audit: None,
+    }
+    180 WriteOffChargeback(WriteOffChargeback) -> Arc<Order> {
+        rule: merchants::disputes::write_off(state, cx, actor, c)?,
+        since: BALANCES, priority: New, weight: 4,
+        audit: entry(c.organization, A::OrderChanged, c.order),
+    }
+    /// Separates two customers, and corrects what was booked and spent while they were one.
+    181 UndoMerge(Box<UndoMerge>) -> () {
+        rule: customers::separating::undo_merge(state, cx, actor, c)?,
+        since: NAMED_CREDIT, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::CustomersUnmerged, c.id),
     }
 }

@@ -1,5 +1,5 @@
-//! What follows from a customer's orders: visits, usual seats, debts and credit. It all goes with the orders, so a
-//! merge has nothing to move and its undoing nothing to divide.
+//! What follows from a customer's orders: visits and usual seats. They go with the orders, so a merge has nothing to
+//! move and its undoing nothing to divide.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -7,9 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::{Showtime, ShowtimeState};
-use crate::finance::gift_vouchers::gift_changes::GiftOrigin;
-use crate::finance::refunds::RefundState;
-use crate::ids::{CustomerId, GiftId, HoldId, ShowtimeId, VenueId};
+use crate::ids::{CustomerId, HoldId, ShowtimeId, VenueId};
 use crate::operations::archive::ArchiveKey;
 use crate::operations::archive::reading::merged;
 use crate::selling::inventory::PlaceState;
@@ -177,21 +175,5 @@ impl State {
         let seated = counts.into_iter().filter(|((_, seats), _)| !seats.is_empty());
         let ((venue, seat_ids), (times, latest)) = seated.max_by_key(|(_, rank)| *rank)?;
         Some(UsualSeats { venue, seat_ids, times, latest: visits.get(latest)? })
-    }
-
-    /// The gift vouchers that were issued for an order's refunds. They are its customer's credit.
-    pub fn credit_vouchers(&self, order: &Order) -> BTreeSet<GiftId> {
-        if order.refunds.is_empty() {
-            return BTreeSet::new();
-        }
-        let used =
-            self.postings_of(order.id).flat_map(|(_, posting)| &posting.tenders).filter_map(|tender| tender.gift);
-        used.filter(|gift| matches!(self.gift_origin(*gift), Some(GiftOrigin::Refund(of)) if of == order.id)).collect()
-    }
-
-    /// The refunds that have not reached the buyer yet, in minor units.
-    pub fn owed_to_buyer(&self, order: &Order) -> i64 {
-        let open = order.refunds.iter().filter(|refund| refund.state != RefundState::Done);
-        open.map(|refund| self.refund_money_amount(order.id, refund)).sum()
     }
 }

@@ -5,6 +5,7 @@ use crate::command::change::Change;
 use crate::command::rejection::Rejection;
 use crate::command::reply::Erased;
 use crate::command::{Actor, EraseCustomer, text};
+use crate::finance::gift_vouchers::credit;
 use crate::ids::{CustomerId, OrganizationId};
 use crate::limits;
 use crate::operations::archive::ArchiveKey;
@@ -25,6 +26,7 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
         let id = customer.id;
         if !state.customer_has_orders(id) && state.reservations_of_customer(id).next().is_none() {
             for record in record_ids(state, id) {
+                credit::forget_customer(state, cx, record);
                 state.customers.all.remove(&mut cx.journal, record);
             }
         }

@@ -62,8 +62,7 @@ pub(crate) fn link(
         update(state, cx, known.id, |customer| drop(customer.details.absorb(&typed)));
     }
     // The record that brought the address gets the order, and so takes it along if a merge is undone.
-    let owner = state.records_of_customer(known.id).into_iter().rfind(|record| record.details.has_email(&buyer.email));
-    Some(owner.map_or(known.id, |record| record.id))
+    Some(state.record_of_address(known.id, &buyer.email).map_or(known.id, |record| record.id))
 }
 
 /// The customer of an order whose buyer is being corrected.

@@ -1,18 +1,25 @@
 //! Merges two customers, and undoes that. A merge only points one record at the other and copies the details that the
 //! other lacks. No order, and so no money, is touched.
 
+use std::sync::Arc;
+
 use super::consent::{self, Channel, ConsentState};
-use super::{Customer, CustomerDetails, Merge, find, maintain, update};
+use super::{Customer, CustomerDetails, Merge, UndoneMerge, find, maintain, update};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::text;
 use crate::ids::CustomerId;
-use crate::limits;
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 impl State {
+    /// The record of a customer that brought an e-mail address.
+    pub fn record_of_address(&self, id: CustomerId, email: &str) -> Option<&Arc<Customer>> {
+        self.records_of_customer(id).into_iter().rfind(|record| record.details.has_email(email))
+    }
+
     /// What the owner of an address may see. A merge can be a mistake, so nothing that it brought is included.
     pub fn own_details(&self, id: CustomerId, email: &str) -> Option<CustomerDetails> {
-        let record = self.records_of_customer(id).into_iter().rfind(|record| record.details.has_email(email))?;
+        let record = self.record_of_address(id, email)?;
         let mut details = record.details.clone();
         (details.profile.tags, details.profile.notes) = (Box::default(), Box::default());
         for merge in self.merged_into(record.id).filter_map(|other| other.maintenance.merged.as_ref()) {
@@ -44,9 +51,13 @@ pub(super) fn merge(state: &mut State, cx: &mut Context, kept: &Customer, other:
     Ok(())
 }
 
+pub(super) fn find_merge<'a>(state: &'a State, kept: &Customer, other: CustomerId) -> Result<&'a Merge, Rejection> {
+    let merge = state.customer_record(other).and_then(|record| record.maintenance.merged.as_deref());
+    merge.filter(|merge| merge.into == kept.id).ok_or(Rejection::NotFound(Resource::Customer))
+}
+
 pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: CustomerId) -> Result<(), Rejection> {
-    let merge = state.customer_record(other).and_then(|record| record.maintenance.merged.clone());
-    let merge = merge.filter(|merge| merge.into == kept.id).ok_or(Rejection::NotFound(Resource::Customer))?;
+    let merge = find_merge(state, kept, other)?.clone();
     // Nobody can tell which of the two has refused while they were one.
     let current = Channel::ALL.into_iter().filter_map(|channel| state.consent(kept.id, channel));
     let refusals: Vec<_> =
@@ -58,5 +69,15 @@ pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: 
             consent::push(record, refusal);
         }
     });
+    if state.follows(rules_version::NAMED_CREDIT) {
+        for (id, other) in [(kept.id, other), (other, kept.id)] {
+            let undone = UndoneMerge { other, merged_at_ms: merge.at_ms, undone_at_ms: cx.now_ms };
+            update(state, cx, id, |record| {
+                let all = record.maintenance.undone_merges.get_or_insert_default();
+                all.push(undone);
+                all.drain(..all.len().saturating_sub(limits::MERGED_RECORDS_MAX));
+            });
+        }
+    }
     Ok(())
 }

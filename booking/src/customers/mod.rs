@@ -3,16 +3,18 @@
 //!
 //! - `index`, `details`: the tables, and what staff know about a customer
 //! - `linking`: finding or creating the customer of an order or a reservation
-//! - `editing`, `merging`, `importing`, `settings`: the commands of staff
+//! - `editing`, `merging`, `separating`, `importing`, `settings`: the commands of staff
 //! - `consent`: who may be sent marketing
 //! - `erasure`: removing a customer, on request or when nothing keeps the record
-//! - `activity`: visits, usual seats, debts and credit, which all follow from the orders
+//! - `activity`: visits and usual seats, which follow from the orders
 //!
 //! Invariant: an e-mail address belongs to at most one customer of an organization that has not been merged.
 //!
 //! May call: `messages`. Exceptions:
 //!
-//! - `linking`, `editing`, `erasure` → `selling`: orders and reservations name their customer, and are erased with it.
+//! - `linking`, `editing`, `separating`, `erasure` → `selling`: orders and reservations name their customer, and are
+//!   erased with it.
+//! - `separating`, `erasure` → `finance`: credit names its customer.
 
 pub mod activity;
 pub mod consent;
@@ -23,12 +25,14 @@ pub mod importing;
 mod index;
 pub(crate) mod linking;
 pub(crate) mod merging;
+pub mod separating;
 pub mod settings;
 
 use std::sync::{Arc, LazyLock};
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::ids::{CustomerId, OrganizationId};
 use crate::selling::orders::tickets::derive_id;
@@ -65,6 +69,16 @@ pub struct Maintenance {
     /// When staff or the customer last changed the record. Without this, it lasts only as long as its orders and
     /// reservations.
     pub maintained_at_ms: Option<u64>,
+    /// The last merges with this record that were undone, oldest first.
+    pub undone_merges: Added<Vec<UndoneMerge>, 11>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct UndoneMerge {
+    /// It may have been erased since.
+    pub other: CustomerId,
+    pub merged_at_ms: u64,
+    pub undone_at_ms: u64,
 }
 
 impl SharedDefault for Maintenance {

@@ -87,6 +87,8 @@ pub enum MessageKind {
     ExchangeFailed(OrderId),
     /// Tickets were returned for resale.
     Resale(OrderId),
+    /// A dispute was decided, which has changed where this refund goes.
+    DisputeDecided(OrderId, RefundId),
 }
 
 #[derive(Clone, Copy)]
@@ -142,6 +144,7 @@ impl MessageKind {
             Self::Tickets(order) => row("tickets", Buyer(*order), O::Tickets, &[Sms]),
             Self::Refund(order, _) => row("refund", Buyer(*order), O::Refund, &[Bulk]),
             Self::RefundByGiftOrBank(order, _) => row("refund", Buyer(*order), None, &[Bulk]),
+            Self::DisputeDecided(order, _) => row("refund", Buyer(*order), None, &[]),
             Self::PaymentFailed(order) => row("payment_failed", Buyer(*order), O::PaymentFailed, &[]),
             Self::TicketTransferred(order, ..) => row("passed_on", Holder(*order), O::Transferred, &[]),
             Self::TicketsVoided(order, _) => row("void", Holder(*order), O::Void, &[Bulk]),

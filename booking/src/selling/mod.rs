@@ -11,7 +11,8 @@
 //!
 //! May call: `catalogue`, `customers`, `messages`. Exceptions:
 //!
-//! - `orders` → `finance`: an order begins its payment before the reply, and takes its payer's data when it is erased.
+//! - `orders` → `finance`: an order begins its payment before the reply, takes its payer's data when it is erased, and
+//!   its credit to another customer.
 //! - `exchanges` → `finance`: an exchange refunds, sells and posts in a fixed order within one command.
 //! - `holds` → `finance`: holds and unpaid orders expire together, earliest first.
 

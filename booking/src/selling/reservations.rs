@@ -312,6 +312,22 @@ pub(crate) fn set_customer(state: &mut State, cx: &mut Context, hold: HoldId, cu
     state.reservations.all.update(&mut cx.journal, hold, |reservation| *reservation.customer = customer);
 }
 
+/// Gives a reservation another customer, other contact details, or both.
+pub(crate) fn reassign(
+    state: &mut State,
+    cx: &mut Context,
+    hold: HoldId,
+    customer: Option<CustomerId>,
+    buyer: Option<Buyer>,
+) {
+    state.reservations.all.update(&mut cx.journal, hold, |reservation| {
+        *reservation.customer = customer.or(*reservation.customer);
+        if let Some(buyer) = buyer {
+            reservation.buyer = buyer;
+        }
+    });
+}
+
 /// Ends the reservations of a buyer who is being erased.
 pub(crate) fn erase(state: &mut State, cx: &mut Context, organization: OrganizationId, email: &str) {
     let all = state.reservations_of(organization, HoldId(0));

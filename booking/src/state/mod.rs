@@ -10,7 +10,7 @@ use crate::command::change::{Applied, Change};
 use crate::command::idempotency::{IdempotencyRecord, IdempotencyRecords};
 use crate::command::rejection::Rejection;
 use crate::command::reply::Reply;
-use crate::command::{Command, Proposal};
+use crate::command::{Actor, Command, Proposal};
 use crate::finance::bank_transfers::Bank;
 use crate::finance::books::{Books, chargebacks, order_postings};
 use crate::finance::merchants::Merchants;
@@ -75,6 +75,7 @@ impl Default for Meta {
 pub(crate) struct Context {
     pub(crate) now_ms: u64,
     pub(crate) at: Position,
+    pub(crate) actor: Actor,
     pub(crate) idempotency_key: Option<u128>,
     pub(crate) changes: Vec<Change>,
     pub(crate) journal: Journal,
@@ -159,6 +160,7 @@ impl State {
         let mut cx = Context {
             now_ms: self.meta.now_ms,
             at,
+            actor: request.actor,
             idempotency_key: request.idempotency.map(|idempotency| idempotency.key),
             changes: Vec::with_capacity(8),
             journal: self.new_journal(),
@@ -273,7 +275,11 @@ impl State {
         self.legacy_offset().unwrap_or_default().apply_to(self.digest)
     }
 
-    pub(crate) fn raise_rules_version(&mut self, cx: &mut Context, version: u32) {
+    pub(crate) fn raise_rules_version(&mut self, cx: &mut Context, version: u32) -> Result<(), Rejection> {
+        let starts_balances = version >= rules_version::BALANCES && !self.follows(rules_version::BALANCES);
+        if starts_balances {
+            self.require_in_memory(chargebacks::keys_to_settle(self))?;
+        }
         if version >= rules_version::BOOKS && !self.follows(rules_version::BOOKS) {
             order_postings::start_backfill(self, cx);
         }
@@ -286,6 +292,11 @@ impl State {
         if starts_corrections {
             chargebacks::backfill(self, cx);
         }
+        if starts_balances {
+            gift_vouchers::credit::name_customers(self, cx);
+            chargebacks::settle_all(self, cx);
+        }
+        Ok(())
     }
 
     /// Whether the rules of a version are in force.

@@ -3,7 +3,7 @@
 use super::{Meta, State};
 use crate::catalogue::example;
 use crate::finance::bank_transfers::{credits, reminders};
-use crate::finance::books::{balance, order_postings, schedule};
+use crate::finance::books::{order_postings, schedule, set_offs};
 use crate::finance::refunds;
 use crate::identity::privacy;
 use crate::messages::sale_alerts;
@@ -39,7 +39,7 @@ impl State {
             || order_postings::is_backfilling(self)
             || booking_reference::next_duplicate(self).is_some()
             || self.is_linking_customers()
-            || balance::is_due(self)
+            || set_offs::is_due(self)
             || queues::purging::is_due(self)
             || time::repair::is_due(self)
         {

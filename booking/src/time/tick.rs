@@ -4,7 +4,7 @@ use crate::catalogue::changes::pending;
 use crate::catalogue::example;
 use crate::command::reply::Ticked;
 use crate::finance::bank_transfers::{credits, reminders};
-use crate::finance::books::{balance, order_postings, schedule};
+use crate::finance::books::{order_postings, schedule, set_offs};
 use crate::finance::refunds;
 use crate::identity::openid::signing;
 use crate::identity::privacy;
@@ -38,7 +38,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         order_postings::continue_backfill(state, cx);
         booking_reference::tick(state, cx);
         customers::linking::tick(state, cx);
-        balance::tick(state, cx);
+        set_offs::tick(state, cx);
         schedule::tick(state, cx);
         reminders::tick(state, cx);
         if may_erase {
@@ -51,7 +51,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
             || booking_reference::next_duplicate(state).is_some()
             || pending::next_ms(state).is_some_and(|due_ms| due_ms <= cx.now_ms)
             || state.is_linking_customers()
-            || balance::is_due(state)
+            || set_offs::is_due(state)
             || queues::purging::is_due(state)
             || time::repair::is_due(state);
         return Ticked { more };

@@ -119,6 +119,13 @@ struct Amounts {
     refunded: i64,
 }
 
+impl Amounts {
+    const fn add(&mut self, other: Self) {
+        self.captured += other.captured;
+        self.refunded += other.refunded;
+    }
+}
+
 /// What the provider knows about an order.
 #[derive(Default)]
 struct LedgerLine {
@@ -198,18 +205,26 @@ async fn compare(rest: &mut RestClient, provider: Ledger, organization: Option<S
     orders.extend(others.into_iter().filter(|order| theirs.contains_key(&text(order, "id"))));
     let (mut pending, mut sums, mut differences) = (0, Amounts::default(), Vec::new());
     for order in &orders {
-        let id = text(order, "id");
-        let ours = order_amounts(order);
+        let (id, ours) = (text(order, "id"), order_amounts(order));
         pending += u32::from(order["state"] == "pending");
-        sums.captured += ours.captured;
-        sums.refunded += ours.refunded;
-        let line = theirs.remove(&id).unwrap_or_default();
+        sums.add(ours);
+        let mut line = theirs.remove(&id).unwrap_or_default();
+        for later in items(order, "payments").iter().filter_map(|one| theirs.remove(one["provider_order"].as_str()?)) {
+            line.amounts.add(later.amounts);
+        }
         if line.amounts != ours {
             differences.push(difference(&id, ours, &line));
         }
     }
-    let unknown = theirs.into_iter().filter(|(_, line)| line.amounts != Amounts::default());
-    differences.extend(unknown.map(|(id, line)| difference(&id, Amounts::default(), &line)));
+    for (id, line) in theirs.into_iter().filter(|(_, line)| line.amounts != Amounts::default()) {
+        // A payment that came too late for its exchange is in no list, but can be looked up.
+        let found = rest.get(&format!("/api/v1/orders/{}", percent_encode(&id))).await.ok();
+        let ours = found.filter(|order| order["id"] == *id).as_ref().map(order_amounts).unwrap_or_default();
+        sums.add(ours);
+        if line.amounts != ours {
+            differences.push(difference(&id, ours, &line));
+        }
+    }
     Ok(json!({ "orders": orders.len(), "pending": pending, "captured": sums.captured, "refunded": sums.refunded,
         "differences": differences }))
 }
@@ -222,15 +237,13 @@ fn difference(order: &str, ours: Amounts, theirs: &LedgerLine) -> Value {
 
 /// The amounts that the provider should have captured and refunded, according to the order.
 fn order_amounts(order: &Value) -> Amounts {
-    let amount = |value: &Value| value["amount"].as_i64().unwrap_or(0);
+    let mut sums = Amounts::default();
     // Only payments through the provider have an id.
-    let by_provider = items(order, "payments").iter().filter(|payment| payment["id"].is_string());
-    let captured: i64 = by_provider.clone().map(|payment| amount(&payment["captured"])).sum();
-    let done = items(order, "refunds").iter().filter(|refund| refund["state"] == "done");
-    let to_vouchers = |refund: &Value| items(refund, "credited").iter().map(|one| amount(&one["amount"])).sum::<i64>();
-    let in_money = done.map(|refund| amount(&refund["amount"]) - to_vouchers(refund));
-    let refunded = if by_provider.count() > 0 { in_money.sum() } else { 0 };
-    Amounts { captured, refunded }
+    for payment in items(order, "payments").iter().filter(|payment| payment["id"].is_string()) {
+        let amount = |name| payment.get(name).and_then(|money| money["amount"].as_i64()).unwrap_or(0);
+        sums.add(Amounts { captured: amount("captured"), refunded: amount("refunded") });
+    }
+    sums
 }
 
 /// The provider's ledger by order, for one organization.

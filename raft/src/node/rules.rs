@@ -70,7 +70,11 @@ pub(crate) async fn raise(node: Arc<Node>) {
         {
             tracing::info!(from = now, to = supported, "all members support newer rules: they now take effect");
             let request = Request::from_node(Command::RaiseRulesVersion(supported));
-            if let Err(error) = node.propose(None, &request).await {
+            let raise = async {
+                let result = node.propose(None, &request).await?;
+                node.propose_with_recall(None, &request, result).await
+            };
+            if let Err(error) = Box::pin(raise).await {
                 tracing::warn!(%error, "cannot switch to newer rules yet; will retry");
             }
         }

@@ -252,6 +252,7 @@ pub(crate) fn event(title: &str) -> EventDetails {
         timed_entry: Added(None),
         exchanges: Added(None),
         resale: Added(None),
+        resale_same_price: Added(None),
     }
 }
 

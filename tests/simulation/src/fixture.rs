@@ -157,6 +157,7 @@ fn event_details() -> EventDetails {
         timed_entry: Added(None),
         exchanges: Added(None),
         resale: Added(None),
+        resale_same_price: Added(None),
     }
 }
 

@@ -170,7 +170,8 @@ impl StaffClient {
     async fn return_for_resale(&mut self, showtime: ShowtimeId) -> Option<()> {
         let (order, ticket) = self.random_ticket(showtime)?;
         self.workload.machines.oracle.seat_change_requested(order);
-        let resale = SetResale { organization: Some(SHOP), ticket: ticket.id, is_returned: true };
+        let resale =
+            SetResale { organization: Some(SHOP), ticket: ticket.id, is_returned: true, more_tickets: Added(None) };
         self.submit(Command::SetResale(resale)).await?.outcome.ok()?;
         self.workload.machines.trace.count("tickets returned");
         Some(())

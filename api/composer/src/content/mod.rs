@@ -188,6 +188,7 @@ impl EmailContent {
                 let is_plain = matches!(message.kind, MessageKind::Refund(..)) && amounts.in_money == amounts.total;
                 if is_plain { o.refund(*refund) } else { o.repaid(message, *refund, amounts) }
             }),
+            MessageKind::DisputeDecided(_, refund) => order(&|o| Some(o.dispute_decided(message, *refund))),
             MessageKind::PaymentFailed(_) => order(&|o| Some(o.payment_failed())),
             MessageKind::TicketTransferred(_, ticket, generation) => order(&|o| {
                 Some(o.transferred(o.order.ticket(*ticket).filter(|t| t.is_valid() && t.generation == *generation)?))

@@ -5,6 +5,7 @@ use booking::catalogue::ShowtimeState;
 use booking::finance::bank_transfers::transfers::TransferMessage;
 use booking::finance::books::invoices::InvoiceId;
 use booking::finance::refunds::RefundCause;
+use booking::ids::GiftId;
 use booking::ids::RefundId;
 use booking::messages::Message;
 use booking::messages::showtime::ScheduleChange;
@@ -14,6 +15,7 @@ use translations::{EmailText, fill};
 
 use super::{Banner, Card, EmailContent, OrderContext};
 use crate::refund_amounts::RefundAmounts;
+use crate::refund_amounts::written_at_ms;
 use crate::{BankTransfer, Links};
 
 impl OrderContext<'_> {
@@ -92,6 +94,14 @@ impl OrderContext<'_> {
                 let text = if is_called_off { texts.performance_cancelled } else { texts.cancelled };
                 return Some(EmailContent { cards, ..self.base_content(text, &[]) });
             }
+            (TransferMessage::Reduced, OrderState::Pending | OrderState::Paid) => {
+                let mut content = EmailContent { cards, ..self.base_content(self.texts.bank_transfer.reduced, &[]) };
+                let Some(transfer) = BankTransfer::for_order(self.state, order) else { return Some(content) };
+                let (amount, day) =
+                    (self.format_money(transfer.amount.amount), self.format_deadline(transfer.pay_by_ms?));
+                content.before.push(fill(self.texts.bank_details.new_amount, &[("amount", &amount), ("day", &day)]));
+                return Some(self.with_bank_details(content, transfer));
+            }
             (TransferMessage::Outstanding, _) => {
                 let transfer = BankTransfer::for_order(self.state, order)?;
                 let amount = self.format_money(transfer.amount.amount);
@@ -106,6 +116,7 @@ impl OrderContext<'_> {
                 | TransferMessage::DueSoon
                 | TransferMessage::Short
                 | TransferMessage::Ended
+                | TransferMessage::Reduced
                 | TransferMessage::Returning,
                 _,
             ) => return None,
@@ -175,15 +186,28 @@ impl OrderContext<'_> {
         Some(EmailContent { cards, skips_template: true, ..content })
     }
 
+    pub(super) fn dispute_decided(&self, message: &Message, id: RefundId) -> EmailContent {
+        let mut content = self.base_content(self.texts.dispute_decided, &[]);
+        content.before.extend(self.money_back(message, id));
+        content
+    }
+
     /// Says where the money of a refund and of its parts goes.
     pub(super) fn money_back(&self, message: &Message, id: RefundId) -> Vec<String> {
         let (texts, mut lines) = (&self.texts.refund, Vec::new());
-        for tender in self.state.refund_gift_credits(self.order.id, id) {
+        let parts = || self.order.refund_parts(id).filter(|part| part.requested_at_ms <= written_at_ms(message));
+        for tender in
+            parts().flat_map(|part| self.state.refund_gift_credits(self.order.id, part.id, written_at_ms(message)))
+        {
             let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&tender.reference))];
             lines.push(fill(texts.to_gift_voucher, &values));
         }
+        let is_withheld = |gift: &GiftId| self.state.withheld_credit(*gift) > 0;
+        if !lines.is_empty() && self.state.credit_at_risk(&self.order).keys().any(is_withheld) {
+            lines.push(texts.withheld.to_owned());
+        }
         let (mut sentences, mut set_off, mut unpaid) = (Vec::new(), 0, 0);
-        for part in self.order.refund_parts(id) {
+        for part in parts() {
             let Some(amounts) = RefundAmounts::for_message(self.state, message, self.order.id, part.id) else {
                 continue;
             };

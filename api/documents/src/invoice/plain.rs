@@ -120,6 +120,8 @@ mod tests {
             taxes: vec![TaxSum { rate: 1_300, gross: 387_000, tax: 44_550 }],
             details: Added(None),
             series: Added(None),
+            kept_due_ms: Added(None),
+            awaits_invoice: Added(None),
         }
     }
 

@@ -117,6 +117,9 @@ pub(crate) struct EventBody {
     /// Whether buyers can return a ticket for resale once its price tier is sold out.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     resale: bool,
+    /// Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    resale_same_price: bool,
     /// Questions for buyers, in this order. Orders keep the questions they were placed with.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 20)]
@@ -177,6 +180,7 @@ impl EventBody {
             }),
             exchanges: d.exchanges.map(Into::into),
             resale: d.resale.is_some(),
+            resale_same_price: d.resale_same_price.is_some(),
             questions: d.questions.iter().map(|question| QuestionJson::new(question)).collect(),
             state: EventStateJson::from_state(d.state),
         }
@@ -206,6 +210,7 @@ impl EventBody {
             }),
             exchanges: Added(self.exchanges.map(Into::into)),
             resale: Added(self.resale.then_some(())),
+            resale_same_price: Added(self.resale_same_price.then_some(())),
             questions: self.questions.into_iter().map(QuestionJson::into_question).collect::<Result<_, _>>()?,
             state: match self.state {
                 EventStateJson::Draft => EventState::Draft,

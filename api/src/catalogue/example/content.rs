@@ -148,6 +148,7 @@ impl ExampleBuilder<'_> {
             timed_entry: Added(None),
             exchanges: Added(None),
             resale: Added(None),
+            resale_same_price: Added(None),
         };
         let dates = self.times(spec);
         for (date, percent) in &dates {

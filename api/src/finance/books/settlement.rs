@@ -49,8 +49,8 @@ async fn find_order_currency(
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/payouts", tag = "Desk and books", summary = "Pay out a refund",
-    description = "For a refund with `to_pay_out`. The tenders add up to its `amount` less `credited` and `deducted`. \
-        `gift` without a code issues a new voucher.",
+    description = "For a refund with `to_pay_out`. The tenders add up to its `amount` less `credited`, `deducted` and \
+        `charged_back`. `gift` without a code issues a new voucher. Refused while a payment of the order is disputed.",
     request_body = PayoutBody, responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn pay_out(
     AxumState(app): AxumState<App>,
@@ -118,6 +118,17 @@ pub(crate) async fn payouts(AxumState(app): AxumState<App>, request: ReadRequest
 pub(crate) async fn unpaid(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     list_orders(&app, &request, |state, organization, from, limit| {
         state.unpaid_orders(organization, from).take(limit).collect()
+    })
+    .await
+}
+
+#[utoipa::path(get, path = "/api/v1/orders-to-invoice", tag = "Desk and books",
+    summary = "List orders whose invoice has to be issued again",
+    description = "An exchange has cancelled their invoice, and the new one would lack what `invoice_missing` names.",
+    responses((status = 200, description = "A page of orders", body = Page<OrderJson>)))]
+pub(crate) async fn to_invoice(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    list_orders(&app, &request, |state, organization, from, limit| {
+        state.orders_to_invoice(organization, from).take(limit).collect()
     })
     .await
 }

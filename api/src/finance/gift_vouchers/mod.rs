@@ -14,7 +14,7 @@ use booking::command::{NewGift, SellGift};
 use booking::finance::books::ledger::{Posting, PostingKind};
 use booking::finance::gift_vouchers::Gift;
 use booking::finance::money::{Currency, Money};
-use booking::ids::{GiftId, OrderId};
+use booking::ids::{CustomerId, GiftId, OrderId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -32,7 +32,9 @@ use crate::json::time::Time;
 use crate::selling::promo_codes;
 
 /// The maximum number of uses shown for a voucher; the newest are kept.
-const USES_MAX: usize = 200;
+pub(crate) const USES_MAX: usize = 200;
+/// The kind of use by which a replacement takes the balance over.
+pub(crate) const MOVED: &str = "moved";
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -61,6 +63,13 @@ pub(crate) struct GiftJson<'a> {
     balance: i64,
     /// The part of the balance that is reserved for unpaid orders.
     reserved: i64,
+    /// The part of the balance that cannot be spent while a payment is disputed; omitted in lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    withheld: Option<i64>,
+    /// The customer whose credit it is; omitted in lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    customer: Option<CustomerId>,
     note: &'a str,
     issued_at: Time,
     /// The last 200 uses; omitted in lists.
@@ -83,7 +92,8 @@ pub(crate) struct GiftJson<'a> {
 #[schema(as = GiftVoucherUse)]
 struct UseJson {
     at: Time,
-    /// `issued`, `spent`, `refund` (credited to it), `voided`, `moved` (in a replacement) or `reversed`.
+    /// `issued`, `spent`, `refund` (credited to it), `voided`, `moved` (in a replacement), `reversed`, `charged_back`
+    /// (for a lost dispute) or `restored` (after a merge of customers was undone).
     kind: &'static str,
     /// The change in the voucher's balance, in minor units; negative if money was spent.
     amount: i64,
@@ -104,6 +114,8 @@ pub(super) fn gift_json(gift: &Gift, reserved: i64) -> GiftJson<'_> {
         amount,
         balance,
         reserved,
+        withheld: None,
+        customer: None,
         note,
         issued_at,
         uses,
@@ -114,11 +126,16 @@ pub(super) fn gift_json(gift: &Gift, reserved: i64) -> GiftJson<'_> {
     }
 }
 
-/// What a posting did to a voucher whose balance it changed by `amount`.
-fn use_kind(posting: &Posting, amount: i64) -> &'static str {
+/// What a posting did to a voucher, and by how much it changed the balance.
+pub(crate) fn use_of(posting: &Posting, gift: GiftId) -> (&'static str, i64) {
+    let amount: i64 = posting.tenders.iter().filter(|tender| tender.gift == Some(gift)).map(|one| -one.amount).sum();
     let is_sale = matches!(posting.kind, PostingKind::GiftSold(_) | PostingKind::GiftOrdered(_));
-    if matches!(posting.kind, PostingKind::GiftReplaced(_)) {
-        "moved"
+    let kind = if matches!(posting.kind, PostingKind::GiftReplaced(_)) {
+        MOVED
+    } else if matches!(posting.kind, PostingKind::CreditRestored(_)) {
+        "restored"
+    } else if matches!(posting.kind, PostingKind::Credited(..)) && amount < 0 {
+        "charged_back"
     } else if is_sale && amount > 0 {
         "issued"
     } else if is_sale || matches!(posting.kind, PostingKind::GiftVoided(_) | PostingKind::Refund(..)) {
@@ -129,14 +146,14 @@ fn use_kind(posting: &Posting, amount: i64) -> &'static str {
         "spent"
     } else {
         "refund"
-    }
+    };
+    (kind, amount)
 }
 
 fn recent_uses(state: &State, gift: GiftId) -> Vec<UseJson> {
     let newest = state.postings_of_gift(gift).rev().take(USES_MAX).map(|(id, posting)| {
-        let spent = posting.tenders.iter().filter(|tender| tender.gift == Some(gift)).map(|tender| tender.amount);
-        let amount = -spent.sum::<i64>();
-        UseJson { at: Time(id.at_ms), kind: use_kind(posting, amount), amount, order: posting.kind.order() }
+        let (kind, amount) = use_of(posting, gift);
+        UseJson { at: Time(id.at_ms), kind, amount, order: posting.kind.order() }
     });
     let mut uses: Vec<UseJson> = newest.collect();
     uses.reverse();
@@ -194,6 +211,8 @@ pub(crate) async fn read(
     let gift =
         state.gift(id).filter(|gift| gift.organization == organization).ok_or_else(|| Kind::NotFound.problem())?;
     state.ok(&GiftJson {
+        withheld: Some(state.withheld_credit(id)),
+        customer: gift.customer.and_then(|record| Some(state.customer(record)?.id)),
         uses: Some(recent_uses(&state, id)),
         history: Some(gift.steps().iter().map(|step| StepJson::new(&state, step)).collect()),
         reserved_by: Some(state.orders_reserving_gift(id).take(USES_MAX).collect()),

@@ -171,6 +171,9 @@ pub(crate) struct GiftBalanceBody {
 pub(crate) struct BalanceJson {
     /// The amount that can be spent now, which excludes any part reserved for unpaid orders.
     balance: MoneyJson,
+    /// Credit that cannot be spent while the payment that it came from is disputed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    withheld: Option<MoneyJson>,
     state: StateJson,
 }
 
@@ -185,7 +188,8 @@ pub(crate) async fn balance(AxumState(app): AxumState<App>, request: WriteReques
     let unknown = || Problem::rejected(&Rejection::NotFound(Resource::Gift), None);
     let gift = state.gift_by_code(organization, &code).ok_or_else(unknown)?;
     let balance = MoneyJson::new(state.available_gift_balance(gift.id), gift.currency);
-    Ok(ApiResponse::ok(&BalanceJson { balance, state: gift.state().into() })?.at_index(state.index()))
+    let withheld = Some(MoneyJson::new(state.withheld_credit(gift.id), gift.currency)).filter(|sum| sum.amount > 0);
+    Ok(ApiResponse::ok(&BalanceJson { balance, withheld, state: gift.state().into() })?.at_index(state.index()))
 }
 
 /// Throttles guessing of gift voucher codes, which are as good as money. Valid codes do not count. Also waits until

@@ -2,6 +2,7 @@
 
 use axum::extract::State as AxumState;
 use booking::State;
+use booking::command::WriteOffChargeback;
 use booking::finance::merchants::disputes::{Dispute, DisputeState};
 use booking::ids::OrderId;
 use serde::Serialize;
@@ -10,10 +11,13 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::http::pagination::{ListQuery, Page, SortParam, page};
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, ReadRequest};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
+use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
+use crate::selling::orders::respond_with_order;
+use crate::selling::orders::view::{OrderJson, OrderViewer};
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Dispute)]
@@ -55,20 +59,35 @@ struct DisputedJson {
     #[schema(value_type = String)]
     order: OrderId,
     disputes: Vec<DisputeJson>,
+    /// What has gone back both by a chargeback and in another way.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    repaid_twice: Option<MoneyJson>,
 }
 
-/// Whether tickets whose payment was taken back can still be used.
-fn has_charged_back_tickets(state: &State, id: OrderId) -> bool {
+/// Whether the buyer has kept something for a payment that was taken back: tickets that can still be used, a gift
+/// voucher, or a second repayment.
+fn has_chargeback_to_do(state: &State, id: OrderId) -> bool {
     let Some(order) = state.paid_order(id).filter(|order| state.open_chargeback(order.id) > 0) else { return false };
     let valid = order.tickets.iter().filter(|ticket| ticket.is_valid());
-    let mut showtimes = valid.filter_map(|ticket| state.showtime(order.parts.get(usize::from(ticket.part))?.showtime));
-    showtimes.any(|showtime| showtime.details.starts_at_ms > state.now_ms())
+    let mut showtimes = valid.filter_map(|ticket| state.showtime_of(order, ticket).ok());
+    let has_tickets = showtimes.any(|showtime| showtime.details.starts_at_ms > state.now_ms());
+    let bought = order.gift_purchase().map(|purchase| state.current_gift(purchase.gift.id));
+    let (has_voucher, balance) =
+        (bought.is_some_and(|gift| state.available_gift_balance(gift) > 0), state.balance(order));
+    !balance.is_written_off && (has_tickets || has_voucher || balance.repaid_twice() > 0)
+}
+
+fn repaid_twice(state: &State, id: OrderId) -> Option<MoneyJson> {
+    let order = state.paid_order(id)?;
+    let amount = state.balance(order).repaid_twice();
+    (amount > 0).then(|| MoneyJson::new(amount, order.total.currency))
 }
 
 #[utoipa::path(get, path = "/api/v1/disputes", tag = "Holds and orders", summary = "List orders with disputes",
     params(SortParam,
         ("state" = Option<String>, Query, description = "`open`: with an undecided dispute. `to_do`: also those with a \
-            chargeback and valid tickets for a later showtime")),
+            chargeback that is not written off, and with `repaid_twice`, valid tickets for a later showtime or a gift \
+            voucher that can be spent")),
     responses((status = 200, description = "A page of orders", body = Page<DisputedJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
@@ -87,11 +106,46 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let orders = orders.filter(|(order, all)| {
         !only_open
             || all.iter().any(|dispute| dispute.state.is_open())
-            || (with_lost && has_charged_back_tickets(&state, *order))
+            || (with_lost && has_chargeback_to_do(&state, *order))
     });
     let view = |(order, all): (_, &[Dispute])| DisputedJson {
         order: state.paid_order(order).map_or(order, |paid| paid.id),
+        repaid_twice: repaid_twice(&state, order),
         disputes: all.iter().map(DisputeJson::from_dispute).collect(),
     };
     Ok(state.ok(&page(orders, limit, |(order, _)| *order, view))?.with_body_etag())
+}
+
+async fn set_written_off(
+    app: &App,
+    request: &WriteRequest,
+    order: OrderId,
+    is_written_off: bool,
+) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    request.no_body()?;
+    let result = app.propose(request, organization, WriteOffChargeback { organization, order, is_written_off }).await?;
+    respond_with_order(app, request, &result, OrderViewer::Staff, |order| ApiResponse::ok(order)).await
+}
+
+#[utoipa::path(put, path = "/api/v1/orders/{order}/write-off", tag = "Holds and orders", summary = "Write off a chargeback",
+    description = "Takes it off the list `to_do`, and no more credit is taken back for it. The books already count it \
+        as a loss, and later refunds are still set off against it.",
+    responses((status = 200, description = "The order", body = OrderJson)))]
+pub(crate) async fn write_off(
+    AxumState(app): AxumState<App>,
+    Id(id): Id<OrderId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    set_written_off(&app, &request, id, true).await
+}
+
+#[utoipa::path(delete, path = "/api/v1/orders/{order}/write-off", tag = "Holds and orders", summary = "Undo a write-off",
+    responses((status = 200, description = "The order", body = OrderJson)))]
+pub(crate) async fn undo_write_off(
+    AxumState(app): AxumState<App>,
+    Id(id): Id<OrderId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    set_written_off(&app, &request, id, false).await
 }

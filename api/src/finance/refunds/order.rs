@@ -14,6 +14,7 @@ use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
+use crate::selling::orders::balance::ReturnedJson;
 use crate::selling::orders::view::{OrderJson, OrderViewer};
 use crate::selling::orders::{authorize_change, respond_with_order};
 
@@ -25,14 +26,15 @@ pub(crate) struct RefundBody {
     tickets: Vec<TicketId>,
     /// Whether the organization keeps the fees. Ignored for buyers, for whom the event's refund rule decides.
     keep_fees: bool,
-    /// Refund to a gift voucher instead of in money: to the voucher that paid for the order, or to a new one.
+    /// Refund to a gift voucher instead of in money: vouchers get back what they paid, and the rest becomes the
+    /// customer's own credit.
     to_gift_voucher: bool,
     #[schema(value_type = String, max_length = 500)]
     reason: Box<str>,
 }
 
 fn command(app: &App, order: OrderId, organization: Option<OrganizationId>, body: RefundBody) -> RefundOrder {
-    let RefundBody { tickets, keep_fees, reason, to_gift_voucher: _ } = body;
+    let RefundBody { tickets, keep_fees, reason, to_gift_voucher } = body;
     RefundOrder {
         id: app.mint(RefundId::mint),
         order,
@@ -40,7 +42,7 @@ fn command(app: &App, order: OrderId, organization: Option<OrganizationId>, body
         tickets,
         keeps_fees: keep_fees,
         reason,
-        gift: Added(None),
+        gift: Added(to_gift_voucher.then(|| gift_vouchers::new_gift(app, None))),
     }
 }
 
@@ -54,9 +56,7 @@ pub(crate) async fn create(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let (organization, tenant) = authorize_change(&app, &request, id).await?;
-    let body: RefundBody = request.json()?;
-    let gift = body.to_gift_voucher.then(|| gift_vouchers::new_gift(&app, None));
-    let refund = RefundOrder { gift: Added(gift), ..command(&app, id, organization, body) };
+    let refund = command(&app, id, organization, request.json()?);
     let result = app.propose(&request, tenant, refund).await?;
     respond_with_order(&app, &request, &result, OrderViewer::from_organization(organization), |order| {
         ApiResponse::created(order)
@@ -68,6 +68,7 @@ pub(crate) async fn create(
 #[schema(as = RefundPreview)]
 pub(crate) struct PreviewJson {
     amount: MoneyJson,
+    returned: ReturnedJson,
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/refunds/preview", tag = "Holds and orders",
@@ -82,6 +83,7 @@ pub(crate) async fn preview(
     let refund = command(&app, id, organization, request.json()?);
     let state = app.cluster.state();
     let currency = state.order(id).ok_or_else(|| Kind::NotFound.problem())?.total.currency;
-    let amount = state.preview_refund(&refund).map_err(|rejection| Problem::rejected(&rejection, None))?;
-    Ok(ApiResponse::ok(&PreviewJson { amount: MoneyJson::new(amount, currency) })?.at_index(state.index()))
+    let split = state.preview_refund_split(&refund).map_err(|rejection| Problem::rejected(&rejection, None))?;
+    let (amount, returned) = (MoneyJson::new(split.total(), currency), ReturnedJson::new(&split, currency));
+    Ok(ApiResponse::ok(&PreviewJson { amount, returned })?.at_index(state.index()))
 }

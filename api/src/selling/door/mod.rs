@@ -306,18 +306,22 @@ async fn transferrer(
 ) -> Result<(OrganizationId, Transferrer), Problem> {
     let order = app.must_find(|s| s.order_of_ticket(id).cloned()).await?;
     let is_in_force = app.cluster.state().meta().rules_version >= rules_version::HOLDER_TRANSFERS;
-    match (orders::authorize_change(app, request, order.id).await, request.caller.ticket_generation(app, id)) {
-        (Ok((organization, tenant)), _) => Ok((tenant, Transferrer::Owner(organization))),
+    let generation = request.caller.ticket_generation(app, &order, id);
+    match (orders::authorize_change(app, request, order.id).await, generation) {
         // The rules decide whether the caller still holds the ticket, so that a retry gets the original result.
-        (Err(_), Some(generation)) if is_in_force => Ok((order.organization, Transferrer::Holder(generation))),
+        (Ok((None, _)) | Err(_), Some(generation)) if is_in_force => {
+            Ok((order.organization, Transferrer::Holder(generation)))
+        }
+        (Ok((organization, tenant)), _) => Ok((tenant, Transferrer::Owner(organization))),
         (Err(problem), _) => Err(problem),
     }
 }
 
 #[utoipa::path(post, path = "/api/v1/tickets/{ticket}/transfer", tag = "Holds and orders",
     summary = "Transfer a ticket",
-    description = "The ticket gets a new code, and the old one stops working. For the buyer, the current holder \
-        (whose response only has `token`), and staff with the scope `sell`. Give the `token` to the new holder, for \
+    description = "The ticket gets a new code, and the old one stops working. For the buyer until the ticket has a \
+        holder, for that holder (whose response only has `token`), and for staff with the scope `sell`. \
+        Give the `token` to the new holder, for \
         example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the ticket and \
         its code until the ticket is transferred again.", request_body = TransferBody,
     responses((status = 200, description = "The new holder's token, and the order", body = TransferredJson)))]

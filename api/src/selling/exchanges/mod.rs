@@ -16,6 +16,7 @@ use booking::selling::orders::OrderState;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::orders::balance::ReturnedJson;
 use super::orders::paying::{PaymentBody, Seller, parse_payment};
 use super::orders::view::{OrderJson, OrderViewer, view};
 use super::orders::{self, authorize_change, costs, wait_until_payable};
@@ -53,7 +54,8 @@ pub(crate) struct ExchangeBody {
     /// Tickets that keep their place and only change their type. They need no hold.
     #[serde(default)]
     ticket_types: Vec<TypeChangeBody>,
-    /// Needed if there is something to pay. At the box office, it also pays out a lower price.
+    /// Needed if there is something to pay. At the box office, it also pays out a lower price, and is refused
+    /// if that goes back in another way.
     payment: Option<PaymentBody>,
     /// In minor units. The exchange is refused if the difference is another.
     expected_difference: Option<i64>,
@@ -87,17 +89,6 @@ impl AmountsJson {
         let [old_value, new_value, fee, kept, difference] = all.map(|amount| MoneyJson::new(amount, currency));
         Self { old_value, new_value, fee, kept, difference }
     }
-}
-
-/// Where a negative difference goes.
-#[derive(Debug, Serialize, ToSchema)]
-#[schema(as = ExchangeReturn)]
-struct ReturnedJson {
-    to_card: MoneyJson,
-    to_gift_vouchers: MoneyJson,
-    /// Set off against an unpaid invoice or a chargeback.
-    deducted: MoneyJson,
-    to_pay_out: MoneyJson,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -223,13 +214,7 @@ pub(crate) async fn preview(
     let due = Money { amount: exchange.amounts.difference(), ..order.total };
     check_minimum(&app, tenant, (pays_online && due.amount > 0).then_some(due))?;
     let receipt = places::receipt_of_parts(&app.cluster.state(), due.currency, quote.new_parts())?;
-    let money = |amount| MoneyJson::new(amount, order.total.currency);
-    let returned = (exchange.amounts.difference() < 0).then(|| ReturnedJson {
-        to_card: money(returned.by_provider.iter().map(|(_, amount)| amount).sum()),
-        to_gift_vouchers: money(returned.to_gifts),
-        deducted: money(returned.set_off + returned.charged_back),
-        to_pay_out: money(returned.to_pay_out),
-    });
+    let returned = (due.amount < 0).then(|| ReturnedJson::new(returned, due.currency));
     ApiResponse::ok(&PreviewJson { amounts: AmountsJson::new(exchange.amounts, due.currency), receipt, returned })
 }
 

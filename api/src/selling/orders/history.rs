@@ -18,8 +18,9 @@ pub(super) struct StepJson<'a> {
     /// `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`,
     /// `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`,
     /// `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`,
-    /// `exchanged`, `exchange_failed`, `returned`, `taken_back`, `buyer_changed`, `buyer_erased` or `answers_changed`.
-    /// Staff also see `resolved` (a failed task) and `note_changed`.
+    /// `exchanged`, `exchange_failed`, `returned`, `taken_back`, `charged_back`, `appeal_won`, `credit_restored`,
+    /// `reduced`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task),
+    /// `note_changed`, `written_off` and `write_off_undone`.
     step: &'static str,
     /// ID of an API key, user or client; or `buyer` or `node`.
     by: String,
@@ -81,6 +82,12 @@ pub(super) fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: O
         OrderStep::ExchangeFailed => ("exchange_failed", None, None),
         OrderStep::Returned(_) => ("returned", None, None),
         OrderStep::TakenBack(_) => ("taken_back", None, None),
+        OrderStep::ChargedBack(refund) => ("charged_back", None, Some(*refund)),
+        OrderStep::AppealWon(refund) => ("appeal_won", None, Some(*refund)),
+        OrderStep::WrittenOff(true) => ("written_off", None, None),
+        OrderStep::WrittenOff(false) => ("write_off_undone", None, None),
+        OrderStep::CreditRestored => ("credit_restored", None, None),
+        OrderStep::Reduced(_) => ("reduced", None, None),
     };
     let (ticket, from, to) = if let OrderStep::Transferred(id)
     | OrderStep::Reissued(id)
@@ -111,5 +118,5 @@ pub(super) fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: O
 
 /// Whether buyers may see a step of the history.
 pub(super) fn is_for_buyers(step: &OrderStep) -> bool {
-    !matches!(step, OrderStep::Resolved(..) | OrderStep::NoteChanged)
+    !matches!(step, OrderStep::Resolved(..) | OrderStep::NoteChanged | OrderStep::WrittenOff(_))
 }

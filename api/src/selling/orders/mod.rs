@@ -17,6 +17,7 @@
 //! in `finance::tasks`.
 
 pub(crate) mod answers;
+pub(crate) mod balance;
 pub(crate) mod costs;
 pub(crate) mod csv;
 pub(crate) mod editing;

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 use super::paying::OfferedTransfer;
 use super::waiver::WaiverJson;
 use crate::app::App;
-use crate::customers::activity::CreditJson;
+use crate::customers::credit::CreditJson;
 use crate::finance::gift_vouchers::shop;
 use crate::http::problem::{Kind, Problem};
 use crate::http::response::ApiResponse;

@@ -43,7 +43,7 @@ pub(super) struct CreditedJson {
 }
 
 pub(super) fn credited(state: &State, order: &Order, refund: RefundId) -> Vec<CreditedJson> {
-    let tenders = state.refund_gift_credits(order.id, refund);
+    let tenders = state.refund_gift_credits(order.id, refund, u64::MAX).into_iter();
     let amount = |amount: i64| MoneyJson::new(-amount, order.total.currency);
     tenders.map(|tender| CreditedJson { code: tender.reference.to_string(), amount: amount(tender.amount) }).collect()
 }

@@ -6,6 +6,7 @@ use booking::State;
 use booking::finance::books::ledger::{Posting, PostingId, PostingKind};
 use booking::finance::books::tenders::{Method, Tender};
 use booking::finance::merchants::Mode;
+use booking::finance::payments::list::OrderPayment;
 use booking::finance::payments::{OnlinePayment, OnlineState};
 use booking::finance::refunds::{Refund, RefundCause, RefundState};
 use booking::ids::{
@@ -19,12 +20,14 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::answers::{self, AnsweredQuestionJson};
+use super::balance::BalanceJson;
 use super::exchanges::{self, ExchangeJson, ExchangePaymentJson};
 use super::history::{StepJson, is_for_buyers, step};
 use super::paying::{FREE, TRANSFER};
 use super::remote::{self, CreditedJson, GiftJson};
 use super::waiver::WaiverJson;
 use crate::app::App;
+use crate::customers::credit::{CreditJson, withheld_of_order};
 use crate::finance::bank_transfers::TransferInstructions;
 use crate::finance::books::tenders::TenderJson;
 use crate::finance::merchants::disputes::DisputeJson;
@@ -139,6 +142,13 @@ pub(super) struct PaymentJson<'a> {
     /// The provider's ID of the payment, or the reference of a tender.
     #[serde(skip_serializing_if = "Option::is_none")]
     reference: Option<Cow<'a, str>>,
+    /// What the provider has refunded of this payment; staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refunded: Option<MoneyJson>,
+    /// The `order` in the metadata that the provider has with this payment; staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    provider_order: Option<OrderId>,
     /// The exchange whose difference this paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
@@ -215,6 +225,18 @@ pub(crate) struct OrderJson<'a> {
     total: MoneyJson,
     /// A single payment, or one for each tender.
     payments: Vec<PaymentJson<'a>>,
+    /// Staff only; absent while nothing has been charged.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    balance: Option<BalanceJson>,
+    /// The credit from this order's refunds that can be spent.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    credit: Vec<CreditJson>,
+    /// The credit from its refunds that cannot be spent while a payment is disputed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    credit_withheld: Option<MoneyJson>,
+    /// The fields for lack of which no new invoice was issued after an exchange; staff only.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    invoice_missing: Vec<&'static str>,
     /// The amount that cash rounding added to the total.
     #[serde(skip_serializing_if = "Option::is_none")]
     rounding: Option<MoneyJson>,
@@ -295,14 +317,16 @@ impl<'a> PaymentJson<'a> {
             pays_until: None,
             declined: None,
             reference: None,
+            refunded: None,
+            provider_order: None,
             exchange: None,
         }
     }
 
-    fn at_desk(order: &Order, tender: &'a Tender, viewer: OrderViewer) -> Self {
+    fn at_desk(order: &Order, tender: &Tender, viewer: OrderViewer) -> Self {
         let amount = MoneyJson::new(tender.amount, order.total.currency);
         let reference =
-            Some(Cow::Borrowed(&*tender.reference)).filter(|text| !text.is_empty() && viewer == OrderViewer::Staff);
+            (!tender.reference.is_empty() && viewer == OrderViewer::Staff).then(|| tender.reference.to_string().into());
         Self { reference, ..Self::captured("box_office", KindJson::from_method(tender.method), amount) }
     }
 }
@@ -311,23 +335,29 @@ pub(super) fn provider_name<'a>(app: &'a App, order: &Order) -> &'a str {
     if order.payee.is_some() { STRIPE } else { app.payment_method() }
 }
 
-fn exchange_payments<'a>(app: &'a App, state: &State, order: &'a Order, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
-    let tenders = order.exchanges().iter().flat_map(|one| one.paid.tenders.iter().map(move |tender| (one, tender)));
-    let payments = tenders.map(|(exchange, tender)| {
-        let mut json = PaymentJson { exchange: Some(exchange.id), ..PaymentJson::at_desk(order, tender, viewer) };
-        let exchange_order =
-            exchange.exchange_order.and_then(|id| state.order(id)).filter(|_| tender.method == Method::Online);
-        if let Some((exchange_order, online)) =
-            exchange_order.and_then(|exchange_order| Some((exchange_order, exchange_order.online()?)))
-        {
-            (json.id, json.method) = (Some(online.id), provider_name(app, exchange_order));
-            json.reference = online.intent().map(|intent| intent.to_owned().into());
-        } else if !exchange.is_at_desk {
-            (json.method, json.reference) = ("gift", Some(Cow::Borrowed(&*tender.reference)));
+fn exchange_payments<'a>(app: &'a App, state: &State, order: &Order, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
+    let payments = state.payments_of(order).into_iter().filter_map(|OrderPayment { tender, exchange, provider }| {
+        let mut json = PaymentJson { exchange: Some(exchange?.id), ..PaymentJson::at_desk(order, &tender, viewer) };
+        if let Some(paid) = provider {
+            (json.id, json.method) = (Some(paid.online.id), provider_name(app, paid.order));
+            json.reference = paid.online.intent().map(|intent| intent.to_owned().into());
+        } else if !exchange?.is_at_desk {
+            (json.method, json.reference) = ("gift", Some(tender.reference.into_string().into()));
         }
-        json
+        Some(json)
     });
     payments.collect()
+}
+
+/// Adds what is needed to compare the payments with the provider's ledger.
+fn add_provider_details(state: &State, order: &Order, payments: &mut [PaymentJson<'_>]) {
+    for paid in state.provider_payments(order) {
+        if let Some(json) = payments.iter_mut().find(|json| json.id == Some(paid.online.id)) {
+            let refunded = state.refunded_by_provider(order, paid.order.id);
+            json.refunded = Some(MoneyJson::new(refunded, order.total.currency));
+            json.provider_order = Some(paid.order.id);
+        }
+    }
 }
 
 fn payments<'a>(order: &'a Order, method: &'a str, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
@@ -394,6 +424,8 @@ pub(super) fn online_payment<'a>(order: &Order, online: &'a OnlinePayment, metho
         pays_until: Some(Time(online.pays_until_ms)),
         declined: online.declined(),
         reference: online.intent().map(Cow::Borrowed),
+        refunded: None,
+        provider_order: None,
         exchange: order.exchange_order.as_ref().map(|exchange_order| exchange_order.exchange.id),
     }
 }
@@ -482,9 +514,7 @@ fn buyer_json(order: &Order) -> BuyerJson {
 }
 
 fn disputes(state: &State, order: &Order) -> Vec<DisputeJson> {
-    let payments =
-        [order.id].into_iter().chain(order.exchanges().iter().filter_map(|exchange| exchange.exchange_order));
-    payments.flat_map(|id| state.disputes_of(order.organization, id)).map(DisputeJson::from_dispute).collect()
+    state.disputes_of_order(order).map(DisputeJson::from_dispute).collect()
 }
 
 /// Builds an order's JSON. The caller must not hold the cluster's state, because this function locks it.
@@ -516,6 +546,10 @@ pub(crate) fn view<'a>(
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
     let mut payments = payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer);
     payments.extend(state.iter().flat_map(|state| exchange_payments(app, state, order, viewer)));
+    let for_staff = state.as_deref().filter(|_| staff);
+    if let Some(state) = for_staff {
+        add_provider_details(state, order, &mut payments);
+    }
     let receipt = Receipt::for_order(order, showtimes).into();
     let json = OrderJson {
         id: order.id,
@@ -529,6 +563,12 @@ pub(crate) fn view<'a>(
         receipt,
         total: order.total.into(),
         payments,
+        balance: for_staff.and_then(|state| BalanceJson::new(state, order)),
+        credit: state.as_ref().map(|state| CreditJson::of_order(state, order)).unwrap_or_default(),
+        credit_withheld: state.as_ref().and_then(|state| unless_zero(withheld_of_order(state, order))),
+        invoice_missing: for_staff
+            .and_then(|state| Some(state.missing_for_invoice(order)?.fields()))
+            .unwrap_or_default(),
         rounding: if let Payment::Desk(paid) = &order.payment { unless_zero(paid.rounding) } else { None },
         unpaid: state.as_ref().and_then(|state| unless_zero(state.unpaid(order.organization, order.id))),
         invoice_payments: state.as_ref().map(|state| invoice_payments(state, order, viewer)).unwrap_or_default(),
@@ -537,11 +577,11 @@ pub(crate) fn view<'a>(
             .as_ref()
             .filter(|state| !order.awaits_transfer() && (staff || !state.has_unconfirmed_credit(order.id)))
             .and_then(|state| unless_zero(state.unused_credit_amount(order.id))),
-        payer_iban: state.as_ref().filter(|_| staff).and_then(|state| remote::payer_iban(state, order)),
+        payer_iban: for_staff.and_then(|state| remote::payer_iban(state, order)),
         gift: state.as_ref().and_then(|state| remote::gift(state, order)),
         test: matches!(account, Some((Mode::Test, _))).then_some(true),
         stripe_account: account.filter(|_| staff).map(|(_, reference)| reference.into()),
-        disputes: state.as_ref().filter(|_| staff).map(|state| disputes(state, order)).unwrap_or_default(),
+        disputes: for_staff.map(|state| disputes(state, order)).unwrap_or_default(),
         refunds: order.refunds.iter().map(|one| refund(state.as_deref(), order, one, viewer)).collect(),
         exchanges: order.exchanges().iter().map(|exchange| ExchangeJson::new(order, exchange)).collect(),
         exchange_payment,

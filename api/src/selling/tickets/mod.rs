@@ -84,7 +84,7 @@ pub(crate) struct TicketJson<'a> {
     state: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     exchanged: Option<bool>,
-    /// The ticket that this one was exchanged for.
+    /// The ticket that this one was exchanged for. The holder's token opens that one too.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     replaced_by: Option<TicketId>,
@@ -196,9 +196,9 @@ impl TicketLookup {
 fn find(app: &App, caller: &Caller, id: TicketId) -> Result<TicketLookup, Problem> {
     let state = app.cluster.state();
     let order = state.order_of_ticket(id).cloned().ok_or_else(|| Kind::NotFound.problem())?;
-    let is_holder = order.ticket(id).is_some_and(|ticket| caller.has_ticket(app, ticket));
+    let is_holder = order.ticket(id).is_some_and(|ticket| caller.has_ticket(app, &order, ticket));
     if !is_holder && !orders::may_see(app, caller, &order) {
-        let was_holder = caller.ticket_generation(app, id).is_some();
+        let was_holder = caller.ticket_generation(app, &order, id).is_some();
         return Err(if was_holder { Kind::Conflict.detail(TRANSFERRED_DETAIL) } else { Kind::NotFound.problem() });
     }
     let showtime_views = order_showtimes(&state, &order).ok_or_else(|| Kind::Internal.problem())?;
@@ -212,7 +212,7 @@ fn check_code_access(app: &App, caller: &Caller, order: &Order, ticket: &Ticket)
     } else if !ticket.is_valid() {
         return Err(Kind::Conflict.detail("the ticket has been refunded and no longer has a code"));
     }
-    if caller.can_sell(order.organization) || caller.has_ticket(app, ticket) {
+    if caller.can_sell(order.organization) || caller.has_ticket(app, order, ticket) {
         return Ok(());
     }
     if ticket.holder.is_some() {

@@ -6,7 +6,7 @@ use crate::customers::CustomerDetails;
 use crate::customers::consent::ConsentAnswer;
 use crate::customers::importing::ImportedCustomer;
 use crate::customers::settings::CustomerSettings;
-use crate::ids::{CustomerId, OrderId, OrganizationId};
+use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateCustomer {
@@ -54,4 +54,19 @@ pub struct ImportCustomers {
 pub struct SetCustomerSettings {
     pub organization: OrganizationId,
     pub settings: CustomerSettings,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UndoMerge {
+    pub organization: OrganizationId,
+    pub id: CustomerId,
+    /// The customer that was merged into `id`.
+    pub other: CustomerId,
+    /// These go to the one of the two who would not get them otherwise.
+    pub moved_orders: Vec<OrderId>,
+    pub moved_reservations: Vec<HoldId>,
+    /// Whether bookings lose the name, e-mail address and phone number of the one whose they are not.
+    pub corrects_contacts: bool,
+    /// Whether credit goes back that an order of the other person has spent.
+    pub restores_credit: bool,
 }

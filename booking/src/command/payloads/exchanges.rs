@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::command::{NewGift, Pay};
 use crate::finance::refunds::choice::BuyerChoice;
 use crate::ids::{ExchangeId, HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
@@ -45,6 +46,8 @@ pub struct SetResale {
     pub ticket: TicketId,
     /// False takes the ticket back.
     pub is_returned: bool,
+    /// Further tickets of the same order.
+    pub more_tickets: Added<Vec<TicketId>, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -53,3 +53,11 @@ pub struct ReportDispute {
     pub order: OrderId,
     pub dispute: Dispute,
 }
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WriteOffChargeback {
+    pub organization: OrganizationId,
+    pub order: OrderId,
+    /// False undoes it.
+    pub is_written_off: bool,
+}

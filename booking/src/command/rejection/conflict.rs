@@ -251,4 +251,12 @@ reasons! {
     ChoiceNotPossible => "buyers can only be offered a choice while the showtime is cancelled or postponed and its \
         refunds have not begun, and they can only keep their tickets if it is postponed",
     SegmentOutdated => "these records have expired or have already been archived",
+    PaymentDisputed => "nothing is paid out while a payment of this order is disputed, because the bank may return it too",
+    GiftWithheld => "this credit cannot be used while the payment that it came from is disputed",
+    NothingToWriteOff => "this order has no chargeback to write off",
+    RefundedOtherwise => "the lower price goes back the way that the order was paid, so nothing is paid out",
+    OwnReturn => "the same customer has returned this place: take that ticket back, or choose another place",
+    ResalePrice => "a returned place is only sold at the full price: choose that without a code, or another place",
+    NotBookedSinceMerge => "only what was booked since the merge can be moved to the other customer",
+    GiftAlreadyRepaid => "the gift voucher that made this payment has already got it back",
 }

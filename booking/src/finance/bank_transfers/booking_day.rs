@@ -37,8 +37,10 @@ pub(super) fn arrival_ms(state: &State, credit: &Credit, now_ms: u64) -> u64 {
 pub(super) fn invoice_payment_ms(state: &State, order: OrderId, now_ms: u64) -> u64 {
     let arrivals = state.unused_credits(order).map(|credit| last_posting_ms(state, credit.id).unwrap_or(now_ms));
     // A payment that was taken back cancels out, so the sale is the debt that this one builds on.
-    let is_debt =
-        |posting: &Posting| posting.by_method(Method::Invoice) > 0 && posting.kind != PostingKind::InvoicePaid(order);
+    let is_debt = |posting: &Posting| {
+        let is_payment = matches!(posting.kind, PostingKind::InvoicePaid(_) | PostingKind::EarlyTransfer(..));
+        posting.by_method(Method::Invoice) > 0 && !is_payment
+    };
     let debts =
         state.postings_of(order).take(1).chain(state.postings_of(order).filter(|(_, posting)| is_debt(posting)));
     latest(state, arrivals.chain(debts.map(|(id, _)| id.at_ms)), now_ms)

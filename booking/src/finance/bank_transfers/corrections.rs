@@ -9,6 +9,7 @@ use std::sync::Arc;
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, CorrectCredit, CreditCorrection, text};
 use crate::finance::bank_transfers::credits::{self, Credit, CreditState};
+use crate::finance::bank_transfers::early;
 use crate::finance::bank_transfers::{archived, booking_day, questions, reminders};
 use crate::finance::books::ledger::{Correction, Posting, PostingId, PostingKind, post};
 use crate::finance::books::tenders::{Method, Tender};
@@ -135,6 +136,7 @@ fn take_back(
         [credit.id].into_iter().chain(related).find_map(|id| original(state, id, PostingKind::CreditReceived));
     let spent = state.credit_spent(credit);
     let at_ms = booking_day::reversal_ms(state, credit, received, cx.now_ms).max(not_before_ms);
+    early::take_back(state, cx, actor, credit, at_ms);
     let unconfirmed = credit.orders.last().filter(|_| credit.is_unconfirmed());
     if credit.state == CreditState::Assigned && credit.own_amount() > 0 {
         let kind = PostingKind::CreditReceived(credit.id);

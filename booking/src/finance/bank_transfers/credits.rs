@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{Actor, DecideCredit, Decision, ImportCredits, RecordCredit, StatementCredit, text};
+use crate::finance::bank_transfers::early;
 use crate::finance::bank_transfers::questions::{self, Question};
 use crate::finance::bank_transfers::statements::{Doubt, Source};
 use crate::finance::bank_transfers::transfers::{self, TransferMessage};
@@ -455,6 +456,9 @@ fn assign(state: &mut State, cx: &mut Context, actor: Actor, id: CreditId, to: O
         }
     });
     pay_from_credits(state, cx, actor, to, id);
+    if is_new {
+        early::book(state, cx, actor, id, to);
+    }
 }
 
 /// Pays an order from the remainders of its credits, if they are enough. The credit `id` is used last.

@@ -14,7 +14,7 @@
 //! - This file: an organization's bank account and its terms for transfers.
 //! - `transfers`: orders that await a transfer.
 //! - `credits`: money that arrived in the account, and the orders that it pays.
-//! - `booking_day`: when that money counts in the ledger.
+//! - `booking_day`, `early`: when that money counts in the ledger, also if it came before a refund.
 //! - `credit_index`: what credits are found by.
 //! - `statements`: importing a statement's lines, and column mappings for CSV files.
 //! - `questions`: transfers that were also recorded by hand, and asking staff whether two records are the same money.
@@ -28,6 +28,7 @@ pub(crate) mod booking_day;
 pub(crate) mod corrections;
 mod credit_index;
 pub mod credits;
+mod early;
 pub mod questions;
 pub(crate) mod reminders;
 pub mod statements;

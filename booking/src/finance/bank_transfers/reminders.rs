@@ -58,7 +58,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         state.bank.reminders.remove(&mut cx.journal, (at_ms, id));
         let Some(order) = state.order(id).cloned() else { continue };
         // A corrected invoice has its own reminder, so ignore one that was scheduled for an earlier invoice.
-        let invoice = state.current_invoice(id);
+        let invoice = state.current_invoice(id).filter(|_| state.missing_for_invoice(&order).is_none());
         let invoice = invoice.filter(|invoice| invoice.remind_at_ms() == Some(at_ms)).map(|invoice| invoice.id);
         if order.awaits_transfer() {
             transfers::notify(state, cx, id, TransferMessage::DueSoon);

@@ -5,17 +5,19 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::Actor;
 use crate::command::rejection::{Conflict, Rejection};
-use crate::finance::bank_transfers::reminders;
+use crate::finance::bank_transfers::{credits, reminders};
+use crate::finance::books::tenders::Tender;
 use crate::finance::lost_sales;
 use crate::finance::money::Currency;
 use crate::finance::payments::PlacesAction;
 use crate::finance::payments::remote::Remainder;
 use crate::finance::payments::reports::set_order_state;
-use crate::ids::{OrderId, OrganizationId, ShowtimeId};
+use crate::ids::{CreditId, OrderId, OrganizationId, ShowtimeId};
 use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
+use crate::rules_version;
 use crate::selling::orders::draft::OrderDraft;
-use crate::selling::orders::{Order, OrderPart, OrderState, OrderStep, Payment, add_step, change, ownership};
+use crate::selling::orders::{Order, OrderPart, OrderState, OrderStep, Payment, add_step, answers, change, ownership};
 use crate::state::{Context, State};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -41,6 +43,8 @@ pub enum TransferMessage {
     Returning,
     /// The order had counted as paid, but its transfer was taken back.
     Outstanding,
+    /// One of the order's showtimes was cancelled, and the order goes on without it.
+    Reduced,
 }
 
 impl Order {
@@ -147,8 +151,33 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, actor: Actor, order: &Ord
     notify(state, cx, order.id, TransferMessage::Ended);
 }
 
-/// Cancels the orders that await a transfer if their showtime was cancelled. If the showtime was moved earlier, caps
-/// their deadlines at the new start.
+/// Takes the places at a cancelled showtime off an order that has others.
+fn reduce(state: &mut State, cx: &mut Context, order: &Order, showtime: ShowtimeId) {
+    let (gone, kept): (Vec<_>, Vec<_>) = order.parts.iter().cloned().partition(|part| part.showtime == showtime);
+    ownership::release_some(state, cx, order, &gone, &kept);
+    let questions = answers::without_showtime(state, order, showtime);
+    change(state, cx, order.id, |order, now_ms| {
+        let mut left: i64 = kept.iter().map(|part| part.places.total()).sum();
+        (order.total.amount, order.parts, order.questions) = (left, kept.into(), questions);
+        if let Some(remote) = order.remote_mut() {
+            let share = |tender: &Tender| {
+                let amount = tender.amount.min(left);
+                left -= amount;
+                (amount > 0).then(|| Tender { amount, ..tender.clone() })
+            };
+            remote.gifts = remote.gifts.iter().filter_map(share).collect();
+        }
+        for part in gone {
+            add_step(order, now_ms, Actor::Node, OrderStep::Reduced(part.hold));
+        }
+    });
+    notify(state, cx, order.id, TransferMessage::Reduced);
+    // Gift vouchers, or a transfer that was too small, may be enough now.
+    credits::pay_from_credits(state, cx, Actor::Node, order.id, CreditId::default());
+}
+
+/// Takes a showtime that was cancelled off the orders that await a transfer, and ends those that have no other. If the
+/// showtime was moved earlier, caps their deadlines at the new start.
 pub(crate) fn on_showtime_changed(state: &mut State, cx: &mut Context, before: &Showtime) {
     let Some(showtime) = state.showtime(before.id).cloned() else { return };
     let is_cancelled = showtime.details.state == ShowtimeState::Cancelled;
@@ -159,7 +188,9 @@ pub(crate) fn on_showtime_changed(state: &mut State, cx: &mut Context, before: &
     let all: Vec<OrderId> = state.awaiting_transfers_at(showtime.id).collect();
     for id in all {
         let Some(order) = state.order(id).cloned() else { continue };
-        if is_cancelled {
+        if is_cancelled && order.showtimes().len() > 1 && state.follows(rules_version::REDUCED_ORDERS) {
+            reduce(state, cx, &order, showtime.id);
+        } else if is_cancelled {
             end(state, cx, Actor::Node, &order, false);
         } else if order.transfer().is_some_and(|transfer| transfer.kept_until_ms > last_ms) {
             change(state, cx, id, |order, _| {

@@ -6,6 +6,7 @@ use crate::command::{Actor, ChangeMethod, DeskPaymentInput, ReversePosting, Tend
 use crate::finance::books::ledger::{Correction, Posting, PostingId, PostingKind, post};
 use crate::finance::books::tenders::{Desk, DeskPayment, Method, Tender, TenderPurpose};
 use crate::finance::books::tills::{Movement, Till};
+use crate::finance::gift_vouchers::credit::GiftFlows;
 use crate::finance::money::Money;
 use crate::finance::refunds::RefundState;
 use crate::ids::{OrderId, TillId};
@@ -67,9 +68,21 @@ impl ManualPosting {
             return Err(Conflict::PostingReversed.into());
         }
         self.check_unlisted(state)?;
+        if self.has_gone_back_to_gift(state) {
+            return Err(Conflict::GiftAlreadyRepaid.into());
+        }
         let is_spent =
             |tender: &Tender| tender.gift.is_some_and(|id| state.available_gift_balance(id) < -tender.amount);
         if self.payment.tenders.iter().any(is_spent) { Err(Conflict::GiftInUse.into()) } else { Ok(()) }
+    }
+
+    /// Whether a gift voucher made this payment, and has had it back since.
+    fn has_gone_back_to_gift(&self, state: &State) -> bool {
+        let order = self.original.kind.order().filter(|_| state.follows(rules_version::BALANCES));
+        order.and_then(|id| state.order(id)).is_some_and(|order| {
+            let flows = GiftFlows::of(state, order);
+            self.payment.tenders.iter().any(|tender| tender.gift.is_some_and(|id| flows.refundable(id) < tender.amount))
+        })
     }
 
     pub fn check_method_changeable(&self, state: &State) -> Result<(), Rejection> {

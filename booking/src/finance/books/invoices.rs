@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::prices::calculation::included_tax;
@@ -12,6 +13,7 @@ use crate::finance::bank_transfers::reminders;
 use crate::finance::books::invoice_details::{self, InvoiceDetails, MissingDetails};
 use crate::finance::books::items::{Item, TaxSum};
 use crate::finance::books::ledger::PostingKind;
+use crate::finance::books::tenders::Method;
 use crate::finance::books::{order_postings, require_organization};
 use crate::finance::money::Currency;
 use crate::finance::refunds::{Refund, RefundState, find};
@@ -152,6 +154,10 @@ pub struct Invoice {
     pub details: Added<Box<InvoiceDetails>, 9>,
     /// Printed between the prefix and the sequence number, on documents that were issued after a restore.
     pub series: Added<Box<str>, 9>,
+    /// The payment deadline of the unpaid invoice that this one replaces after an exchange.
+    pub kept_due_ms: Added<u64, 11>,
+    /// On the credit note that cancelled an invoice after an exchange, if the new one could not be issued. Not printed.
+    pub awaits_invoice: Added<MissingDetails, 11>,
 }
 
 /// An invoice as it would be issued now.
@@ -182,7 +188,8 @@ impl Invoice {
 
     /// The payment deadline; `None` if nothing was outstanding at the time of issue.
     pub fn due_at_ms(&self) -> Option<u64> {
-        (self.unpaid > 0).then(|| self.issued_at_ms + u64::from(self.settings.due_days) * DAY_MS)
+        let usual_ms = self.issued_at_ms + u64::from(self.settings.due_days) * DAY_MS;
+        (self.unpaid > 0).then(|| self.kept_due_ms.unwrap_or(usual_ms))
     }
 
     /// When the buyer is reminded, unless the invoice has been paid by then.
@@ -292,19 +299,25 @@ fn detailed_lines(state: &State, order: &Order, item: &Item) -> Vec<InvoiceLine>
 
 pub(crate) type Invoices = Table<Invoice, InvoiceIndex>;
 
-/// Invoices and credit notes by order.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(crate) struct InvoiceIndex(ChunkMap<(OrderId, u32), InvoiceId>);
+pub(crate) struct InvoiceIndex {
+    by_order: ChunkMap<(OrderId, u32), InvoiceId>,
+    /// The credit notes with `awaits_invoice`, whether or not that invoice has been issued since.
+    awaiting: ChunkMap<(OrganizationId, OrderId, u32), ()>,
+}
 
 impl Index<Invoice> for InvoiceIndex {
-    type Entry = (OrderId, InvoiceId);
+    type Entry = (OrderId, InvoiceId, bool);
 
     fn entry(id: InvoiceId, invoice: &Arc<Invoice>) -> Self::Entry {
-        (invoice.order, id)
+        (invoice.order, id, invoice.awaits_invoice.is_some())
     }
 
-    fn set(&mut self, &(order, id): &Self::Entry, is_present: bool) {
-        self.0.set((order, id.sequence), id, is_present);
+    fn set(&mut self, &(order, id, is_awaiting): &Self::Entry, is_present: bool) {
+        self.by_order.set((order, id.sequence), id, is_present);
+        if is_awaiting {
+            self.awaiting.set((id.organization, order, id.sequence), (), is_present);
+        }
     }
 }
 
@@ -344,7 +357,8 @@ fn compose(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft,
         return Err(Conflict::NothingToInvoice.into());
     }
     // The credit note that cancels an earlier invoice takes a number first.
-    let sequence = next_sequence(state, c.organization) + u32::from(state.current_invoice(c.order).is_some());
+    let has_invoice = net_invoice(state, c.order).is_some_and(|earlier| !earlier.lines.is_empty());
+    let sequence = next_sequence(state, c.organization) + u32::from(has_invoice);
     let mut invoice = Invoice {
         id: InvoiceId { organization: c.organization, sequence },
         order: c.order,
@@ -359,6 +373,8 @@ fn compose(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft,
         taxes: Vec::new(),
         details: Added(None),
         series: series(state),
+        kept_due_ms: Added(state.awaiting_note(c.order).and_then(|note| *note.kept_due_ms)),
+        awaits_invoice: Added(None),
     };
     invoice.add_items(state, &order, PostingKind::Sale(c.order), None);
     for nth in 0..order.exchanges().len() as u16 {
@@ -389,7 +405,8 @@ pub(crate) fn issue(state: &mut State, cx: &mut Context, c: &IssueInvoice) -> Re
     Ok(file(state, cx, invoice))
 }
 
-/// Replaces an order's invoice, if it has one, with one for its new tickets.
+/// Replaces an order's invoice, if it has one, with one for its new tickets. If that would lack a detail, it is left to
+/// staff.
 pub(crate) fn correct_after_exchange(state: &mut State, cx: &mut Context, order: &Order) {
     let Some(old) = state.current_invoice(order.id) else { return };
     let same_details = IssueInvoice {
@@ -400,10 +417,20 @@ pub(crate) fn correct_after_exchange(state: &mut State, cx: &mut Context, order:
         purchase_order: Added(old.details.as_ref().map(|details| details.purchase_order.clone())),
         exemption_reason: Added(old.details.as_ref().map(|details| details.exemption_reason.clone())),
     };
+    let is_current = state.follows(rules_version::REPLACED_INVOICES);
+    let added = order.exchanges().last().into_iter().flat_map(|exchange| &exchange.paid.tenders);
+    let added: i64 = added.filter(|tender| tender.method == Method::Invoice).map(|tender| tender.amount).sum();
+    let was_unpaid = state.unpaid(order.organization, order.id) > added;
+    let kept_due_ms = Added(old.due_at_ms().filter(|_| is_current && was_unpaid));
     cancel(state, cx, order.id);
     // There is no new invoice if the new tickets are free.
-    if let Ok(new) = compose(state, &same_details, cx.now_ms) {
-        file(state, cx, new.invoice);
+    let Ok(InvoiceDraft { invoice, missing }) = compose(state, &same_details, cx.now_ms) else { return };
+    if missing.is_empty() || !is_current {
+        file(state, cx, Invoice { kept_due_ms, ..invoice });
+    } else if let Some(note) = state.invoices_of(order.id).last().map(|note| note.id) {
+        state.books.invoices.update(&mut cx.journal, note, |note| {
+            (note.kept_due_ms, *note.awaits_invoice) = (kept_due_ms, Some(missing));
+        });
     }
 }
 
@@ -421,7 +448,8 @@ fn cancel(state: &mut State, cx: &mut Context, order: OrderId) {
 
 /// Adds a credit note for a refund, if the order has an invoice.
 pub(crate) fn issue_credit_note(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund) {
-    let Some(current) = net_invoice(state, order.id).filter(|_| refund.amount != 0) else { return };
+    let is_invoiced = refund.amount != 0 && state.awaiting_note(order.id).is_none();
+    let Some(current) = net_invoice(state, order.id).filter(|_| is_invoiced) else { return };
     let mut note = current.credit_note();
     note.add_items(state, order, PostingKind::Refund(order.id, refund.id), Some(&current));
     note.round_taxes(Some(&current));
@@ -460,7 +488,8 @@ fn file(state: &mut State, cx: &mut Context, document: Invoice) -> Arc<Invoice> 
     state.books.invoices.insert(&mut cx.journal, id, document.clone());
     if state.follows(rules_version::REMOTE_PAYMENTS) {
         messages::orders::notify_buyer(state, cx, document.order, MessageKind::Invoice(document.order, sequence));
-        if let Some(at_ms) = document.remind_at_ms() {
+        // An invoice that has kept its deadline may already have had its reminder.
+        if let Some(at_ms) = document.remind_at_ms().filter(|at_ms| *at_ms > cx.now_ms) {
             reminders::schedule(state, cx, at_ms, document.order);
         }
     }
@@ -496,8 +525,30 @@ impl State {
         self.invoices_of(order).filter(|invoice| invoice.corrects.is_none()).last()
     }
 
+    fn awaiting_note(&self, order: OrderId) -> Option<&Arc<Invoice>> {
+        self.invoices_of(order).last().filter(|last| last.awaits_invoice.is_some())
+    }
+
+    /// What the invoice lacked that should have replaced an order's old one; `None` unless it is still needed.
+    pub fn missing_for_invoice(&self, order: &Order) -> Option<MissingDetails> {
+        self.awaiting_note(order.id)?.awaits_invoice.filter(|_| order.received() != order.refunded_amount())
+    }
+
+    /// The orders whose invoice staff have to issue, starting at id `from`, oldest first.
+    pub fn orders_to_invoice(&self, organization: OrganizationId, from: OrderId) -> impl Iterator<Item = OrderId> {
+        let keys = (organization, from, 0)..=(organization, OrderId(u128::MAX), u32::MAX);
+        let ids = self.books.invoices.index().awaiting.range(keys).map(|((_, id, _), ())| *id).dedup();
+        let awaiting = ids.filter(|id| self.awaiting_note(*id).is_some());
+        awaiting.filter(|id| self.order(*id).is_some_and(|order| self.missing_for_invoice(order).is_some()))
+    }
+
     /// The invoices and credit notes of an order, oldest first.
     pub fn invoices_of(&self, order: OrderId) -> impl Iterator<Item = &Arc<Invoice>> {
-        self.books.invoices.index().0.range((order, 0)..=(order, u32::MAX)).filter_map(|(_, id)| self.invoice(*id))
+        self.books
+            .invoices
+            .index()
+            .by_order
+            .range((order, 0)..=(order, u32::MAX))
+            .filter_map(|(_, id)| self.invoice(*id))
     }
 }

@@ -163,7 +163,7 @@ impl State {
         }
     }
 
-    fn void_items(&self, order: &Order, tickets: &[TicketId], with_fees: bool) -> Vec<Item> {
+    pub(super) fn void_items(&self, order: &Order, tickets: &[TicketId], with_fees: bool) -> Vec<Item> {
         let mut counts: BTreeMap<(u16, u16), i64> = BTreeMap::new();
         for ticket in order.tickets.iter().filter(|ticket| tickets.contains(&ticket.id)) {
             *counts.entry((ticket.part, ticket.line)).or_default() -= 1;

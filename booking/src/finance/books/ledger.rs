@@ -69,7 +69,7 @@ pub enum PostingKind {
     Movement,
     /// A till had more or less cash than expected when it was closed.
     Difference,
-    /// All or part of a refund was credited to gift vouchers.
+    /// All or part of a refund was credited to gift vouchers. A positive tender takes that back for a chargeback.
     Credited(OrderId, RefundId),
     /// A gift voucher was bought online.
     GiftOrdered(OrderId),
@@ -93,12 +93,18 @@ pub enum PostingKind {
     ProviderFee,
     /// The payment provider sent money from the balance to the bank account.
     ProviderPayout,
-    /// All or part of a refund is not paid out, because a chargeback has already returned the money.
+    /// All or part of a refund is not paid out, because a chargeback has already returned the money. After an
+    /// appeal, one that increases the debt undoes it.
     ChargebackSetOff(OrderId, RefundId),
     /// All or part of a refund reduced the order's unpaid invoice.
     SetOff(OrderId, RefundId),
     /// The order's exchange with this index. The tenders pay a higher price, and a lower one is owed to the buyer.
     Exchange(OrderId, u16),
+    /// Credit that the order had spent went back to its owner, and the order owes it on invoice instead.
+    CreditRestored(OrderId),
+    /// One of two postings that cancel out. The first lets a transfer pay the invoice as it was on that day, and the
+    /// second owes it to the payer again from the day on which a refund reduced the invoice.
+    EarlyTransfer(OrderId, CreditId),
 }
 
 impl PostingKind {
@@ -127,6 +133,8 @@ impl PostingKind {
             | Self::Credited(order, _)
             | Self::SetOff(order, _)
             | Self::GiftOrdered(order)
+            | Self::CreditRestored(order)
+            | Self::EarlyTransfer(order, _)
             | Self::ChargebackSetOff(order, _)
             | Self::Chargeback(order) => Some(order),
             Self::MethodChanged(order) => order,

@@ -4,7 +4,8 @@
 //! - `order_postings`: the postings that follow from a change to an order, and the backfill of older orders.
 //! - `tenders`: payment methods and cash rounding.
 //! - `settlement`: paying out refunds and taking payments for invoices at the desk.
-//! - `balance`: setting refunds off against unpaid invoices.
+//! - `balance`: what was paid for an order, what went back, and what either side owes.
+//! - `set_offs`: setting refunds off against unpaid invoices.
 //! - `corrections`, `posting_ids`: reversing what staff recorded by hand, and changing its payment method.
 //! - `tills`: a clerk's session at a desk, and its closing.
 //! - `chargebacks`: payments lost in disputes.
@@ -21,7 +22,7 @@
 //! balance of gift vouchers − unpaid invoices.
 
 pub mod accounting;
-pub(crate) mod balance;
+pub mod balance;
 pub(crate) mod chargebacks;
 pub mod corrections;
 pub mod countries;
@@ -40,6 +41,7 @@ pub mod reconciliation;
 pub(crate) mod register;
 pub mod report;
 pub mod schedule;
+pub(crate) mod set_offs;
 pub(crate) mod settlement;
 pub mod tenders;
 pub mod tills;

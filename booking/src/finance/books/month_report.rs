@@ -20,7 +20,9 @@ use crate::finance::books::report::Payments;
 use crate::finance::books::tenders::Method;
 use crate::finance::books::tills::{Flow, Till};
 use crate::finance::money::Currency;
+use crate::ids::TicketId;
 use crate::ids::{CreditId, EventId, OrganizationId, ShowtimeId};
+use crate::selling::orders::Ticket;
 use crate::selling::orders::{Order, order_ids_around};
 use crate::state::State;
 use crate::{Added, rules_version};
@@ -308,12 +310,21 @@ impl State {
     }
 
     fn add_deferred(&self, order: &Order, period: &MonthPeriod, sums: &mut BTreeMap<Currency, [i64; 2]>) {
-        if self.is_opening_balance(order) {
-            return;
+        // The previous ticket system has reported the revenue of the tickets that were imported.
+        let is_imported = self.is_opening_balance(order);
+        let imported_parts = if is_imported { order.first_parts().len() } else { 0 };
+        if is_imported && !order.exchanges().is_empty() {
+            let sums = sums.entry(order.total.currency).or_default();
+            for (sum, at_ms) in sums.iter_mut().zip([period.starts_at_ms, period.ends_at_ms]) {
+                *sum -= self.imported_part_of_deferred(order, at_ms);
+            }
         }
         for (id, posting) in self.postings_of(order.id).take_while(|(id, _)| id.at_ms < period.ends_at_ms) {
             let sums = sums.entry(posting.currency).or_default();
             for item in self.entry_lines(id, posting).iter().filter_map(|line| line.item).filter(|item| !item.is_fee) {
+                if usize::from(item.part) < imported_parts {
+                    continue;
+                }
                 let showtime = order.parts.get(usize::from(item.part)).and_then(|part| self.showtime(part.showtime));
                 let deferred_ms = id.at_ms + 1..=showtime.map_or(0, |showtime| earned_at_ms(showtime));
                 for (sum, at_ms) in sums.iter_mut().zip([period.starts_at_ms, period.ends_at_ms]) {
@@ -321,6 +332,25 @@ impl State {
                 }
             }
         }
+    }
+
+    /// The net price of the imported tickets that were exchanged for tickets which are still to be played at a time.
+    fn imported_part_of_deferred(&self, order: &Order, at_ms: u64) -> i64 {
+        let mut valid: BTreeSet<TicketId> = BTreeSet::new();
+        for (_, posting) in self.postings_of(order.id).take_while(|(id, _)| id.at_ms < at_ms) {
+            if let Some(exchange) = order.exchange_behind(posting.kind) {
+                valid.retain(|id| !exchange.tickets.contains(id));
+                valid.extend(exchange.new_tickets(order).map(|ticket| ticket.id));
+            } else if let PostingKind::Refund(_, id) = posting.kind {
+                valid.retain(|ticket| order.refund(id).is_none_or(|refund| !refund.tickets.contains(ticket)));
+            }
+        }
+        let is_unplayed =
+            |ticket: &&Ticket| self.showtime_of(order, ticket).is_ok_and(|one| at_ms <= earned_at_ms(one));
+        let unplayed = order.tickets.iter().filter(|ticket| valid.contains(&ticket.id)).filter(is_unplayed);
+        let first = unplayed.filter_map(|ticket| order.with_predecessors(ticket.id).last());
+        let imported: Vec<_> = first.filter(|one| order.exchange_of(one).is_none()).map(|one| one.id).collect();
+        self.void_items(order, &imported, false).iter().map(|item| item.tax - item.gross).sum()
     }
 
     fn note_names(&self, posting: &Posting, names: &mut MonthNames) {

@@ -11,12 +11,12 @@ use crate::command::change::Change;
 use crate::command::{Actor, Command};
 use crate::finance::bank_transfers::booking_day;
 use crate::finance::books::ledger::{Posting, PostingKind, post};
-use crate::finance::books::tenders::{Method, Tender};
-use crate::finance::books::{balance, invoices};
+use crate::finance::books::tenders::{Desk, Method, Tender};
+use crate::finance::books::{chargebacks, invoices, set_offs};
 use crate::finance::gift_vouchers::{gift_changes, shop};
 use crate::finance::payments::OnlinePayment;
 use crate::finance::refunds::{Refund, RefundState};
-use crate::ids::{OrderId, TillId};
+use crate::ids::{OrderId, RefundId, TillId};
 use crate::selling::orders::{Order, OrderStep, Payment};
 use crate::state::{Context, State};
 use crate::{limits, rules_version};
@@ -65,8 +65,11 @@ pub(crate) fn post_changes(state: &mut State, cx: &mut Context, actor: Actor, co
     let orders: Vec<OrderId> = cx.changes.iter().filter_map(changed).filter(|id| seen.insert(*id)).collect();
     // No real money is taken for the sales in example data, so they count in no till.
     let clerk = (!matches!(command, Command::MakeExample(_))).then_some(actor);
+    for id in &orders {
+        post_order(state, cx, *id, clerk);
+    }
     for id in orders {
-        post_order(state, cx, id, clerk);
+        chargebacks::settle_related(state, cx, id);
     }
 }
 
@@ -99,7 +102,7 @@ pub(crate) fn post_order(state: &mut State, cx: &mut Context, id: OrderId, clerk
             post_payout(state, cx, &order, refund, posted.is_empty());
         }
     }
-    balance::set_off(state, cx, id, clerk.unwrap_or(Actor::Node), till);
+    set_offs::set_off(state, cx, id, clerk.unwrap_or(Actor::Node), till);
 }
 
 pub(crate) fn post_newest_refund(state: &mut State, cx: &mut Context, id: OrderId) {
@@ -109,14 +112,21 @@ pub(crate) fn post_newest_refund(state: &mut State, cx: &mut Context, id: OrderI
     }
 }
 
-/// Posts an order's newest refund, and the part of it that is credited to gift vouchers.
-pub(crate) fn post_gift_credit(state: &mut State, cx: &mut Context, by: Actor, id: OrderId, tenders: Vec<Tender>) {
-    let Some(order) = state.order(id).cloned() else { return };
-    let Some(refund) = order.newest_refund() else { return };
-    post_refund(state, cx, &order, refund, None);
-    let owed = tenders.iter().map(|tender| tender.amount).sum();
-    let posting = Posting::new(PostingKind::Credited(id, refund.id), by, order.total.currency);
-    post(state, cx, order.organization, cx.now_ms, Posting { tenders: tenders.into(), owed, ..posting });
+/// Posts the part of a refund that is credited to gift vouchers, or with positive tenders taken back from them.
+pub(crate) fn post_gift_credit(
+    state: &mut State,
+    cx: &mut Context,
+    by: Actor,
+    order: &Order,
+    refund: RefundId,
+    tenders: Vec<Tender>,
+) {
+    // The refunds of a whole showtime are made later, by ticks, in the name of whoever started them.
+    let is_at_desk = by == cx.actor && state.follows(rules_version::CREDIT_IN_TILLS);
+    let till = Desk { organization: order.organization, clerk: by }.till(state, order.total.currency);
+    let (till, owed) = (till.filter(|_| is_at_desk), tenders.iter().map(|tender| tender.amount).sum());
+    let posting = Posting::new(PostingKind::Credited(order.id, refund), by, order.total.currency);
+    post(state, cx, order.organization, cx.now_ms, Posting { till, tenders: tenders.into(), owed, ..posting });
 }
 
 /// The time and actor of the last `wanted` step in the order's history; `None` if the step never happened, or was not

@@ -236,6 +236,8 @@ impl Payments {
             | PostingKind::SetOff(..)
             | PostingKind::MethodChanged(_)
             | PostingKind::GiftVoided(_)
+            | PostingKind::CreditRestored(_)
+            | PostingKind::EarlyTransfer(..)
             | PostingKind::GiftReplaced(_) => None,
         }
     }

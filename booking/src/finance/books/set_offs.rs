@@ -1,5 +1,5 @@
-//! An order has one balance: it never has an unpaid invoice and a refund to pay out at the same time. Whenever both
-//! arise, the refund is set off against the invoice, so only money that was received can be paid out.
+//! An order never has an unpaid invoice and a refund to pay out at the same time. Whenever both arise, the
+//! refund is set off against the invoice, so only money that was received can be paid out.
 
 use std::collections::BTreeMap;
 

@@ -23,6 +23,7 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
     if refund.state != RefundState::Due && !has_failed {
         return Err(Conflict::NothingToPayOut.into());
     }
+    check_undisputed(state, &order)?;
     let (desk, due) = (
         Desk { organization: c.organization, clerk: actor },
         Money { amount: state.refund_money_amount(c.order, refund), ..order.total },
@@ -41,6 +42,7 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
     {
         let value = Money { amount: -tender.amount, ..due };
         *tender = gift_vouchers::issue(state, cx, c.organization, &c.gift, value, "")?;
+        gift_vouchers::credit::set_customer(state, cx, c.gift.id, *order.customer);
     }
     // An order from before the ledger has to be posted first.
     if state.postings_of(c.order).next().is_none() {
@@ -53,6 +55,11 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
     }
     record_payout(state, cx, &order, c.refund, paid.into_posting(None, posting));
     find(state, c.order, None)
+}
+
+pub(crate) fn check_undisputed(state: &State, order: &Order) -> Result<(), Rejection> {
+    let is_disputed = state.follows(rules_version::BALANCES) && state.balance(order).disputed > 0;
+    if is_disputed { Err(Conflict::PaymentDisputed.into()) } else { Ok(()) }
 }
 
 pub(crate) fn record_payout(state: &mut State, cx: &mut Context, order: &Order, id: RefundId, posting: Posting) {

@@ -199,8 +199,8 @@ impl Desk {
         if purpose != TenderPurpose::Payout || gift.state() == GiftState::Voided {
             gift.check_spendable()?;
         }
-        if purpose != TenderPurpose::Payout && state.available_gift_balance(gift.id) < money.amount {
-            return Err(Conflict::GiftBalanceTooLow.into());
+        if purpose != TenderPurpose::Payout {
+            state.check_gift_covers(gift.id, money.amount)?;
         }
         Ok(Tender { reference: gift.code.clone(), gift: Some(gift.id), ..tender })
     }

@@ -335,19 +335,29 @@ impl Goods {
         goods
     }
 
-    /// The share of a refund that a payout or a set-off settles. A reversal gives the share that it takes back. The VAT
-    /// is divided in proportion, and the tickets count with the last part. The ledger must not contain the posting.
+    /// The share of a refund that a payout, a set-off or credit settles. A reversal gives the share that it takes back.
+    /// The VAT is divided in proportion, and the tickets count with the last part. The ledger must not contain the
+    /// posting.
     fn settled(state: &State, posting: &Posting, order: OrderId, refund: RefundId) -> Self {
         let Some(found) = state.order(order) else { return Self::default() };
         let whole = Self::of(state, found.posting_behind(refund));
-        let parts = [PostingKind::SetOff(order, refund), PostingKind::Payout(order, refund)];
-        if posting.kind == PostingKind::Payout(order, refund)
+        let counts_all_parts = state.follows(rules_version::CREDIT_IN_TILLS);
+        if !counts_all_parts
+            && posting.kind == PostingKind::Payout(order, refund)
             && state.refund_set_off(order, refund) == 0
             && found.exchanges().is_empty()
         {
             return whole;
         }
-        let earlier = state.postings_of(order).filter(|(_, other)| parts.contains(&other.kind));
+        let settles = |kind: PostingKind| {
+            if counts_all_parts {
+                let is_part = |other| found.whole_refund(other) == found.whole_refund(refund);
+                kind.refund().is_some_and(is_part) && !matches!(kind, PostingKind::Refund(..))
+            } else {
+                [PostingKind::SetOff(order, refund), PostingKind::Payout(order, refund)].contains(&kind)
+            }
+        };
+        let earlier = state.postings_of(order).filter(|(_, other)| settles(other.kind));
         let before: i64 = earlier.map(|(_, other)| other.owed).sum();
         // Like the refund's items, the amounts that are settled are negative.
         let (less, more) = (before.max(before + posting.owed), before.min(before + posting.owed));
@@ -368,7 +378,8 @@ pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign
     let (goods, is_sale, gift) = match posting.kind {
         PostingKind::Movement
         | PostingKind::Difference
-        | PostingKind::Credited(..)
+        | PostingKind::CreditRestored(_)
+        | PostingKind::EarlyTransfer(..)
         | PostingKind::GiftOrdered(_)
         | PostingKind::CreditReceived(_)
         | PostingKind::CreditReturned(_)
@@ -379,9 +390,9 @@ pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign
         | PostingKind::ChargebackSetOff(..)
         | PostingKind::ProviderFee
         | PostingKind::ProviderPayout => return,
-        PostingKind::Payout(order, refund) | PostingKind::SetOff(order, refund) => {
-            (Goods::settled(state, posting, order, refund), false, 0)
-        }
+        PostingKind::Payout(order, refund)
+        | PostingKind::SetOff(order, refund)
+        | PostingKind::Credited(order, refund) => (Goods::settled(state, posting, order, refund), false, 0),
         PostingKind::GiftSold(_) | PostingKind::GiftVoided(_) => {
             (Goods::default(), false, -posting.by_method(Method::Gift))
         }

@@ -147,6 +147,7 @@ fn replace(state: &mut State, cx: &mut Context, by: Actor, old: &Gift, new: &New
         Money { amount: old.balance, currency: old.currency },
         &old.note,
     );
+    gift_vouchers::credit::set_customer(state, cx, new.id, *old.customer);
     move_balance(state, cx, by, old, new.id);
     Ok(())
 }
@@ -221,7 +222,7 @@ impl State {
     }
 
     /// A voucher and all that it replaces, newest first.
-    fn gift_lineage(&self, id: GiftId) -> impl Iterator<Item = &Arc<Gift>> {
+    pub(super) fn gift_lineage(&self, id: GiftId) -> impl Iterator<Item = &Arc<Gift>> {
         std::iter::successors(self.gift(id), |gift| self.gift(gift.replaces()?))
     }
 
@@ -243,6 +244,9 @@ impl State {
     pub fn check_gift_voidable(&self, gift: &Gift) -> Result<(), Rejection> {
         gift.check_not_ended()?;
         self.check_unreserved(gift)?;
+        if self.withheld_credit(gift.id) > 0 {
+            return Err(Conflict::GiftWithheld.into());
+        }
         if self.gift_lineage(gift.id).last().is_none_or(|first| gift.balance < first.amount) {
             return Err(Conflict::GiftInUse.into());
         }

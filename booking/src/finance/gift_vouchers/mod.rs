@@ -2,9 +2,11 @@
 //! Discounts are in `selling::promo_codes`.
 //!
 //! - `shop`, `withdrawal`: buying one online, and withdrawing from that purchase
+//! - `credit`: refunding to them, and whose they are then
 //! - `gift_changes`: blocking, replacing and voiding them
 //! - `gift_tax`: the tax on single-purpose gift vouchers
 
+pub mod credit;
 pub mod gift_changes;
 pub(crate) mod gift_tax;
 pub mod shop;
@@ -21,7 +23,7 @@ use crate::finance::books::require_organization;
 use crate::finance::books::tenders::{Desk, Tender, TenderPurpose};
 use crate::finance::gift_vouchers::gift_changes::GiftStep;
 use crate::finance::money::{Currency, Money};
-use crate::ids::{GiftId, OrganizationId};
+use crate::ids::{CustomerId, GiftId, OrganizationId};
 use crate::selling::promo_codes::Code;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -46,6 +48,8 @@ pub struct Gift {
     pub issued_at_ms: u64,
     /// When it was blocked, replaced or voided, oldest first.
     pub history: Added<Vec<GiftStep>, 9>,
+    /// Whose credit it is, if a refund has issued it. This may be a record that has been merged into another.
+    pub customer: Added<CustomerId, 11>,
 }
 
 pub(crate) type Gifts = Table<Gift, GiftIndex>;
@@ -56,6 +60,7 @@ pub(crate) struct GiftIndex {
     /// Older codes may differ only in their hyphens, so a plain code can belong to several vouchers.
     plain_codes: ChunkMap<(OrganizationId, PlainCode, GiftId), ()>,
     by_organization: ChunkMap<(OrganizationId, GiftId), ()>,
+    by_customer: ChunkMap<(CustomerId, GiftId), ()>,
 }
 
 /// A code in upper case, without hyphens and spaces.
@@ -75,13 +80,16 @@ impl PlainCode {
 }
 
 impl Index<Gift> for GiftIndex {
-    type Entry = (OrganizationId, Option<Code>, GiftId);
+    type Entry = (OrganizationId, Option<Code>, GiftId, Option<CustomerId>);
 
     fn entry(id: GiftId, gift: &Arc<Gift>) -> Self::Entry {
-        (gift.organization, Code::parse(&gift.code), id)
+        (gift.organization, Code::parse(&gift.code), id, *gift.customer)
     }
 
-    fn set(&mut self, &(organization, code, id): &Self::Entry, is_present: bool) {
+    fn set(&mut self, &(organization, code, id, customer): &Self::Entry, is_present: bool) {
+        if let Some(customer) = customer {
+            self.by_customer.set((customer, id), (), is_present);
+        }
         if let Some(code) = code {
             self.by_code.set((organization, code), id, is_present);
         }
@@ -162,6 +170,7 @@ pub(crate) fn create(
         note,
         issued_at_ms,
         history: Added(None),
+        customer: Added(None),
     };
     state.gift_vouchers.gifts.insert(&mut cx.journal, id, Arc::new(gift));
 }

@@ -1,4 +1,4 @@
-//! Gift vouchers online: buying one, paying with them, and refunding to one.
+//! Gift vouchers online: buying one, and paying with them.
 
 use std::sync::Arc;
 
@@ -93,58 +93,31 @@ pub(crate) fn check_refund_to_gift(state: &State, order: &Order, new: &NewGift) 
     gift_vouchers::check_new(state, order.organization, new)
 }
 
-/// The gift vouchers that paid for an order or its exchanges, each with the amount that it has not got back.
-pub(crate) fn refundable_to_gifts(state: &State, order: &Order) -> Vec<(GiftId, i64)> {
-    let tenders = order.gifts().iter().chain(order.exchanges().iter().flat_map(|exchange| &exchange.paid.tenders));
-    let refundable = |paid: Tender| {
-        let id = paid.gift?;
-        let earlier = order.refunds.iter().flat_map(|refund| state.refund_gift_credits(order.id, refund.id));
-        let refunded: i64 = earlier.filter(|tender| tender.gift == Some(id)).map(|tender| -tender.amount).sum();
-        Some((id, if order.was_paid() { (paid.amount - refunded).max(0) } else { 0 }))
-    };
-    Tender::net(tenders).into_iter().filter_map(refundable).collect()
-}
-
-/// The parts of a refund that go to gift vouchers. Vouchers that paid for the order are refunded first, so a voucher
-/// never turns into money. With `new_gift`, the rest also goes to a voucher: to the first active one that paid for the
-/// order or, if none did, to `new_gift`.
-pub(crate) fn refund_tenders(
-    state: &mut State,
-    cx: &mut Context,
-    order: &Order,
-    amount: i64,
-    new_gift: Option<&NewGift>,
-) -> Vec<Tender> {
-    let mut left = amount;
-    let mut parts: Vec<(GiftId, i64)> = Vec::new();
-    for (id, refundable) in refundable_to_gifts(state, order) {
-        let part = refundable.min(left);
-        parts.push((id, part));
-        left -= part;
-    }
-    let is_active = |id: GiftId| state.gift(id).is_some_and(|gift| gift.state() == GiftState::Active);
-    match (new_gift.filter(|_| left > 0), parts.iter_mut().find(|(id, _)| is_active(*id))) {
-        (Some(_), Some((_, first))) => *first += left,
-        (Some(new), None) => {
-            gift_vouchers::create(state, cx, order.organization, new, Money { amount: left, ..order.total }, "");
-            parts.push((new.id, left));
-        }
-        (None, _) => {}
-    }
-    parts.into_iter().filter(|(_, part)| *part > 0).map(|(id, part)| tender(state, id, -part)).collect()
-}
-
 impl State {
     /// An organization's gift shop settings; `None` until it has entered them.
     pub fn gift_shop(&self, organization: OrganizationId) -> Option<&Arc<GiftShop>> {
         self.gift_vouchers.shops.get(&organization)
     }
 
-    /// The spendable amount of a gift voucher, in minor units: its balance less the amounts reserved by unpaid orders.
-    /// It is 0 unless the voucher is active.
+    /// The spendable amount of a gift voucher, in minor units: its balance less what unpaid orders have reserved and what
+    /// is withheld. It is 0 unless the voucher is active.
     pub fn available_gift_balance(&self, gift: GiftId) -> i64 {
         let active = self.gift(gift).filter(|voucher| voucher.state() == GiftState::Active);
-        active.map_or(0, |voucher| voucher.balance - self.reserved_gift_amount(gift))
+        active.map_or(0, |voucher| self.unreserved_gift_balance(voucher.id) - self.withheld_credit(gift))
+    }
+
+    /// Looks through replacements.
+    pub(crate) fn unreserved_gift_balance(&self, gift: GiftId) -> i64 {
+        let current = self.current_gift(gift);
+        self.gift(current).map_or(0, |voucher| voucher.balance - self.reserved_gift_amount(current))
+    }
+
+    /// Checks that a voucher can pay an amount, in minor units.
+    pub(crate) fn check_gift_covers(&self, gift: GiftId, amount: i64) -> Result<(), Rejection> {
+        if self.available_gift_balance(gift) >= amount {
+            return Ok(());
+        }
+        Err(if self.withheld_credit(gift) > 0 { Conflict::GiftWithheld } else { Conflict::GiftBalanceTooLow }.into())
     }
 
     /// The share of a total that each voucher would pay, in the given order. Vouchers that are not needed are omitted.
@@ -168,9 +141,7 @@ impl State {
             if tenders.iter().any(|tender| tender.gift == Some(id)) {
                 return Err(Violation::DuplicateTender.into());
             }
-            if self.available_gift_balance(id) <= 0 {
-                return Err(Conflict::GiftBalanceTooLow.into());
-            }
+            self.check_gift_covers(id, 1)?;
             let part = self.available_gift_balance(id).min(left);
             tenders.extend((part > 0).then(|| tender(self, id, part)));
             left -= part;
@@ -178,9 +149,17 @@ impl State {
         Ok(tenders.into())
     }
 
-    /// The tenders that credited part of a refund to gift vouchers at the time of the refund. Their amounts are
-    /// negative.
-    pub fn refund_gift_credits(&self, order: OrderId, refund: RefundId) -> impl Iterator<Item = &Tender> {
+    /// What a refund has credited to each gift voucher without a payout, less what a chargeback has taken back, as of a
+    /// time. The amounts are negative.
+    pub fn refund_gift_credits(&self, order: OrderId, refund: RefundId, until_ms: u64) -> Vec<Tender> {
+        let postings = self.postings_of(order).filter(|(id, _)| id.at_ms <= until_ms).map(|(_, posting)| posting);
+        let own = postings.filter(|posting| posting.kind == PostingKind::Credited(order, refund));
+        let mut sums = Tender::net(own.flat_map(|posting| &posting.tenders));
+        sums.retain(|sum| sum.amount < 0);
+        sums
+    }
+
+    pub(crate) fn credit_tenders(&self, order: OrderId, refund: RefundId) -> impl Iterator<Item = &Tender> {
         let postings = self
             .postings_of(order)
             .filter(move |(_, candidate)| candidate.kind == PostingKind::Credited(order, refund));
@@ -189,7 +168,7 @@ impl State {
 
     /// The part of a refund that is paid back as money, in minor units.
     pub fn refund_money_amount(&self, order: OrderId, refund: &Refund) -> i64 {
-        let credited: i64 = self.refund_gift_credits(order, refund.id).map(|tender| -tender.amount).sum();
+        let credited: i64 = self.credit_tenders(order, refund.id).map(|tender| -tender.amount).sum();
         refund.amount - credited - self.refund_set_off(order, refund.id) - self.refund_charged_back(order, refund.id)
     }
 }

@@ -158,7 +158,7 @@ fn paid_refund(later: &State, order: &Order, refund: &Refund) -> Option<LostRefu
     matches!(refund.state, RefundState::Sent | RefundState::Done).then_some(())?;
     let amount = later.refund_money_amount(order.id, refund);
     let paid = if amount == 0 {
-        let credit = later.refund_gift_credits(order.id, refund.id).last();
+        let credit = later.credit_tenders(order.id, refund.id).last();
         RefundPaid::WithoutMoney(
             credit.and_then(|tender| Some(NewGift { id: tender.gift?, code: tender.reference.clone() })),
         )

@@ -6,14 +6,15 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::command::rejection::{Rejection, Resource};
-use crate::command::{ReportDispute, text};
+use crate::command::rejection::{Conflict, Rejection, Resource};
+use crate::command::{Actor, ReportDispute, WriteOffChargeback, text};
 use crate::finance::books::chargebacks;
 use crate::finance::money::Money;
+use crate::finance::refunds;
 use crate::ids::{OrderId, OrganizationId};
-use crate::limits;
-use crate::selling::orders;
+use crate::selling::orders::{self, Order, OrderStep};
 use crate::state::{Context, State};
+use crate::{Added, limits};
 
 /// The status of a dispute. The variants are in chronological order. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -56,13 +57,26 @@ impl Dispute {
     }
 }
 
-/// The disputes of one order, sorted by their references.
+/// The disputes about one payment.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Disputes(pub Vec<Dispute>);
+pub struct Disputes {
+    /// Sorted by their references.
+    pub all: Vec<Dispute>,
+    /// Present if staff have given up getting the chargeback back.
+    pub written_off: Added<(), 11>,
+}
 
 impl State {
     pub fn disputes_of(&self, organization: OrganizationId, order: OrderId) -> &[Dispute] {
-        self.merchants.disputes.get(&(organization, order)).map_or(&[], |disputes| &disputes.0)
+        self.merchants.disputes.get(&(organization, order)).map_or(&[], |disputes| &disputes.all)
+    }
+
+    pub(crate) fn has_disputes(&self, organization: OrganizationId) -> bool {
+        self.disputed_orders(organization, OrderId(0)).next().is_some()
+    }
+
+    pub(crate) fn is_written_off(&self, paid: &Order) -> bool {
+        self.merchants.disputes.get(&(paid.organization, paid.id)).is_some_and(|found| found.written_off.is_some())
     }
 
     /// An organization's orders that have disputes, starting at `from`, oldest first.
@@ -72,7 +86,7 @@ impl State {
         from: OrderId,
     ) -> impl Iterator<Item = (OrderId, &[Dispute])> {
         let orders = self.merchants.disputes.range((organization, from)..=(organization, OrderId(u128::MAX)));
-        orders.map(|((_, order), disputes)| (*order, disputes.0.as_slice()))
+        orders.map(|((_, order), disputes)| (*order, disputes.all.as_slice()))
     }
 }
 
@@ -91,11 +105,43 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> 
     text::count("disputes", disputes.len(), 1, limits::DISPUTES_PER_ORDER_MAX)?;
     disputes.sort_by(|one, other| one.reference.cmp(&other.reference));
     let lost_before = chargebacks::lost_amount(state, &order);
-    state.merchants.disputes.insert(&mut cx.journal, (c.organization, c.order), Arc::new(Disputes(disputes)));
+    let disputes = Disputes { all: disputes, written_off: Added(state.is_written_off(&order).then_some(())) };
+    state.merchants.disputes.insert(&mut cx.journal, (c.organization, c.order), Arc::new(disputes));
     let newly_lost = chargebacks::lost_amount(state, &order) - lost_before;
+    if newly_lost != 0 {
+        set_written_off(state, cx, order.paid_order(), false);
+    }
     chargebacks::post_chargeback(state, cx, &order, newly_lost, &c.dispute.reference);
-    chargebacks::settle_failed_refunds(state, cx, order.paid_order());
+    chargebacks::settle(state, cx, order.paid_order());
     // Staff see disputes as part of the order, so the order gets a new version.
     orders::change(state, cx, order.paid_order(), |_, _| {});
     Ok(())
+}
+
+fn set_written_off(state: &mut State, cx: &mut Context, id: OrderId, is_written_off: bool) {
+    let payments = state.order(id).into_iter().flat_map(|order| state.provider_payments(order));
+    let differing = payments.filter(|paid| state.is_written_off(paid.order) != is_written_off);
+    for key in differing.map(|paid| (paid.order.organization, paid.order.id)).collect::<Vec<_>>() {
+        state.merchants.disputes.update(&mut cx.journal, key, |one| *one.written_off = is_written_off.then_some(()));
+    }
+}
+
+/// The books already count a chargeback as a loss, so writing it off posts nothing.
+pub(crate) fn write_off(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &WriteOffChargeback,
+) -> Result<Arc<Order>, Rejection> {
+    let order = refunds::find(state, c.order, Some(c.organization))?;
+    let balance = state.balance(&order);
+    if c.is_written_off && balance.open_chargeback == 0 {
+        return Err(Conflict::NothingToWriteOff.into());
+    }
+    if balance.is_written_off != c.is_written_off {
+        set_written_off(state, cx, c.order, c.is_written_off);
+        let step = OrderStep::WrittenOff(c.is_written_off);
+        orders::change(state, cx, c.order, |order, now_ms| orders::add_step(order, now_ms, actor, step));
+    }
+    refunds::find(state, c.order, None)
 }

@@ -21,12 +21,14 @@
 //! - `mod`: the transition table
 //! - `online`: the payment record, and the data of each state
 //! - `remote`: payment with gift vouchers or by bank transfer, and orders for a gift voucher
+//! - `list`: all payments of an order, however and whenever they were made
 //! - `reports`: applying the provider's events
 //!
 //! The `effects` crate makes the calls to the provider.
 
 use crate::selling::orders::OrderState;
 
+pub mod list;
 mod online;
 pub mod remote;
 pub(crate) mod reports;

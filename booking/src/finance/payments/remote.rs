@@ -12,6 +12,7 @@ use crate::finance::books::tenders::Tender;
 use crate::finance::money::Money;
 use crate::finance::payments::OnlinePayment;
 use crate::ids::HoldId;
+use crate::selling::orders::OrderStep;
 use crate::selling::orders::{Order, OrderState, Payment};
 
 /// The payment of an order that involves gift vouchers or a bank transfer.
@@ -84,6 +85,10 @@ impl Order {
     /// The holds whose tokens give access to the order. A gift voucher order has no hold, so its own id is used
     /// instead.
     pub fn access_holds(&self) -> impl Iterator<Item = HoldId> {
-        self.parts.iter().map(|part| part.hold).chain(self.gift_purchase().map(|_| HoldId(self.id.0)))
+        let former = self
+            .history
+            .iter()
+            .filter_map(|(.., step)| if let OrderStep::Reduced(id) = step { Some(*id) } else { None });
+        self.parts.iter().map(|part| part.hold).chain(former).chain(self.gift_purchase().map(|_| HoldId(self.id.0)))
     }
 }

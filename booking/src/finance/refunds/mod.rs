@@ -3,7 +3,7 @@
 //! - `mod`: the refund record, and calculating and starting a refund
 //! - `rule`: what buyers may do themselves
 //! - `reports`: updates from the provider and from staff
-//! - `split`: which of an order's payments get the money
+//! - `split`, `paying_back`: which of an order's payments get the money, and sending it there
 //! - `showtime`, `choice`: refunding all orders of a showtime that is called off; letting its buyers choose first
 //! - `resale`: refunds that wait until the place is sold again
 //!
@@ -11,6 +11,7 @@
 
 pub mod charges;
 pub mod choice;
+pub(crate) mod paying_back;
 pub(crate) mod reports;
 pub mod resale;
 mod rule;
@@ -28,10 +29,11 @@ use crate::catalogue::blocks;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, CancelOrder, NewGift, RefundOrder, text};
 use crate::finance::books::ledger::PostingKind;
-use crate::finance::books::{chargebacks, order_postings};
+use crate::finance::books::order_postings;
 use crate::finance::gift_vouchers::shop;
 use crate::finance::lost_sales::refunds as lost_refunds;
 use crate::finance::refunds::charges::Returned;
+use crate::finance::refunds::paying_back::pay_back;
 use crate::finance::refunds::split::RefundSplit;
 use crate::finance::tasks::{self, Operation};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId, TicketId};
@@ -65,7 +67,7 @@ pub struct Refund {
     /// Also sent to the provider, to identify the refund.
     pub id: RefundId,
     pub state: RefundState,
-    /// In minor units of the order's currency.
+    /// In minor units of the order's currency. After an appeal, some of it can move to a new part.
     pub amount: i64,
     /// The refunded tickets. Empty for a payment that never led to tickets, an exchange, or a part of another refund.
     pub tickets: Box<[TicketId]>,
@@ -151,6 +153,11 @@ impl Order {
     /// A refund, and then its parts that go to other payments.
     pub fn refund_parts(&self, id: RefundId) -> impl Iterator<Item = &Refund> {
         self.refunds.iter().filter(move |refund| refund.id == id || refund.part_of() == Some(id))
+    }
+
+    /// The refund that this one is a part of, or else itself.
+    pub fn whole_refund(&self, id: RefundId) -> RefundId {
+        self.refund(id).and_then(Refund::part_of).unwrap_or(id)
     }
 
     /// The amount of a refund with its parts, in minor units.
@@ -250,6 +257,13 @@ impl State {
     pub fn preview_refund(&self, c: &RefundOrder) -> Result<i64, Rejection> {
         let (order, tickets, fees) = validate(self, self.now_ms(), c)?;
         Ok(refund_amount(self, &order, &tickets, fees))
+    }
+
+    /// Where the money of a refund would go now.
+    pub fn preview_refund_split(&self, c: &RefundOrder) -> Result<RefundSplit, Rejection> {
+        let (amount, order) = (self.preview_refund(c)?, find(self, c.order, c.organization)?);
+        let is_credit = c.gift.as_ref().is_some_and(|new| shop::check_refund_to_gift(self, &order, new).is_ok());
+        Ok(RefundSplit::new(self, &order, amount, is_credit))
     }
 }
 
@@ -422,67 +436,6 @@ pub(crate) fn record_refund(
     } else {
         MessageKind::RefundByGiftOrBank(order.id, id)
     }
-}
-
-/// Where the number of a part goes in its refund's id. The ids follow from each other, so that the provider recognises
-/// the parts of a refund that is booked again after a restore.
-const PART_ID_SHIFT: u32 = 72;
-
-/// Stores a refund together with `edit`, and sends its money on its way.
-pub(crate) fn pay_back(
-    state: &mut State,
-    cx: &mut Context,
-    actor: Actor,
-    order: &Order,
-    mut refund: Refund,
-    as_gift: Option<&NewGift>,
-    edit: impl FnOnce(&mut Order, &Refund),
-) -> RefundSplit {
-    let (id, split) = (refund.id, RefundSplit::new(state, order, refund.amount, as_gift.is_some()));
-    let credits = shop::refund_tenders(state, cx, order, split.to_gifts, as_gift);
-    if !credits.is_empty() {
-        // An order from before the ledger existed has to be posted to the ledger first.
-        order_postings::post_order(state, cx, order.id, None);
-    }
-    let mut parts = Vec::new();
-    for (nth, (route, amount)) in (0_u128..).zip(split.routes(order)) {
-        if nth > 0 {
-            refund.amount -= amount;
-            let (cause, reason) = (Added(Some(RefundCause::PartOf(id))), refund.reason.clone());
-            parts.push(Refund {
-                reason,
-                cause,
-                ..Refund::new(RefundId(id.0 ^ (nth << PART_ID_SHIFT)), amount, cx.now_ms)
-            });
-        }
-        let part = parts.last_mut().unwrap_or(&mut refund);
-        *part.route = route;
-        if let Some(paid) = order.refunded_payment(part) {
-            part.task = Some(tasks::add(state, cx, order.organization, paid, Operation::Refund(part.id)));
-            part.state = RefundState::Pending;
-        } else if state.follows(rules_version::BOOKS) {
-            part.state = RefundState::Due;
-        }
-    }
-    change(state, cx, order.id, |order, now_ms| {
-        edit(order, &refund);
-        for part in [refund].into_iter().chain(parts) {
-            add_step(order, now_ms, actor, OrderStep::Refunding(part.id));
-            if part.state == RefundState::Done {
-                add_step(order, now_ms, actor, OrderStep::Refunded(part.id));
-            }
-            order.refunds.push(part);
-        }
-    });
-    if !credits.is_empty() {
-        order_postings::post_gift_credit(state, cx, actor, order.id, credits);
-    } else if split.charged_back > 0 {
-        order_postings::post_newest_refund(state, cx, order.id);
-    }
-    if split.charged_back > 0 {
-        chargebacks::set_off(state, cx, actor, order, id, split.charged_back);
-    }
-    split
 }
 
 /// Frees the place of a ticket, or puts it back into the block that it came from.

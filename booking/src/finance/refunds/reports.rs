@@ -79,7 +79,7 @@ pub(crate) fn report(
             }
             let why = if let RefundEvent::Failed { reason: why } = &c.event { &**why } else { "" };
             set_state(state, cx, actor, c.order, c.refund, to, why);
-            chargebacks::settle_failed_refunds(state, cx, c.order);
+            chargebacks::settle(state, cx, c.order);
         }
         Some(ReportEffect::PaidTwice) => record_duplicate(state, cx, actor, c),
         Some(ReportEffect::Superseded) => {
@@ -147,6 +147,11 @@ fn set_state(
             RefundState::Pending | RefundState::Sent | RefundState::Due => {}
         }
     });
+}
+
+/// Ends a refund of which nothing is left to pay.
+pub(crate) fn mark_as_done(state: &mut State, cx: &mut Context, order: OrderId, id: RefundId) {
+    set_state(state, cx, Actor::Node, order, id, RefundState::Done, "");
 }
 
 /// Marks the refund's task as permanently failed, for staff to resolve. Creates a task if there is none.

@@ -1,10 +1,11 @@
-//! Divides a refund among the payments of its order. An order has several once it has been exchanged.
+//! Divides a refund among the payments of its order, by the order's balance.
 
 use super::{Refund, RefundRoute};
 use crate::finance::books::chargebacks;
-use crate::finance::gift_vouchers::shop;
-use crate::finance::payments::OnlinePayment;
+use crate::finance::gift_vouchers::credit;
+use crate::finance::payments::list::ProviderPayment;
 use crate::ids::OrderId;
+use crate::rules_version;
 use crate::selling::orders::Order;
 use crate::state::State;
 
@@ -12,19 +13,19 @@ use crate::state::State;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RefundSplit {
     pub charged_back: i64,
-    pub to_gifts: i64,
     /// Taken off the unpaid invoice.
     pub set_off: i64,
+    pub to_gifts: i64,
     /// By the order or exchange order that has the payment.
     pub by_provider: Vec<(OrderId, i64)>,
     pub to_pay_out: i64,
 }
 
 /// How much more the provider can refund of one of the order's payments.
-fn refundable(state: &State, order: &Order, paid: &Order) -> i64 {
-    let earlier = order.refunds.iter().filter(|refund| order.refunded_payment(refund) == Some(paid.id));
+fn refundable(state: &State, order: &Order, paid: ProviderPayment<'_>) -> i64 {
+    let earlier = order.refunds.iter().filter(|refund| order.refunded_payment(refund) == Some(paid.order.id));
     let refunded: i64 = earlier.map(|refund| state.refund_money_amount(order.id, refund)).sum();
-    paid.online().map_or(0, OnlinePayment::captured) - chargebacks::lost_amount(state, paid) - refunded
+    paid.online.captured() - chargebacks::lost_amount(state, paid.order) - refunded
 }
 
 impl RefundSplit {
@@ -35,23 +36,25 @@ impl RefundSplit {
             left -= part;
             part
         };
-        let charged_back = take(state.open_chargeback(order.id));
-        let paid_by_gifts = shop::refundable_to_gifts(state, order).into_iter().map(|(_, amount)| amount).sum();
+        let (balance, has_balance) = (state.balance(order), state.follows(rules_version::BALANCES));
+        let charged_back = take(balance.open_chargeback);
+        let mut set_off = take(if has_balance { balance.unpaid } else { 0 });
+        let paid_by_gifts = credit::refundable_to_gifts(state, order).into_iter().map(|(_, amount)| amount).sum();
         let to_gifts = take(if as_credit { amount } else { paid_by_gifts });
-        let set_off = take(state.unpaid(order.organization, order.id));
-        let mut by_provider: Vec<(OrderId, i64)> = if order.exchanges().is_empty() {
-            order.online().map(|_| (order.id, take(amount))).into_iter().collect()
-        } else {
-            let exchange_orders =
-                order.exchanges().iter().filter_map(|exchange| Some(&**state.order(exchange.exchange_order?)?));
-            [order]
-                .into_iter()
-                .chain(exchange_orders)
-                .map(|paid| (paid.id, take(refundable(state, order, paid))))
-                .collect()
-        };
+        // Rules 10 repaid gift vouchers while the invoice was still unpaid.
+        set_off += take(balance.unpaid - set_off);
+        let is_limited = has_balance || !order.exchanges().is_empty();
+        let mut by_provider: Vec<(OrderId, i64)> = state
+            .provider_payments(order)
+            .map(|paid| (paid.order.id, take(if is_limited { refundable(state, order, paid) } else { amount })))
+            .collect();
         by_provider.retain(|(_, part)| *part > 0);
-        Self { charged_back, to_gifts, set_off, by_provider, to_pay_out: left }
+        Self { charged_back, set_off, to_gifts, by_provider, to_pay_out: left }
+    }
+
+    pub fn total(&self) -> i64 {
+        let by_provider: i64 = self.by_provider.iter().map(|(_, amount)| amount).sum();
+        self.charged_back + self.set_off + self.to_gifts + by_provider + self.to_pay_out
     }
 
     /// The amounts that need a refund record each, with [`Refund::route`].

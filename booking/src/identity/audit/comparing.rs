@@ -128,6 +128,7 @@ fn event(old: &Event, c: &UpdateEvent) -> Vec<FieldChange> {
         .fact("refunds", |e| &e.refunds)
         .fact("exchanges", |e| &e.exchanges)
         .fact("resale", |e| &e.resale)
+        .fact("resale_same_price", |e| &e.resale_same_price)
         .fact("questions", |e| &e.questions)
         .finish()
 }

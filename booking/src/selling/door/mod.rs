@@ -13,6 +13,7 @@ use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket, text
 use crate::finance::refunds::find;
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
 use crate::operations::archive::ArchiveKey;
+use crate::rules_version;
 use crate::selling::orders::{Order, OrderStep, Ticket, add_step, change};
 use crate::state::{Context, State};
 use crate::{limits, messages};
@@ -271,6 +272,10 @@ fn transfer_to(
     }
     if ticket.admission.is_some() {
         return Err(Conflict::TicketUsed.into());
+    }
+    let by_buyer = organization.is_none() && expected_generation.is_none();
+    if by_buyer && ticket.holder.is_some() && state.follows(rules_version::HOLDERS_KEEP_TICKETS) {
+        return Err(Conflict::TicketTransferred.into());
     }
     if ticket.generation >= limits::TRANSFERS_PER_TICKET_MAX {
         return Err(Conflict::TooManyTransfers.into());

@@ -14,9 +14,11 @@ use crate::finance::books::tenders::{Desk, DeskPayment, Method, TenderPurpose};
 use crate::finance::books::{invoices, order_postings, settlement};
 use crate::finance::gift_vouchers;
 use crate::finance::money::Money;
+use crate::finance::refunds::resale;
 use crate::finance::refunds::{self, Refund, RefundCause, RefundState};
 use crate::ids::{OrderId, RefundId, TicketId};
 use crate::messages::{self, MessageKind};
+use crate::rules_version;
 use crate::selling::holds::{self, HoldState};
 use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::{
@@ -44,12 +46,17 @@ fn settle_at_desk(
     let desk = Desk { organization: quote.order.organization, clerk: quote.exchange.by };
     let money = |amount| Money { amount, ..quote.order.total };
     if quote.returned.to_pay_out == 0 {
+        let pays_out = input.tenders.iter().any(|tender| tender.method.is_money() && tender.amount.is_none());
+        if pays_out && quote.exchange.amounts.difference() < 0 && state.follows(rules_version::BALANCES) {
+            return Err(Conflict::RefundedOtherwise.into());
+        }
         let due = money(quote.exchange.amounts.difference().max(0));
         return desk.accept(state, &input, due, TenderPurpose::Sale).map(Settlement::Paid);
     }
     if desk.accept(state, &input, money(quote.returned.to_pay_out), TenderPurpose::Payout)?.is_on_invoice() {
         return Err(Conflict::MoreThanUnpaid.into());
     }
+    settlement::check_undisputed(state, &quote.order)?;
     gift_vouchers::check_new(state, desk.organization, gift)?;
     Ok(Settlement::PaidOut(input))
 }
@@ -160,7 +167,7 @@ pub(super) fn complete(
     if owed > 0 {
         let cause = Added(Some(RefundCause::Exchange(nth)));
         let refund = Refund { cause, ..Refund::new(RefundId(exchange.id.0), owed, cx.now_ms) };
-        refunds::pay_back(state, cx, exchange.by, &order, refund, credit, |_, _| {});
+        refunds::paying_back::pay_back(state, cx, exchange.by, &order, refund, credit, |_, _| {});
     }
     order_postings::post_order(state, cx, order.id, Some(exchange.by));
 
@@ -192,11 +199,19 @@ fn swap_tickets(state: &mut State, cx: &mut Context, order: &Order, exchange: &E
             }
         }
     }
+    let mut returns_to_pass_on = resale::count_by_showtime(state, new.held);
     for part in new.held {
         let transition = Transition { from: PlaceState::Held, to: PlaceState::Sold };
         holds::move_places(state, cx, part.showtime, &part.places, part.serial, transition);
     }
     for (_, ticket) in leaving.into_values() {
+        // A return passes to the place that is given up, so that place must not go back into its block.
+        if let Some(part) = parts.get_mut(usize::from(ticket.part))
+            && let Some(count) = returns_to_pass_on.get_mut(&part.showtime).filter(|count| **count > 0)
+        {
+            *count -= 1;
+            let _ = blocks::split_off(&mut part.from_block, ticket.place);
+        }
         refunds::release_place(state, cx, &mut parts, ticket);
     }
     cx.changes.extend(new.retyped.iter().map(|part| Change::AttendanceChanged(part.showtime)));

@@ -124,6 +124,15 @@ impl Order {
         })
     }
 
+    /// A ticket, and then those that it was exchanged from, newest first.
+    pub fn with_predecessors(&self, id: TicketId) -> impl Iterator<Item = &Ticket> {
+        std::iter::successors(self.ticket(id), |ticket| {
+            let exchange = self.exchange_of(ticket)?;
+            let nth = exchange.new_tickets(self).position(|new| new.id == ticket.id)?;
+            self.ticket((*exchange.replaces.get(nth)?)?)
+        })
+    }
+
     /// The ticket itself, or the last in its chain of exchanges.
     pub fn current_ticket(&self, id: TicketId) -> Option<&Ticket> {
         std::iter::successors(self.ticket(id), |ticket| self.replacement(ticket.id)).last()

@@ -13,6 +13,7 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, ExchangeTickets, Pay, StaffTerms, text};
 use crate::finance::books::tenders::DeskPayment;
 use crate::finance::gift_vouchers::shop;
+use crate::finance::refunds::resale;
 use crate::finance::refunds::split::RefundSplit;
 use crate::finance::refunds::{self, RefundTerms};
 use crate::ids::{HoldId, ShowtimeId, TicketId};
@@ -281,6 +282,8 @@ impl State {
             return Err(Conflict::DifferenceChanged.into());
         }
         let held = retyped.split_off(retyped_count);
+        resale::check_prices(self, held.iter().map(|part| (part.showtime, &*part.places)))?;
+        resale::check_not_own(self, &order, leaving, &held)?;
 
         let exchange = Exchange {
             id: c.id,

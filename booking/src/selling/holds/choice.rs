@@ -7,6 +7,7 @@ use crate::catalogue::prices::places::{PerOrder, PricedPlaces, PricedPlacesBuild
 use crate::catalogue::prices::{PriceTier, Prices, TicketType, quotas};
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{AreaQuantity, AreaTickets, BestAvailable, PlaceHold, Replaced};
+use crate::finance::refunds::resale;
 use crate::selling::exchanges::OldTickets;
 use crate::selling::holds::{FromBlock, Hold, check_seats};
 use crate::selling::inventory::Inventory;
@@ -106,14 +107,15 @@ impl Chooser<'_> {
         let (held, tied_to) = (changed.map(|hold| &*hold.places), changed.and_then(|hold| hold.replaces.as_ref()));
         let ordinary =
             self.choose(c).and_then(|choice| quotas::check(state, showtime, &[&choice.places], held).map(|()| choice));
+        let checked = |choice: Choice| resale::check_prices(state, [(showtime.id, &choice.places)]).map(|()| choice);
         let Some(replaced) = c.replaces.as_ref().or(tied_to).filter(|_| ordinary.is_err() || tied_to.is_some()) else {
-            return ordinary;
+            return ordinary.and_then(checked);
         };
         let order = state.order(replaced.order).filter(|order| order.organization == showtime.organization);
         let old = OldTickets::new(state, order.ok_or(Rejection::NotFound(Resource::Order))?, &replaced.tickets)?;
         let choice = Chooser { old: Some(&old), ..*self }.choose(c)?;
         quotas::check_exchange(state, showtime, &[&choice.places], held.as_slice(), (old.order, &old.tickets))?;
-        Ok(Choice { replaces: Some(replaced.clone()), ..choice })
+        checked(Choice { replaces: Some(replaced.clone()), ..choice })
     }
 
     /// Validates the requested places and prices them.

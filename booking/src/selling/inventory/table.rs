@@ -164,7 +164,9 @@ impl State {
     ) {
         let is_sold = to == PlaceState::Sold;
         let has_returns = (is_sold || to == PlaceState::Free) && self.returns().places_at(showtime).next().is_some();
-        let for_resale = |place, count| has_returns.then_some(PlaceMove { showtime, place, count, is_sold });
+        let is_vacated = from == PlaceState::Sold;
+        let for_resale =
+            |place, count| has_returns.then_some(PlaceMove { showtime, place, count, is_sold, is_vacated });
         let Some(inventory) = self.inventories.get_mut(&showtime) else { return };
         for seat in seats.clone() {
             cx.resale_moves.extend(for_resale(TicketPlace::Seat(seat), 1));

@@ -136,6 +136,21 @@ pub(crate) fn carried_over(
     questions.into()
 }
 
+/// The questions and answers that remain if an unpaid order loses its places at a showtime.
+pub(crate) fn without_showtime(state: &State, order: &Order, gone: ShowtimeId) -> Box<[OrderQuestion]> {
+    let showtimes =
+        order.parts.iter().flat_map(|part| std::iter::repeat_n(part.showtime, part.places.count() as usize));
+    let staying = (0_u16..).zip(showtimes).filter(|(_, showtime)| *showtime != gone);
+    let positions: BTreeMap<u16, u16> = staying.map(|(old, _)| old).zip(0..).collect();
+    let mut questions = order.questions.to_vec();
+    questions.retain(|asked| tickets_at(state, &order.parts, asked.event).iter().any(|(_, id)| *id != gone));
+    for asked in questions.iter_mut().filter(|asked| asked.question.per == Per::Ticket) {
+        let answers = std::mem::take(&mut asked.answers).into_iter();
+        asked.answers = answers.filter_map(|(old, answer)| Some((*positions.get(&old)?, answer))).collect();
+    }
+    questions.into()
+}
+
 /// Returns an order's answers with the given corrections applied. A buyer can correct an answer only until the showtime
 /// that it concerns starts, and cannot remove a required answer.
 pub(crate) fn correct(

@@ -9,6 +9,7 @@ use crate::customers::linking;
 use crate::finance::bank_transfers::credits;
 use crate::finance::refunds::find;
 use crate::identity::accounts::User;
+use crate::ids::{CustomerId, OrderId};
 use crate::messages::{self, contacts};
 use crate::selling::door::Holder;
 use crate::selling::orders::{Buyer, Order, OrderStep, add_step, answers, change, placing};
@@ -68,6 +69,26 @@ pub(crate) fn update(
         }
     });
     find(state, c.order, c.organization)
+}
+
+/// Gives an order another customer, other contact details, or both.
+pub(crate) fn reassign(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    id: OrderId,
+    customer: Option<CustomerId>,
+    buyer: Option<Buyer>,
+) {
+    let Some(before) = state.order(id).cloned() else { return };
+    let mut after = Order { buyer: buyer.unwrap_or_else(|| before.buyer.clone()), ..Order::clone(&before) };
+    *after.customer = customer.or(*before.customer);
+    after.account.take_if(|_| after.buyer.email != before.buyer.email);
+    if after.buyer.phone != before.buyer.phone {
+        // The other person had asked for the text messages.
+        contacts::updates::remove(state, cx, contacts::ContactId::Order(id));
+    }
+    rewrite(state, cx, after, |order, now_ms| add_step(order, now_ms, actor, OrderStep::BuyerChanged));
 }
 
 /// Copies the buyer, customer, account, note and answers from `after` to the stored order.

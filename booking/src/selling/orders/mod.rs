@@ -198,6 +198,16 @@ pub enum OrderStep {
     /// A ticket was returned for resale.
     Returned(TicketId),
     TakenBack(TicketId),
+    /// A chargeback was set off against a refund that had not been paid, or whose credit had not been spent.
+    ChargedBack(RefundId),
+    /// A dispute was won on appeal, so a refund that had been set off goes back after all.
+    AppealWon(RefundId),
+    /// Staff wrote a chargeback off, or with false undid that.
+    WrittenOff(bool),
+    /// Credit that had paid for the order went back to its owner.
+    CreditRestored,
+    /// The places of this hold were taken off the unpaid order, because their showtime was cancelled.
+    Reduced(HoldId),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::command::Actor;
 use crate::command::change::Change;
 use crate::customers::linking::{self, EnteredBy};
+use crate::finance::gift_vouchers::credit;
 use crate::finance::merchants;
 use crate::ids::{CustomerId, OrderId};
 use crate::messages::contacts::{self, ContactId};
@@ -50,11 +51,17 @@ pub(crate) fn add_step(order: &mut Order, now_ms: u64, actor: Actor, step: Order
 pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, edit: impl FnOnce(&mut Order, u64)) {
     let (now_ms, index) = (cx.now_ms, cx.at.index);
     let keeps_time = state.follows(rules_version::CHANGE_FEED);
+    let mut former_customer = None;
     state.orders.all.update(&mut cx.journal, id, |order| {
+        let customer = *order.customer;
         edit(order, now_ms);
+        former_customer = (*order.customer != customer).then_some(customer);
         order.version = index;
         *order.updated_at_ms = (keeps_time && last_step_or_scan_ms(order) < now_ms).then_some(now_ms);
     });
+    if let Some(before) = former_customer {
+        credit::follow_order(state, cx, id, before);
+    }
     cx.changes.push(Change::OrderChanged(id));
 }
 
@@ -78,6 +85,7 @@ pub(crate) fn set_archived(state: &mut State, journal: &mut Journal, order: &Arc
 /// Keeps the order's version and time of change, or programs that ask for changed orders would fetch them all again.
 pub(crate) fn backfill_customer(state: &mut State, cx: &mut Context, id: OrderId, customer: Option<CustomerId>) {
     state.orders.all.update(&mut cx.journal, id, |order| *order.customer = customer);
+    credit::follow_order(state, cx, id, None);
 }
 
 fn last_step_or_scan_ms(order: &Order) -> u64 {

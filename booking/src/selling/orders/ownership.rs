@@ -14,12 +14,18 @@ use crate::rules_version;
 use crate::selling::holds::{move_places, unblocked_places};
 use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::Order;
+use crate::selling::orders::OrderPart;
 use crate::selling::promo_codes::redemption;
 use crate::state::{Context, State};
 
 /// Frees the places, or puts them back into the block that they came from.
 pub(crate) fn release_places(state: &mut State, cx: &mut Context, order: &Order) {
-    for part in &order.parts {
+    release_some(state, cx, order, &order.parts, &[]);
+}
+
+/// Releases the parts of an unpaid order that are `gone`, and the uses of vouchers that those `kept` do not need.
+pub(crate) fn release_some(state: &mut State, cx: &mut Context, order: &Order, gone: &[OrderPart], kept: &[OrderPart]) {
+    for part in gone {
         let from_block = part.from_block.as_deref();
         let places = unblocked_places(&part.places, from_block);
         state.move_places(
@@ -34,6 +40,9 @@ pub(crate) fn release_places(state: &mut State, cx: &mut Context, order: &Order)
         }
     }
     release_voucher_uses(state, cx, order);
+    for voucher in redemption::uses(kept) {
+        state.count_use(cx, voucher, |voucher| voucher.ordered = voucher.ordered.saturating_add(1));
+    }
 }
 
 /// Gives back the voucher uses that the order took, so that other buyers can redeem the vouchers.

@@ -13,6 +13,7 @@ use crate::customers::linking;
 use crate::finance::bank_transfers::transfers;
 use crate::finance::lost_sales::sources::OrderContents;
 use crate::finance::money::Money;
+use crate::finance::refunds::resale;
 use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::messages::{self, MessageKind};
 use crate::operations::archive::ArchiveKey;
@@ -76,6 +77,7 @@ pub(crate) fn place(
     if c.pay == Pay::Comp {
         parts.iter_mut().for_each(|part| part.places.make_complimentary());
     }
+    resale::check_prices(state, parts.iter().map(|part| (part.showtime, &*part.places)))?;
     let total = Money { amount: parts.iter().map(|p| p.places.total()).sum(), currency };
     check_free(c, total)?;
     let draft = OrderDraft { id: c.id, organization, buyer: &c.buyer, total, parts };
@@ -141,6 +143,7 @@ impl Quote {
         waiver: Option<&Waiver>,
     ) -> Result<Self, Rejection> {
         let waiver = finish_prices(state, &mut parts, waiver)?;
+        resale::check_prices(state, parts.iter().map(|part| (part.showtime, &*part.places)))?;
         let total =
             Money { amount: parts.iter().map(|part| part.places.total()).sum(), currency: first.places.currency };
         Ok(Self { organization: first.organization, total, parts, waiver })

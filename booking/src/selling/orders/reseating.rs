@@ -70,9 +70,7 @@ pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Rese
         let tickets: Vec<TicketId> = moves.iter().map(|ticket_move| ticket_move.ticket).collect();
         change(state, cx, id, |order, now_ms| {
             for ticket_move in moves {
-                apply_move(order, ticket_move);
-                let change = (ticket_move.ticket, label(&plan, ticket_move.from), label(&plan, ticket_move.to));
-                add_step(order, now_ms, actor, OrderStep::Reseated(change.into()));
+                apply_move(order, now_ms, actor, &plan, ticket_move.ticket, ticket_move.to);
             }
         });
         messages::orders::notify_reseated(state, cx, id, &tickets);
@@ -164,14 +162,16 @@ fn seats_from_blocks(state: &State, c: &Reseat, moves: &[Move]) -> Vec<FromBlock
     state.blocks_of(c.showtime).filter_map(|block| from(block)).collect()
 }
 
-fn apply_move(order: &mut Order, ticket_move: &Move) {
-    let Some(ticket) = order.tickets.iter_mut().find(|ticket| ticket.id == ticket_move.ticket) else { return };
-    ticket.place = ticket_move.to;
+/// Gives a ticket another place in its order. The inventory is the caller's concern.
+pub(crate) fn apply_move(order: &mut Order, now_ms: u64, actor: Actor, plan: &Plan, id: TicketId, to: TicketPlace) {
+    let Some(ticket) = order.tickets.iter_mut().find(|ticket| ticket.id == id) else { return };
+    let from = std::mem::replace(&mut ticket.place, to);
     if let Some(part) = order.parts.get_mut(usize::from(ticket.part)) {
         // The old place may now go to another buyer or back on sale, so it no longer returns to its block.
-        let _ = blocks::split_off(&mut part.from_block, ticket_move.from);
-        part.places.reseat(ticket.line, ticket_move.from, ticket_move.to);
+        let _ = blocks::split_off(&mut part.from_block, from);
+        part.places.reseat(ticket.line, from, to);
     }
+    add_step(order, now_ms, actor, OrderStep::Reseated((id, label(plan, from), label(plan, to)).into()));
 }
 
 /// The name of a place as it is recorded in the order's history: the seat's label or the area's name.

@@ -12,7 +12,6 @@ use crate::finance::books::tenders::Method;
 use crate::finance::books::tills::Till;
 use crate::finance::gift_vouchers::Gift;
 use crate::finance::gift_vouchers::gift_changes::GiftState;
-use crate::finance::refunds::RefundState;
 use crate::identity::organizations::Organization;
 use crate::ids::{OrderId, OrganizationId, TillId};
 use crate::selling::holds::HoldState;
@@ -38,6 +37,9 @@ pub(super) fn check(state: &State) -> Vec<String> {
         if order.paid_order() == id && !is_posted(state, order) {
             broken.push(format!("the ledger does not say what {id} says: {order:?}"));
         }
+        if order.paid_order() == id && !adds_up(state, order) {
+            broken.push(format!("the balance of {id} does not add up: {:?}", state.balance(order)));
+        }
     }
     for (id, till) in Till::scan(state).filter(|(_, till)| till.closing.is_none()) {
         if state.uses_other_register(till.organization) {
@@ -47,7 +49,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("the cash of {id} is not that of its postings"));
         }
     }
-    let is_settled = |id: &OrderId| state.order(*id).is_none_or(|order| open_refunds(state, order) == 0);
+    let is_settled = |id: &OrderId| state.order(*id).is_none_or(|order| state.owed_to_buyer(order) == 0);
     for id in state.orders_to_set_off().filter(is_settled) {
         broken.push(format!("{id} waits for a set-off, but has no refund to pay out"));
     }
@@ -69,6 +71,9 @@ pub(super) fn check(state: &State) -> Vec<String> {
         if gift.replaced_by().is_some_and(|new| state.gift(new).and_then(|new| new.replaces()) != Some(id)) {
             broken.push(format!("the replacement of {id} does not name it"));
         }
+        if gift.customer.is_some_and(|customer| state.customer_record(customer).is_none()) {
+            broken.push(format!("{id} is the credit of an unknown customer"));
+        }
         if state.reserved_gift_amount(id) > gift.balance.max(0) {
             broken.push(format!("unpaid orders wait for more of {id} than is left on it"));
         }
@@ -76,7 +81,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
     // Every debt in the ledger is either an open refund or the remainder of a bank credit.
     let owed = Posting::scan(state).map(|(_, posting)| posting.owed).sum::<i64>() + super::archive::owed(state);
     let remainders: i64 = Credit::scan(state).map(|(_, credit)| credit.remainder).sum();
-    let refunds: i64 = Order::scan(state).map(|(_, order)| open_refunds(state, order)).sum();
+    let refunds: i64 = Order::scan(state).map(|(_, order)| state.owed_to_buyer(order)).sum();
     if state.ledger_complete_since().is_some() && owed != remainders + refunds {
         broken.push(format!("the ledger owes {owed}, credits have {remainders} left, and refunds {refunds}"));
     }
@@ -109,10 +114,10 @@ fn balances(state: &State, posting: &Posting) -> bool {
     has_order && tendered == sold + posting.rounding + posting.owed + posting.own_account_amount()
 }
 
-/// The amount that an order's refunds still have to pay back as money.
-fn open_refunds(state: &State, order: &Order) -> i64 {
-    let open = order.refunds.iter().filter(|refund| refund.state != RefundState::Done);
-    open.map(|refund| state.refund_money_amount(order.id, refund)).sum()
+fn adds_up(state: &State, order: &Order) -> bool {
+    let balance = state.balance(order);
+    balance.total_paid() - balance.went_back() - balance.rounding
+        == order.received() - order.refunded_amount() + balance.owed_to_buyer - balance.owed_by_buyer()
 }
 
 fn is_posted(state: &State, order: &Order) -> bool {
@@ -126,14 +131,17 @@ fn is_posted(state: &State, order: &Order) -> bool {
     let valid = order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count();
     let invoiced: i64 = state.invoices_of(order.id).map(|invoice| invoice.total()).sum();
     let kept = order.received() - order.refunded_amount();
+    let restored = postings().filter(|posting| posting.kind == PostingKind::CreditRestored(order.id));
+    let restored: i64 = restored.map(|posting| posting.by_method(Method::Invoice)).sum();
     items().map(|item| item.gross).sum::<i64>() == order.gift_purchase().map_or(kept, |_| 0)
         && usize::try_from(items().map(|item| item.tickets()).sum::<i64>()) == Ok(valid)
-        && owed.sum::<i64>() + by_transfer == open_refunds(state, order)
+        && owed.sum::<i64>() + by_transfer == state.owed_to_buyer(order)
         && (order.gifts().is_empty()
             || !order.was_paid()
-            || in_money <= order.due().amount + order.total.amount - order.first_total())
+            || in_money <= order.due().amount + order.total.amount - order.first_total() + restored)
         && state.unpaid(order.organization, order.id) >= 0
-        && (state.invoices_of(order.id).next().is_none() || invoiced == kept)
+        && (state.invoices_of(order.id).next().is_none()
+            || invoiced == state.missing_for_invoice(order).map_or(kept, |_| 0))
 }
 
 /// Whether the lines add up to the net total, and each rate's VAT is its share of the net amount. A credit note may be

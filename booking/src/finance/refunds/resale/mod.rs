@@ -1,23 +1,35 @@
-//! Return for resale: the ticket becomes void and its place is freed, but the refund waits until the place is sold
-//! again. In an area, the earliest return is repaid first.
+//! Return for resale: the ticket becomes void and its place is freed, but the refund waits until one more place is sold.
+//!
+//! - `mod`: returning tickets, and taking them back
+//! - `buying`: who may have a returned place, and at what price
+//! - `settling`: repaying the sellers after each command
 
-use std::collections::BTreeMap;
+mod buying;
+mod settling;
+
+pub(crate) use buying::{check_not_own, check_prices, count_by_showtime};
+pub(crate) use settling::{PlaceMove, settle};
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
-use super::{Fees, NewRefund, RefundCause, find, record_refund, refund_amount};
+use super::{Fees, find, refund_amount};
 use crate::catalogue::{Showtime, blocks};
+use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
-use crate::command::{Actor, SetResale};
-use crate::ids::{OrderId, RefundId, ShowtimeId, TicketId};
+use crate::command::{Actor, SetResale, text};
+use crate::ids::{HoldId, OrderId, ShowtimeId, TicketId};
 use crate::messages::{self, MessageKind};
-use crate::selling::holds;
+use crate::selling::holds::{self, HoldState};
 use crate::selling::inventory::{Inventory, PlaceState, Transition};
-use crate::selling::orders::tickets::derive_id;
 use crate::selling::orders::{Order, OrderStep, Ticket, TicketPlace, TicketState, add_step, change};
+use crate::selling::waitlist::{EntryState, joining};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
+use crate::{Added, limits, rules_version};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Resale {
@@ -57,17 +69,19 @@ impl Returns {
         keys.take_while(move |key| key.0 == showtime)
     }
 
+    /// The tickets that were returned with a place. Those that are wanted back come last.
+    fn with_place(
+        &self,
+        showtime: ShowtimeId,
+        place: TicketPlace,
+        only_wanted: bool,
+    ) -> impl Iterator<Item = TicketId> {
+        self.starting_at(showtime, place, only_wanted).take_while(move |key| key.1 == place).map(|(.., id)| id)
+    }
+
     pub(crate) fn places_at(&self, showtime: ShowtimeId) -> impl Iterator<Item = TicketPlace> {
         self.starting_at(showtime, TicketPlace::Seat(0), false).map(|(_, place, ..)| place)
     }
-}
-
-/// Places that a command has sold or freed at a showtime with returned tickets.
-pub(crate) struct PlaceMove {
-    pub(crate) showtime: ShowtimeId,
-    pub(crate) place: TicketPlace,
-    pub(crate) count: u32,
-    pub(crate) is_sold: bool,
 }
 
 fn free_count(inventory: &Inventory, place: TicketPlace) -> u32 {
@@ -125,23 +139,39 @@ fn set_resale(order: &mut Order, id: TicketId, resale: Option<Resale>) {
 
 pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetResale) -> Result<Arc<Order>, Rejection> {
     let found = find_ticket(state, c.ticket).filter(|(order, _)| find(state, order.id, c.organization).is_ok());
-    let (order, ticket) = found.ok_or(Rejection::NotFound(Resource::Ticket))?;
-    let showtime = state.showtime_of(&order, &ticket)?.id;
-    holds::expire_due(state, cx, showtime);
-    match ticket.resale.as_deref().copied() {
-        Some(resale) => {
-            if c.is_returned || !take_back(state, cx, actor, &order, &ticket) {
-                let resale = Resale { is_wanted_back: !c.is_returned, ..resale };
-                change(state, cx, order.id, |order, _| set_resale(order, ticket.id, Some(resale)));
-            }
+    let (order, _) = found.ok_or(Rejection::NotFound(Resource::Ticket))?;
+    let ids = [&[c.ticket], c.more_tickets.as_deref().unwrap_or_default()].concat();
+    text::count("tickets", ids.len(), 1, limits::GROUP_PLACES_MAX as usize)?;
+    if !ids.iter().all_unique() {
+        return Err(Violation::DuplicateTicket.into());
+    }
+    let tickets: Option<Vec<&Ticket>> = ids.iter().map(|id| order.ticket(*id)).collect();
+    let tickets = tickets.ok_or(Rejection::NotFound(Resource::Ticket))?;
+    for ticket in &tickets {
+        let showtime = state.showtime_of(&order, ticket)?.id;
+        holds::expire_due(state, cx, showtime);
+    }
+    for ticket in tickets.iter().filter(|ticket| ticket.resale.is_none()) {
+        if !c.is_returned {
+            return Err(Conflict::NotReturned.into());
+        } else if !ticket.is_valid() {
+            return Err(order.void_reason(ticket).unwrap_or(Conflict::TicketRefunded).into());
         }
-        None if !c.is_returned => return Err(Conflict::NotReturned.into()),
-        None if !ticket.is_valid() => {
-            return Err(order.void_reason(&ticket).unwrap_or(Conflict::TicketRefunded).into());
+        state.resale_amount(&order, ticket, c.organization.is_some(), cx.now_ms)?;
+        // Paying for that exchange would repay this return, although nobody else has bought anything.
+        let pending = state.pending_exchange_order(order.id).filter(|_| state.follows(rules_version::NET_RESALE));
+        if pending.is_some_and(|paid| order.part_of(ticket).is_some_and(|part| paid.places_at(part.showtime) > 0)) {
+            return Err(Conflict::OrderBeingPaid.into());
         }
-        None => {
-            state.resale_amount(&order, &ticket, c.organization.is_some(), cx.now_ms)?;
-            give_back(state, cx, actor, &order, &ticket);
+    }
+    for ticket in tickets {
+        let Some(resale) = ticket.resale.as_deref().copied() else {
+            give_back(state, cx, actor, &order, ticket);
+            continue;
+        };
+        if c.is_returned || !take_back(state, cx, actor, &order, ticket) {
+            let resale = Resale { is_wanted_back: !c.is_returned, ..resale };
+            change(state, cx, order.id, |order, _| set_resale(order, ticket.id, Some(resale)));
         }
     }
     find(state, order.id, None)
@@ -192,44 +222,30 @@ fn take_back(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, t
 
 /// Gives a showtime's returned tickets back to their sellers, who then have the same choice as everybody else.
 pub(crate) fn end_all(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
+    if state.follows(rules_version::NET_RESALE) {
+        end_holds_on_returns(state, cx, showtime);
+    }
     let returns = state.returns().starting_at(showtime, TicketPlace::Seat(0), false);
     for ticket in returns.map(|(.., id)| id).collect::<Vec<_>>() {
-        let taken = set(state, cx, Actor::Node, &SetResale { organization: None, ticket, is_returned: false });
+        let take_back = SetResale { organization: None, ticket, is_returned: false, more_tickets: Added(None) };
+        let taken = set(state, cx, Actor::Node, &take_back);
         debug_assert!(taken.is_ok(), "the ticket is among the returns");
     }
 }
 
-fn repay(state: &mut State, cx: &mut Context, order: OrderId, tickets: &[Ticket]) {
-    let Some(order) = state.order(order).cloned() else { return };
-    let id = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));
-    cx.refunds_created += 1;
-    record_refund(state, cx, Actor::Node, &order, tickets, NewRefund { id, fees: Fees::Kept, reason: "" }, None);
-    change(state, cx, order.id, |order, _| {
-        for refund in order.refunds.iter_mut().filter(|refund| refund.id == id) {
-            *refund.cause = Some(RefundCause::Resale);
+/// Nobody can order these holds while the showtime is called off. Whoever had one as an offer waits again.
+fn end_holds_on_returns(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
+    let returned: BTreeSet<TicketPlace> = state.returns().places_at(showtime).collect();
+    let has_returned = |id: &HoldId| {
+        state.hold(*id).is_some_and(|hold| hold.places.units().any(|unit| returned.contains(&unit.place)))
+    };
+    let unreserved = state.active_holds(showtime).filter(|id| !returned.is_empty() && state.reservation(*id).is_none());
+    for hold in unreserved.filter(has_returned).collect::<Vec<_>>() {
+        let offered_to = state.waitlists.of_hold(hold).map(|entry| entry.id);
+        holds::end(state, cx, hold, HoldState::Released);
+        cx.changes.push(Change::HoldReleased(hold));
+        if let Some(entry) = offered_to {
+            joining::set_state(state, cx, entry, EntryState::Waiting);
         }
-    });
-    messages::orders::notify_buyer(state, cx, order.id, MessageKind::RefundByGiftOrBank(order.id, id));
-}
-
-/// Repays the sellers of the places that the command has sold, and gives freed places to sellers who want them back.
-pub(crate) fn settle(state: &mut State, cx: &mut Context) {
-    let mut counts: BTreeMap<_, usize> = BTreeMap::new();
-    for PlaceMove { showtime, place, count, is_sold } in std::mem::take(&mut cx.resale_moves) {
-        *counts.entry((is_sold, showtime, place)).or_default() += count as usize;
-    }
-    let mut resold: BTreeMap<OrderId, Vec<Ticket>> = BTreeMap::new();
-    for ((is_sold, showtime, place), count) in counts {
-        let next = state.returns().starting_at(showtime, place, !is_sold).take_while(|key| key.1 == place).take(count);
-        for (order, ticket) in next.filter_map(|(.., id)| find_ticket(state, id)).collect::<Vec<_>>() {
-            if is_sold {
-                resold.entry(order.id).or_default().push(ticket);
-            } else if take_back(state, cx, Actor::Node, &order, &ticket) {
-                notify_once(state, cx, order.id, MessageKind::Tickets(order.id));
-            }
-        }
-    }
-    for (order, tickets) in resold {
-        repay(state, cx, order, &tickets);
     }
 }
