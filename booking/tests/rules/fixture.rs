@@ -180,6 +180,7 @@ pub(crate) fn event_details() -> EventDetails {
         timed_entry: Added(None),
         exchanges: Added(None),
         resale: Added(None),
+        resale_same_price: Added(None),
     }
 }
 

@@ -30,7 +30,7 @@ fn setup() -> Fixture {
     fixture
 }
 
-fn seat(code: u128, seat: u32) -> ImportTicket {
+pub(crate) fn seat(code: u128, seat: u32) -> ImportTicket {
     ImportTicket { code, showtime: 0, place: TicketPlace::Seat(seat), ticket_type: 0, price: 4_000 }
 }
 
@@ -38,7 +38,7 @@ fn standing(code: u128, price: i64) -> ImportTicket {
     ImportTicket { place: TicketPlace::Area(0), price, ..seat(code, 0) }
 }
 
-fn old_order(number: &str, tickets: &[ImportTicket]) -> ImportOrder {
+pub(crate) fn old_order(number: &str, tickets: &[ImportTicket]) -> ImportOrder {
     let buyer = Buyer { name: "Ada".into(), email: "ada@x.org".into(), phone: None, language: None };
     ImportOrder { number: number.into(), buyer, tickets: tickets.to_vec() }
 }
@@ -56,7 +56,7 @@ fn import_command(state: &State, first: u128, orders: Vec<ImportOrder>) -> Impor
     }
 }
 
-fn run_import(fixture: &mut Fixture, first: u128, orders: Vec<ImportOrder>) -> (u32, u32) {
+pub(crate) fn run_import(fixture: &mut Fixture, first: u128, orders: Vec<ImportOrder>) -> (u32, u32) {
     let command = Command::ImportOrders(Box::new(import_command(&fixture.state, first, orders)));
     let Ok(Reply::Imported { orders, tickets }) = fixture.must(command).reply else { panic!("nothing was taken in") };
     assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());

@@ -67,3 +67,28 @@ async fn despite_leader_loss_and_provider_faults() {
     let final_states = sale.reconcile(&mut cluster, &provider, placed).await;
     assert!(!final_states.contains_key("paid"), "everybody has the money back: {final_states:?}");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_exchange_that_was_paid_by_card_is_compared_with_its_order() {
+    let mut provider = Provider::prepare();
+    let mut cluster = Cluster::start(provider.configure(Setup::nodes(1))).await;
+    let nodes: Vec<SocketAddr> = cluster.nodes.iter().map(|node| node.http).collect();
+    provider.start(&nodes).await;
+    let sale = OnlineSale::open(&mut cluster, 20).await;
+    let placed = vec![sale.buy(2).await.unwrap()];
+    sale.reconcile(&mut cluster, &provider, placed.clone()).await;
+
+    let path = format!("/api/v1/orders/{}", placed[0]);
+    let order = cluster.call_as_staff(Call::get(&path)).await.expect(200);
+    let hold =
+        Call::post(&format!("/api/v1/showtimes/{}/holds", sale.showtime), &json!({ "places": [sale.places[5]] }));
+    let hold = cluster.call_as_staff(hold).await.expect(201);
+    let exchange = json!({ "tickets": [order["tickets"][0]["id"]], "holds": [hold["id"]], "fee": 1_500,
+        "payment": { "method": "mock", "token": "tok_4242424242424242" } });
+    cluster.call_as_staff(Call::post(&format!("{path}/exchanges"), &exchange)).await.expect(201);
+    sale.reconcile(&mut cluster, &provider, placed.clone()).await;
+    cluster.call_as_staff(Call::post(&format!("{path}/refunds"), &json!({}))).await.expect(201);
+    sale.reconcile(&mut cluster, &provider, placed).await;
+    let order = cluster.call_as_staff(Call::get(&path)).await.expect(200);
+    assert_eq!(order["payments"][1]["refunded"]["amount"], 1_500, "{order}");
+}

@@ -10,4 +10,5 @@ pub(crate) mod export_layouts;
 pub(crate) mod merchants;
 pub(crate) mod months;
 pub(crate) mod payments;
+pub(crate) mod repayments;
 pub(crate) mod transfers;

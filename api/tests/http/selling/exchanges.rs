@@ -10,18 +10,18 @@ use crate::identity::owners::notices;
 use crate::messages::mailings::sell;
 use crate::support::{Fixture, Node, id, showtime};
 
-async fn friday(node: &Node, fixture: &Fixture, price: i64) -> String {
+pub(crate) async fn friday(node: &Node, fixture: &Fixture, price: i64) -> String {
     let mut body = showtime(&fixture.plan);
     body["starts_at"] = json!("2099-01-02T19:00:00Z");
     body["price_tiers"][0]["price"]["amount"] = json!(price);
     id(&node.staff("POST", &format!("/api/v1/events/{}/showtimes", fixture.event), &body).await.expect(201))
 }
 
-async fn get(node: &Node, path: &str) -> Value {
+pub(crate) async fn get(node: &Node, path: &str) -> Value {
     node.staff("GET", path, &Value::Null).await.expect(200)
 }
 
-async fn paid_order(shop: &Shop) -> (String, String, Value) {
+pub(crate) async fn paid_order(shop: &Shop) -> (String, String, Value) {
     let (token, order) = shop.order(&json!(["1-1"])).await;
     shop.send_webhook(&order, "captured").await.expect(200);
     let path = format!("/api/v1/orders/{}", id(&order));

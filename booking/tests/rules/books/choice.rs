@@ -38,7 +38,7 @@ fn buyers_choose_whatever_the_rules_say_and_the_rest_get_the_default() {
         assert_eq!(office.fixture.state.next_due_ms(), Some(office.fixture.now_ms + 1));
         office.advance(1);
         let (order, state) = (office.latest(silent), &office.fixture.state);
-        assert_eq!((valid(&order).len(), state.owed_to_buyer(&order), state.credit_vouchers(&order).len()), expected);
+        assert_eq!((valid(&order).len(), state.owed_to_buyer(&order), state.issued_credit(&order).len()), expected);
         assert_eq!((valid(&office.latest(moving)).len(), invariants::check(state)), (1, Vec::new()));
     }
 }

@@ -250,12 +250,18 @@ fn payments_payouts_and_gift_voucher_sales_change_their_method_too() {
     let payout = office.last_posting();
     assert_eq!(office.change_method(payout, all_by(Gift)), Err(Violation::MethodNotAllowed.into()));
     office.change_method(payout, all_by(Card)).unwrap();
-    assert_eq!((office.in_and_out(Cash), office.in_and_out(Card)), ((0, 0), (TICKET_PRICE, TICKET_PRICE)));
+    assert_eq!((office.in_and_out(Cash), office.in_and_out(Card)), ((0, 0), (TICKET_PRICE, TICKET_PRICE - 1_000)));
+    assert_eq!(office.left_on("XMAS"), Some((1_000, 1_000)));
 
-    for posting in [payout, payment] {
-        office.reverse_posting(posting, None).unwrap();
-    }
-    assert_eq!((office.in_and_out(Cash), office.in_and_out(Card)), ((0, 0), (1_000, 0)));
+    office.reverse_posting(payout, None).unwrap();
+    assert_eq!(office.reverse_posting(payment, None), Err(Conflict::GiftAlreadyRepaid.into()));
+
+    let unrefunded = office.sell(1, all_by(Invoice)).unwrap();
+    office.pay_invoice(unrefunded.id, paying(&[(Gift, Some(1_000), "XMAS"), (Cash, None, "")])).unwrap();
+    let payment = office.last_posting();
+    office.change_method(payment, all_by(Card)).unwrap();
+    office.reverse_posting(payment, None).unwrap();
+    assert_eq!((office.in_and_out(Cash), office.in_and_out(Card)), ((0, 0), (TICKET_PRICE, 0)));
     assert_eq!(office.fixture.state.gift_by_code(SHOP, "XMAS").unwrap().balance, 1_000);
 }
 

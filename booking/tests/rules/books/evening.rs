@@ -159,6 +159,11 @@ fn a_gift_voucher_is_spent_in_parts_and_is_a_debt_until_then() {
     office.sell(1, paying(&[(Gift, Some(6_000 - TICKET_PRICE), "XMAS-1"), (Cash, None, "")])).unwrap();
     assert_eq!(owed(&office), 0);
 
+    office.refund(&order, &[], false).unwrap();
+    assert_eq!((office.left_on("XMAS-1").unwrap().0, office.balance(order.id)), (TICKET_PRICE, (0, 0)));
+    office.sell(1, paying(&[(Gift, None, "XMAS-1")])).unwrap();
+
+    let order = office.sell(1, all_by(Cash)).unwrap();
     let refund = office.refund(&order, &[], false).unwrap();
     office.pay_out(order.id, refund, paying(&[(Gift, Some(753), "XMAS-1"), (Gift, None, "")])).unwrap();
     let balance = |code: &str| office.fixture.state.gift_by_code(SHOP, code).unwrap().balance;

@@ -79,7 +79,13 @@ impl BoxOffice {
         self.exchange(request)
     }
 
-    fn exchange_at_desk(&mut self, order: OrderId, to: ShowtimeId, terms: StaffTerms, pay: Pay) -> Arc<Order> {
+    pub(super) fn exchange_at_desk(
+        &mut self,
+        order: OrderId,
+        to: ShowtimeId,
+        terms: StaffTerms,
+        pay: Pay,
+    ) -> Arc<Order> {
         let request = self.request(order, to);
         self.exchange(ExchangeTickets { staff: Some(terms), pay, ..request }).unwrap()
     }
@@ -228,7 +234,7 @@ fn a_lower_price_is_refunded_credited_or_kept() {
     {
         let (mut office, order) = self_service(4_000, ExchangeRule { lower_price, ..EXCHANGE_RULE });
         let (order, state) = (office.change_date(order.id, FRIDAY).unwrap(), &office.fixture.state);
-        let credit = state.credit_vouchers(&order).into_iter().map(|id| state.gift(id).unwrap().balance).sum();
+        let credit = state.issued_credit(&order).into_iter().map(|id| state.gift(id).unwrap().balance).sum();
         assert_eq!([state.owed_to_buyer(&order), credit, order.exchanges()[0].amounts.kept], expected);
     }
 }
@@ -305,7 +311,7 @@ fn an_invoice_is_corrected_and_a_lower_price_reduces_it() {
         order.id,
         FRIDAY,
         StaffTerms { lower_price: LowerPrice::Credit, ..staff_terms() },
-        Pay::Cash,
+        Pay::Free,
     );
     let documents: Vec<_> = office.fixture.state.invoices_of(order.id).map(|one| (one.total(), one.unpaid)).collect();
     assert_eq!(documents, [(9_506, 9_506), (-9_506, 0), (8_506, 8_506)]);

@@ -113,10 +113,10 @@ fn replacement_gets_the_balance_and_later_refunds_without_showing_its_code() {
     assert_eq!(office.change_gift("NEW", GiftChange::VoidAndPayOut(all_by(Cash))), Err(Conflict::GiftInUse.into()));
 
     let refund = office.refund(&online, &[], false).unwrap();
-    let named = office.fixture.state.refund_gift_credits(online.id, refund).map(|tender| &*tender.reference);
+    let named = office.fixture.state.refund_gift_credits(online.id, refund, u64::MAX);
+    let named = named.iter().map(|tender| &*tender.reference);
     assert_eq!(named.collect::<Vec<_>>(), ["OLD"]);
-    let refund = office.refund(&at_desk, &[], false).unwrap();
-    office.pay_out(at_desk.id, refund, with_gift("OLD")).unwrap();
+    office.refund(&at_desk, &[], false).unwrap();
     assert_eq!((office.gift_state("OLD").1, office.gift_state("NEW").1, office.owed_on_gifts()), (0, 20_000, 20_000));
     office.change_gift("NEW", GiftChange::VoidSale).unwrap();
     assert_eq!(office.owed_on_gifts(), 0);

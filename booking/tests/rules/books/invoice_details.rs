@@ -14,17 +14,17 @@ use super::invoices::party;
 use super::{BoxOffice, SHOW, all_by};
 use crate::fixture::SHOP;
 
-fn to(order: OrderId, buyer: Party) -> IssueInvoice {
+pub(super) fn to(order: OrderId, buyer: Party) -> IssueInvoice {
     let (purchase_order, exemption_reason) = (Added(None), Added(None));
     IssueInvoice { organization: SHOP, order, buyer, language: None, purchase_order, exemption_reason }
 }
 
-fn name_only() -> Party {
+pub(super) fn name_only() -> Party {
     Party { name: "Firm".into(), ..Party::default() }
 }
 
 impl BoxOffice {
-    fn with_invoicing() -> Self {
+    pub(super) fn with_invoicing() -> Self {
         let mut office = Self::new();
         office.set_invoicing(TaxRounding::PerTicket);
         office
@@ -37,7 +37,7 @@ impl BoxOffice {
     }
 
     /// Issues an invoice and checks that it equals its draft, or returns the fields that are missing.
-    fn issue(&mut self, issue: IssueInvoice) -> Result<Arc<Invoice>, Vec<&'static str>> {
+    pub(super) fn issue(&mut self, issue: IssueInvoice) -> Result<Arc<Invoice>, Vec<&'static str>> {
         let draft = invoices::draft(&self.fixture.state, &issue, self.fixture.now_ms).unwrap();
         match self.apply(Command::IssueInvoice(issue.into())) {
             Ok(Reply::Invoice(invoice)) if *invoice == draft.invoice => Ok(invoice),

@@ -1,11 +1,14 @@
 //! Tests of box office sales and accounting, and the `BoxOffice` fixture that they share.
 
 mod balance;
+mod chargebacks;
 mod choice;
 mod corrections;
 mod credits;
+mod customer_credit;
 mod delays;
 mod evening;
+mod exchanged_books;
 mod exchanges;
 mod gift_changes;
 mod invoice_details;

@@ -114,8 +114,7 @@ fn a_single_purpose_voucher_is_taxed_once_at_the_rate_it_was_sold_with() {
 
     let order = office.sell(2, paying(&[(Gift, Some(1_111), "TAXED-2"), (Gift, None, "TAXED-1")])).unwrap();
     assert_eq!(office.tax(), at_sale, "spending it adds nothing");
-    let refund = office.refund(&order, &[0], false).unwrap();
-    office.pay_out(order.id, refund, paying(&[(Gift, None, "TAXED-1")])).unwrap();
+    office.refund(&order, &[0], false).unwrap();
     assert_eq!(office.tax(), at_sale, "nor does a refund to it");
     office.sell(1, paying(&[(Gift, Some(2_000), "TAXED-1"), (Card, None, "")])).unwrap();
     assert_eq!(office.tax(), at_sale + 180, "only the part paid by card is taxed");

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use booking::Added;
 use booking::catalogue::prices::{Fee, FeeAmount, Per, Tax, TaxKind};
 use booking::command::{
     Answer, CancelOrder, CreditCorrection, Decision, DeskPaymentInput, GiftChange, LostSaleDecision, MoveCash, NewGift,
@@ -83,23 +84,10 @@ impl Evening {
             prices.tiers[0].types[0].price = price;
             let share = Fee { name: "Service".into(), amount: FeeAmount::Share(333), per };
             prices.fees = vec![share, Fee { name: "Post".into(), amount: FeeAmount::Absolute(fee), per: Per::Order }];
-            let city = Tax {
-                name: "City".into(),
-                rate: 250,
-                included,
-                on_tickets: true,
-                on_fees: false,
-                kind: booking::Added(None),
-            };
+            let city =
+                Tax { name: "City".into(), rate: 250, included, on_tickets: true, on_fees: false, kind: Added(None) };
             prices.taxes = vec![
-                Tax {
-                    name: "VAT".into(),
-                    rate: 1_300,
-                    included,
-                    on_tickets: true,
-                    on_fees,
-                    kind: booking::Added(None),
-                },
+                Tax { name: "VAT".into(), rate: 1_300, included, on_tickets: true, on_fees, kind: Added(None) },
                 city,
             ];
             if price % 2 == 0 {
@@ -349,7 +337,12 @@ impl Evening {
             47..=52 => self.exchange()?,
             53 => {
                 let ticket = self.random_order(|order| !order.tickets.is_empty())?.tickets.last()?.clone();
-                let set = SetResale { organization: Some(SHOP), ticket: ticket.id, is_returned: ticket.is_valid() };
+                let set = SetResale {
+                    organization: Some(SHOP),
+                    ticket: ticket.id,
+                    is_returned: ticket.is_valid(),
+                    more_tickets: Added(None),
+                };
                 ("resale", self.office.apply(set.into_command()).map(drop))
             }
             43..=46 => self.change_gift()?,

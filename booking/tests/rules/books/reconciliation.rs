@@ -22,7 +22,7 @@ use crate::random::env_number;
 
 impl BoxOffice {
     /// At noon on the first day of a month, long before the performance.
-    fn at_month_start() -> Self {
+    pub(super) fn at_month_start() -> Self {
         let mut office = Self::with_transfers();
         office.play_in(Month(office.this_month().0 + 12));
         office.advance(MONTH_MS - office.fixture.now_ms % MONTH_MS + DAY_MS / 2);
@@ -34,11 +34,11 @@ impl BoxOffice {
     }
 
     /// The id of a line that the bank books today.
-    fn line_id(&mut self) -> CreditId {
+    pub(super) fn line_id(&mut self) -> CreditId {
         CreditId::mint(self.today_ms(), self.next_id())
     }
 
-    fn import_booked(&mut self, id: CreditId, amount: i64, order: OrderId, doubt: Option<Doubt>) {
+    pub(super) fn import_booked(&mut self, id: CreditId, amount: i64, order: OrderId, doubt: Option<Doubt>) {
         let (day_end_ms, doubt) = (Added(Some(day_ms(id) + DAY_MS - 1)), Added(doubt));
         let start_ms = day_ms(id) / MONTH_MS * MONTH_MS;
         let source = Source {

@@ -328,3 +328,27 @@ fn invoice_gets_one_reminder_and_is_paid_by_transfer() {
     office.import(vec![bank_credit(3, 2 * TICKET_PRICE, &[late])]);
     assert_eq!((office.fixture.state.unpaid(SHOP, late), office.credit_status(3).1), (0, 1_000));
 }
+
+#[test]
+fn an_unpaid_order_keeps_its_other_performance_when_one_is_cancelled() {
+    for (gift, expected) in [(1_000, OrderState::Pending), (TICKET_PRICE + 1_000, OrderState::Paid)] {
+        let mut office = BoxOffice::with_transfers();
+        office.sell_gift("PRESENT", gift, all_by(Method::Cash)).unwrap();
+        let holds = vec![office.hold(SHOW, 2), office.hold(super::exchanges::FRIDAY, 1)];
+        let pay = Pay::Remote { gifts: vec!["PRESENT".into()], rest: PayRest::Transfer };
+        let id = office.place_order(holds.clone(), pay).unwrap().id;
+        office.update_showtime(SHOW, |details| details.state = ShowtimeState::Cancelled);
+        let order = office.latest(id);
+        assert_eq!(
+            (order.state, order.total.amount, order.due().amount),
+            (expected, TICKET_PRICE, (TICKET_PRICE - gift).max(0))
+        );
+        assert!(order.access_holds().any(|hold| hold == holds[0]), "the link in the first e-mail still works");
+        assert!(office.messages(id).contains(&MessageKind::BankTransfer(id, TransferMessage::Reduced)));
+
+        // The buyer had already sent the first amount.
+        office.import(vec![bank_credit(1, 3 * TICKET_PRICE - gift, &[id])]);
+        let surplus = 3 * TICKET_PRICE - gift - order.due().amount;
+        assert_eq!((office.latest(id).tickets.len(), office.credit_status(1).1), (1, surplus));
+    }
+}

@@ -52,6 +52,7 @@ pub(super) fn records() -> Vec<Record> {
         .chain(super::runs::records())
         .chain(super::exchanges::records())
         .chain(super::terms::records())
+        .chain(super::repayments::records())
         .collect()
 }
 
@@ -76,7 +77,11 @@ pub(super) fn commands() -> Vec<Command> {
             as_operator: Added(Some(())),
         }),
     ];
-    commands.into_iter().chain(super::terms::commands()).collect()
+    commands
+        .into_iter()
+        .chain(super::terms::commands())
+        .chain(super::repayments::commands_with_added_fields())
+        .collect()
 }
 
 fn taken_back_credit() -> Record {

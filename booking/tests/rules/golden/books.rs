@@ -130,6 +130,7 @@ pub(super) fn gift() -> Arc<Gift> {
         note,
         issued_at_ms: 3,
         history,
+        customer: Added(None),
     })
 }
 
@@ -158,6 +159,8 @@ pub(super) fn invoice() -> Arc<Invoice> {
         }],
         taxes: vec![TaxSum { rate: 4, gross: 5, tax: 6 }],
         details: Added(None),
+        kept_due_ms: Added(None),
+        awaits_invoice: Added(None),
         series: Added(None),
     })
 }

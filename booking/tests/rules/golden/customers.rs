@@ -64,6 +64,7 @@ fn customer() -> Customer {
         maintenance: Maintenance {
             merged: Some(Merge { into: CustomerId(3), at_ms: 4, index: 5, added: details() }.into()),
             not_duplicates: [CustomerId(6)].into(),
+            undone_merges: Added(None),
             maintained_at_ms: Some(7),
         }
         .into(),

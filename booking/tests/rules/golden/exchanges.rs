@@ -39,7 +39,8 @@ pub(super) fn commands() -> [Command; 5] {
     [
         exchange(LowerPrice::Credit),
         exchange(LowerPrice::Keep),
-        SetResale { organization: Some(ORG), ticket: TicketId(1), is_returned: true }.into_command(),
+        SetResale { organization: Some(ORG), ticket: TicketId(1), is_returned: true, more_tickets: Added(None) }
+            .into_command(),
         OfferChoice { organization: ORG, showtime: SHOW, choice: choice(ChoiceDefault::Refund) }.into_command(),
         ChangeShowtimes { organization: ORG, showtimes: Vec::new(), refunds, fingerprint: 3 }.into_command(),
     ]

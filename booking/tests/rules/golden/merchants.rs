@@ -58,7 +58,8 @@ pub(super) fn merchant_records() -> Vec<(RecordKey, Record)> {
         first_webhook_at_ms: Some(4),
     };
     let merchant = Merchant { accounts: vec![account], selling_mode: Some(Mode::Live), ..Merchant::default() };
-    let disputes = Disputes([NeedsResponse, UnderReview, Closed, Lost, Won].map(dispute).into());
+    let disputes =
+        Disputes { all: [NeedsResponse, UnderReview, Closed, Lost, Won].map(dispute).into(), written_off: Added(None) };
     let with_alerts = Merchant {
         refusals: Added(Some(Refusals { count: 1, first_at_ms: 2, last_at_ms: 3, reason: "r".into() })),
         account_problem: Added(Some(AccountProblem { since_ms: 4, reason: "p".into() })),

@@ -70,6 +70,7 @@ mod queues;
 mod reconciliation;
 mod rejections;
 mod renamed;
+mod repayments;
 mod roles;
 mod runs;
 mod schedule_notices;
@@ -503,6 +504,7 @@ fn bytes_that_reach_the_disk_never_change() {
     let more = more.chain(ledger::commands()).chain(withdrawal::commands());
     let more = more.chain(desk::commands()).chain(pauses::commands()).chain(roles::commands());
     let more = more.chain(showtime_changes::commands()).chain(runs::commands()).chain(exchanges::commands());
+    let more = more.chain(repayments::commands());
     let more = more.chain(corrections::commands()).chain(credits::commands()).chain(time::commands());
     let more = more.chain(backups::commands()).chain(certificates::commands()).chain(mail_server::commands());
     let more = more.chain(hold_changes::commands()).chain(reconciliation::commands()).chain(lost_sales::commands());

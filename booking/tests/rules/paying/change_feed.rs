@@ -69,7 +69,7 @@ fn erasing_a_buyer_reaches_every_earlier_change() {
     let ticket = shop.get(id).tickets[0].id;
     for email in ["ben@example.org", "cy@example.org"] {
         let holder = Holder { name: "Somebody".into(), email: email.into() };
-        shop.fixture.must(Command::TransferTicket(TransferTicket { ticket, organization: None, holder }.into()));
+        shop.fixture.must(Command::TransferTicket(TransferTicket { ticket, organization: Some(SHOP), holder }.into()));
     }
     let shown = format!("{:?}", orders(&shop.fixture.state));
     assert!(shown.contains("ada@") && shown.contains("cy@") && !shown.contains("ben@"), "{shown}");

@@ -94,6 +94,9 @@ fn only_the_current_holder_transfers_a_ticket_and_is_notified() {
         "nobody holds it but its buyer: {untransferred:?}"
     );
     transfer(&mut shop, order, &[BEN]);
+    let again = TransferTicket { organization: None, ticket, holder: holder(ADA) };
+    let by_buyer = shop.fixture.apply(Command::TransferTicket(Box::new(again)), None).reply;
+    assert_eq!(by_buyer, Err(Conflict::TicketTransferred.into()));
     shop.fixture.must(transfer_held(ticket, 1, CLEO));
     // Ben tries again with his outdated generation of the ticket.
     let rejected = shop.fixture.apply(transfer_held(ticket, 1, "dan@example.org"), None).reply;

@@ -1,5 +1,6 @@
 //! Random exchanges and returns for resale, among all other commands.
 
+use booking::Added;
 use booking::command::{ExchangeTickets, Pay, SetResale, StaffTerms};
 use booking::finance::refunds::RefundCause;
 use booking::ids::{OrderId, PaymentId};
@@ -25,8 +26,13 @@ impl Generator {
         if let Some(exchange_order) = state.exchange_orders_of(order.id).next().filter(|_| self.rng.one_in(2)) {
             return self.payment_report(exchange_order);
         } else if self.rng.one_in(3) {
-            return SetResale { organization: Some(SHOP), ticket: ticket.id, is_returned: !self.rng.one_in(3) }
-                .into_command();
+            return SetResale {
+                organization: Some(SHOP),
+                ticket: ticket.id,
+                is_returned: !self.rng.one_in(3),
+                more_tickets: Added(None),
+            }
+            .into_command();
         }
         let mut request = exchange(self.last_id, order.id, vec![ticket.id], vec![hold]);
         request.tickets.extend(tickets.iter().filter(|t| t.is_valid() && t.id != ticket.id).take(2).map(|t| t.id));

@@ -1,5 +1,6 @@
 //! Single cases of the laws. Amounts are in euros.
 
+use booking::Added;
 use booking::catalogue::prices::calculation::Discount::{Amount, Fixed, Share};
 use booking::catalogue::prices::reductions::Reason;
 use booking::catalogue::prices::terms::CapReason;
@@ -190,7 +191,7 @@ fn an_order_that_is_restored_from_its_payment_keeps_its_voucher() {
     for is_shortened in [false, true] {
         let mut old = house(&[[100, 40]]);
         old.add_code("CODE", Some((Share(5_000), Per::Ticket)), |_| {});
-        let (mut new, id) = (House { office: old.office.successor(), ..old }, OrderId(1));
+        let (mut new, id) = (House { office: old.office.successor(), ..old.clone() }, OrderId(1));
         let (hold, pay) = (old.held(Actor::Buyer, 0, &[SEAT], CODE).unwrap(), old.office.pay_online());
         old.apply(Actor::Buyer, fixture::plain_order(id, vec![hold], super::buyer(0), pay)).unwrap();
         let mut paid = old.office.captured(&old.office.latest(id));
@@ -332,7 +333,9 @@ fn limits_count_returned_tickets_and_unpaid_exchanges() {
     assert_eq!(house.swap(second, 2, &[SEAT; 2], CODE), Err(Rejection::VoucherUsedUp { by_buyer: true }));
     assert_eq!(house.swap(first, 1, &[SEAT; 2], CODE), Ok(108), "a second attempt replaces the first");
     for ticket in house.tickets(first) {
-        house.apply(CLERK, SetResale { organization: Some(SHOP), ticket, is_returned: true }).unwrap();
+        house
+            .apply(CLERK, SetResale { organization: Some(SHOP), ticket, is_returned: true, more_tickets: Added(None) })
+            .unwrap();
     }
     assert_eq!(house.buy(1, &[SEAT; 2], None), Err(too_many));
 }

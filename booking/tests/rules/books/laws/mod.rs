@@ -1,13 +1,16 @@
-//! The laws of prices in `docs/internals/orders-and-money.md`, and the house in which they are tested.
+//! The laws of prices and money in `docs/internals/orders-and-money.md`, and the house in which they are tested.
 //!
 //! - `reference`: what a ticket should cost, worked out without the product's code
 //! - `story`, `random`: customers, staff and time act, and the laws are checked after each step
+//! - `money`, `world`: the actions that only move money, and what the provider and the customers really have
 //! - `examples`: single cases with their fair amounts
 
 mod examples;
+mod money;
 mod random;
 mod reference;
 mod story;
+mod world;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,6 +22,7 @@ use booking::command::{
     Access, AreaTickets, CreateEvent, CreateShowtime, CreateVouchers, ExchangeTickets, OfferChoice, Overrides, Pay,
     PlaceHold, PlaceOrder, RefundOrder, Replaced, Reserve, SeatType,
 };
+use booking::finance::books::tenders::Method;
 use booking::finance::refunds::choice::{BuyerChoice, ChoiceDefault};
 use booking::ids::{EventId, HoldId, OrderId, RefundId, ShowtimeId, TicketId, VenueId, VoucherId};
 use booking::selling::exchanges::ExchangeRule;
@@ -27,7 +31,7 @@ use booking::selling::promo_codes::VoucherDetails;
 use booking::selling::reservations::ReservationEnd;
 use booking::{Actor, Added, Payload, Rejection, State, limits, rules_version};
 
-use super::{BoxOffice, CLERK, PLAN};
+use super::{BoxOffice, CLERK, PLAN, paying};
 use crate::fixture::{self, AreaSpec, EXCHANGE_RULE, Fixture, RowSpec, SHOP, empty_hold, plain_order};
 
 /// The last is of another event.
@@ -60,8 +64,10 @@ fn date_and_kind(order: &Order, ticket: &Ticket) -> (usize, Kind) {
 #[derive(Clone)]
 struct House {
     office: BoxOffice,
-    /// No seat is used twice, so a returned one is never sold.
+    /// No seat is used twice, so a returned one is sold only on purpose.
     next_seat: u32,
+    /// The code of a gift voucher that pays as much as it can of every order and exchange.
+    voucher: Option<Box<str>>,
 }
 
 impl House {
@@ -91,7 +97,7 @@ impl House {
             let (id, event) = (showtime(date), EventId(if date == DATES - 1 { 2 } else { 1 }));
             office.fixture.must(CreateShowtime { id, organization: SHOP, event, details, plan: None }.into_command());
         }
-        Self { office, next_seat: 0 }
+        Self { office, next_seat: 0, voucher: None }
     }
 
     fn state(&self) -> &State {
@@ -159,13 +165,27 @@ impl House {
         waiver: Option<Waiver>,
     ) -> Result<OrderId, Rejection> {
         let (id, organization) = (OrderId(self.office.next_id()), (by == CLERK).then_some(SHOP));
-        let pay = if by == CLERK { Pay::Cash } else { self.office.pay_online() };
+        let pay = if by == CLERK { self.pay_at_desk(&holds, waiver.as_ref())? } else { self.pay_online() };
         let waiver = Added(waiver.map(Box::new));
         self.apply(by, PlaceOrder { organization, waiver, ..plain_order(id, holds, buyer(customer), pay) })?;
         if self.office.latest(id).online().is_some() {
-            self.office.capture(id, self.office.latest(id).total.amount)?;
+            self.office.capture(id, self.office.latest(id).due().amount)?;
         }
         Ok(id)
+    }
+
+    fn pay_online(&mut self) -> Pay {
+        match self.voucher.clone() {
+            Some(code) => Pay::Remote { gifts: vec![code], rest: self.office.by_card() },
+            None => self.office.pay_online(),
+        }
+    }
+
+    fn pay_at_desk(&self, holds: &[HoldId], waiver: Option<&Waiver>) -> Result<Pay, Rejection> {
+        let Some(code) = &self.voucher else { return Ok(Pay::Cash) };
+        let total = self.state().quote(holds, Some(SHOP), None, waiver)?.total.amount;
+        let part = total.min(self.office.left_on(code).unwrap().1);
+        Ok(Pay::Desk(paying(&[(Method::Gift, Some(part), code), (Method::Cash, None, "")]).into()))
     }
 
     fn reservation(&self, hold: HoldId, waiver: Option<Waiver>) -> Reserve {
@@ -184,13 +204,13 @@ impl House {
     ) -> Result<ExchangeTickets, Rejection> {
         *wanted.replaces = self.has_terms().then(|| Replaced { order, tickets: tickets.into() }.into());
         let (holds, staff) = (vec![self.hold(by, wanted)?], (by == CLERK).then(fixture::staff_terms));
-        let pay = self.office.pay_online();
+        let pay = self.pay_online();
         Ok(ExchangeTickets { staff, pay, ..fixture::exchange(self.office.next_id(), order, tickets.into(), holds) })
     }
 
     fn pay_difference(&mut self, order: OrderId) {
         if let Some(unpaid) = self.state().pending_exchange_order(order).cloned() {
-            self.office.capture(unpaid.id, unpaid.total.amount).unwrap();
+            self.office.capture(unpaid.id, unpaid.due().amount).unwrap();
         }
     }
 

@@ -7,14 +7,15 @@ use booking::state::invariants;
 use booking::{RULES_VERSION, rules_version};
 use seeded::Rng;
 
+use super::money::MoneyAction;
 use super::story::{Action, Story};
 use crate::random::env_number;
 
-const STORIES: u64 = 400;
-const STEPS: usize = 30;
+const STORIES: u64 = 1_500;
+const STEPS: usize = 50;
 /// An order begins with exactly one of these.
-const SALES: [Action; 3] = [Action::Buy, Action::SellToGroup, Action::Reserve];
-const LATER: [Action; 15] = [
+const SALES: [Action; 4] = [Action::Buy, Action::SellToGroup, Action::Reserve, Action::BuyWithCredit];
+const LATER: [Action; 27] = [
     Action::Exchange,
     Action::ExchangeWithCode,
     Action::ExchangeUnpaid,
@@ -30,6 +31,18 @@ const LATER: [Action; 15] = [
     Action::RefundEverybody,
     Action::Reprice,
     Action::Wait,
+    Action::ExchangeWithCredit,
+    Action::MoveOntoReturn,
+    Action::Money(MoneyAction::RefundAsCredit),
+    Action::Money(MoneyAction::AnswerRefunds),
+    Action::Money(MoneyAction::PayOut),
+    Action::Money(MoneyAction::Dispute),
+    Action::Money(MoneyAction::LoseDispute),
+    Action::Money(MoneyAction::WinDispute),
+    Action::Money(MoneyAction::SellReturn),
+    Action::Money(MoneyAction::Merge),
+    Action::Money(MoneyAction::UndoMerge),
+    Action::Money(MoneyAction::CashUp),
 ];
 
 /// Each step has a seed of its own, so that leaving one out changes the others little.
@@ -38,7 +51,7 @@ type Step = (Action, u64);
 fn steps(seed: u64) -> Vec<Step> {
     let mut rng = Rng::new(seed, 1);
     let step = |nth| {
-        let actions: &[Action] = if nth < 2 || rng.one_in(8) { &SALES } else { &LATER };
+        let actions: &[Action] = if nth < 2 || rng.one_in(12) { &SALES } else { &LATER };
         (rng.choose(actions), rng.next_u64())
     };
     (0..STEPS).map(step).collect()
@@ -49,6 +62,7 @@ fn tell(rules: u32, seed: u64, steps: &[Step]) -> Story {
     for (action, seed) in steps {
         story.step(*action, &mut Rng(*seed));
     }
+    story.check_books();
     story
 }
 
@@ -65,7 +79,7 @@ fn shrink(rules: u32, seed: u64, law: u8) -> (Vec<Action>, String) {
 }
 
 #[test]
-fn the_laws_of_prices_hold() {
+fn the_laws_of_prices_and_money_hold() {
     let mut met = BTreeSet::new();
     for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
         let story = tell(RULES_VERSION, seed, &steps(seed));
@@ -74,7 +88,6 @@ fn the_laws_of_prices_hold() {
         }
         assert_eq!(invariants::check(story.house.state()), [""; 0], "seed {seed}");
         let report = story.house.office.report(GroupBy::Tax);
-        assert_eq!(report.total.takings(), story.bookings.keys().map(|id| story.house.paid(*id)).sum::<i64>());
         assert!(!report.rows.contains_key(&RowKey::Rate(0)), "seed {seed} has an amount without its tax");
         for actions in story.bookings.values().map(|booking| &booking.actions) {
             met.extend(actions.iter().flat_map(|one| actions.iter().map(|other| (*one, *other))));
@@ -88,10 +101,13 @@ fn the_laws_of_prices_hold() {
 #[test]
 fn rules_10_break_each_law_within_a_few_steps() {
     let (rules, mut found) = (rules_version::TERMS - 1, BTreeMap::new());
-    for seed in 0..STORIES / 4 {
+    for seed in 0..STORIES / 10 {
         for law in tell(rules, seed, &steps(seed)).broken.into_keys() {
             found.entry(law).or_insert_with(|| shrink(rules, seed, law));
         }
     }
-    assert!(found.keys().eq(&[1, 2, 3, 4, 5, 6]) && found.values().all(|(steps, _)| steps.len() <= 6), "{found:#?}");
+    assert!(
+        found.keys().eq(&[1, 2, 3, 4, 5, 6, 7, 8]) && found.values().all(|(steps, _)| steps.len() <= 6),
+        "{found:#?}"
+    );
 }

@@ -6,20 +6,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use booking::catalogue::prices::calculation::Discount;
 use booking::catalogue::prices::{Fee, FeeAmount, Per, Tax};
 use booking::command::rejection::Conflict;
-use booking::command::{ChangeHold, ExchangeTickets, PlaceHold, RefundShowtime, ReleaseHold, SetResale};
+use booking::command::{ChangeHold, ExchangeTickets, PlaceHold, RefundShowtime, ReleaseHold, Reseat, SetResale};
 use booking::ids::{ExchangeId, HoldId, OrderId, TicketId};
 use booking::selling::exchanges::{ExchangeRule, LowerPrice};
-use booking::selling::orders::{Order, Waiver};
+use booking::selling::orders::{Order, TicketPlace, Waiver};
 use booking::{Actor, Added, Rejection};
 use seeded::Rng;
 
+use super::money::MoneyAction;
 use super::reference::{self, Code, FIVER, FIXED_PRICE, Fair, Tariff};
+use super::world::World;
 use super::{ADULT, CHILD, CLUB, DATES, FREE_EXCHANGES, House, Kind, SEATED, TYPES, date_and_kind, showtime};
 use crate::books::exchanges::valid;
-use crate::books::{CLERK, euros};
+use crate::books::{CLERK, PLAN, euros};
 use crate::fixture::{self, SHOP};
 
-const CUSTOMERS: usize = 2;
+pub(super) const CUSTOMERS: usize = 2;
 const CUSTOMER_LIMIT: u32 = 5;
 const CHILD_QUOTA: u32 = 3;
 /// In cents. The share of a discount per order can be a cent off, and its fee and its taxes are then rounded too.
@@ -45,11 +47,15 @@ pub(super) enum Action {
     RefundEverybody,
     Reprice,
     Wait,
+    BuyWithCredit,
+    ExchangeWithCredit,
+    MoveOntoReturn,
+    Money(MoneyAction),
 }
 
 #[derive(Default)]
 pub(super) struct Booking {
-    customer: usize,
+    pub(super) customer: usize,
     code: Option<Code>,
     pub(super) actions: BTreeSet<Action>,
 }
@@ -65,6 +71,7 @@ struct Requested {
 
 pub(super) struct Story {
     pub(super) house: House,
+    pub(super) world: World,
     tariff: Tariff,
     /// The cancelled dates, and whether each has a choice.
     cancelled: BTreeMap<usize, bool>,
@@ -137,10 +144,11 @@ impl Story {
         house.add_code("FIXED", each(Discount::Fixed(euros(FIXED_PRICE))), |code| code.max_uses_per_buyer = Some(1));
         house.add_code("CLUB", None, |code| code.unlocks = true);
         let (cancelled, bookings, tickets, charges, requested, broken) = Default::default();
-        Self { house, tariff, cancelled, bookings, tickets, charges, requested, broken }
+        let world = World::new(&mut house);
+        Self { house, world, tariff, cancelled, bookings, tickets, charges, requested, broken }
     }
 
-    fn require(&mut self, law: u8, holds: bool, what: impl FnOnce() -> String) {
+    pub(super) fn require(&mut self, law: u8, holds: bool, what: impl FnOnce() -> String) {
         if !holds {
             self.broken.entry(law).or_insert_with(what);
         }
@@ -154,8 +162,15 @@ impl Story {
 
     pub(super) fn step(&mut self, action: Action, rng: &mut Rng) {
         let before: Vec<_> = self.bookings.keys().map(|id| self.house.office.latest(*id)).collect();
+        let sold_before = self.sold();
+        let uses_credit = matches!(action, Action::BuyWithCredit | Action::ExchangeWithCredit);
+        self.house.voucher = uses_credit.then(|| self.some_voucher(rng)).flatten();
         let affected = match action {
-            Action::Buy | Action::SellToGroup | Action::Reserve => self.sell(action, rng).into_iter().collect(),
+            _ if uses_credit && self.house.voucher.is_none() => Vec::new(),
+            Action::Money(action) => self.move_money(action, rng),
+            Action::Buy | Action::SellToGroup | Action::Reserve | Action::BuyWithCredit => {
+                self.sell(action, rng).into_iter().collect()
+            }
             Action::Cancel | Action::OfferChoice | Action::RefundEverybody | Action::Reprice | Action::Wait => {
                 let date = self.change_date(action, rng).map(showtime);
                 before
@@ -175,6 +190,8 @@ impl Story {
             }
             Action::Exchange
             | Action::ExchangeWithCode
+            | Action::ExchangeWithCredit
+            | Action::MoveOntoReturn
             | Action::ExchangeUnpaid
             | Action::ChangeSeats
             | Action::ChangeType
@@ -182,8 +199,14 @@ impl Story {
             | Action::Refund
             | Action::Return
             | Action::TakeBack => {
-                let order = before.get(rng.index(before.len()));
-                order
+                let is_possible = |order: &Order| {
+                    let can_move = |id: &TicketId| self.returned_seat(self.tickets[id].date).is_some();
+                    (action != Action::TakeBack || order.tickets.iter().any(|ticket| ticket.resale.is_some()))
+                        && (action != Action::MoveOntoReturn || valid(order).iter().any(can_move))
+                };
+                let orders: Vec<_> = before.iter().filter(|order| is_possible(order)).collect();
+                orders
+                    .get(rng.index(orders.len()))
                     .filter(|order| self.change_order(action, order, rng).is_ok())
                     .map(|order| order.id)
                     .into_iter()
@@ -197,6 +220,7 @@ impl Story {
         for id in left {
             self.house.apply(CLERK, ReleaseHold { id, organization: None }).unwrap();
         }
+        self.check_money(&before, sold_before);
         for old in before {
             let order = self.house.office.latest(old.id);
             if order.exchanges().len() > old.exchanges().len() {
@@ -210,7 +234,9 @@ impl Story {
 
     fn sell(&mut self, action: Action, rng: &mut Rng) -> Result<OrderId, Rejection> {
         let (customer, code) = (rng.index(CUSTOMERS), rng.percent(70).then(|| random_code(rng)));
-        let by = if action == Action::Buy { Actor::Buyer } else { CLERK };
+        let is_online = action == Action::Buy || (action == Action::BuyWithCredit && rng.one_in(2));
+        let by = if is_online { Actor::Buyer } else { CLERK };
+        let has_waiver = matches!(action, Action::SellToGroup | Action::Reserve);
         let waiver = Waiver { reason: "School".into(), free_places: rng.below_u32(2), waives_fees: rng.one_in(2) };
         let (count, date) = (2 + rng.index(2), rng.index(DATES));
         let kinds = random_kinds(rng, count, code);
@@ -241,7 +267,7 @@ impl Story {
             reference::enter(code, &mut fair[..order.parts[0].places.count() as usize]);
         }
         // Of tickets that are equally dear, any may be the free one.
-        let mut dearest_first: Vec<_> = fair.iter_mut().zip(&order.tickets).filter(|_| by == CLERK).collect();
+        let mut dearest_first: Vec<_> = fair.iter_mut().zip(&order.tickets).filter(|_| has_waiver).collect();
         dearest_first.sort_by_key(|(fair, ticket)| (Reverse(fair.price()), charged(&order, ticket.id)));
         for (nth, (fair, _)) in (0..).zip(dearest_first) {
             (fair.is_free, fair.has_no_fees) = (nth < waiver.free_places, waiver.waives_fees);
@@ -253,6 +279,10 @@ impl Story {
             self.charges.insert(ticket.id, self.tariff.order_fee_for(fair));
         }
         self.compare(self.house.paid(id), total, fair.len(), &fair);
+        if rng.one_in(3) {
+            // An order that costs nothing gets no invoice.
+            self.house.office.invoice(id, "Firm").ok();
+        }
         self.bookings.insert(id, Booking { customer, code, ..Booking::default() });
         Ok(id)
     }
@@ -292,14 +322,21 @@ impl Story {
         ids.retain(|_| rng.percent(70));
         if action == Action::TakeBack {
             ids = order.tickets.iter().filter(|ticket| ticket.resale.is_some()).map(|ticket| ticket.id).collect();
-        } else if action == Action::Return {
-            ids.retain(|id| self.tickets[id].kind.0 == SEATED);
+        } else if action == Action::MoveOntoReturn {
+            ids.retain(|id| self.tickets[id].kind.0 == SEATED && self.returned_seat(self.tickets[id].date).is_some());
+            ids.truncate(1);
         }
         let ticket = *ids.first().ok_or(Conflict::NothingToRefund)?;
         if matches!(action, Action::Return | Action::TakeBack) {
-            return self
-                .house
-                .apply(CLERK, SetResale { organization: Some(SHOP), ticket, is_returned: action == Action::Return });
+            let more_tickets = Added(self.house.has_terms().then(|| ids.iter().skip(1).take(1).copied().collect()));
+            let is_returned = action == Action::Return;
+            return self.house.apply(CLERK, SetResale { organization: Some(SHOP), ticket, is_returned, more_tickets });
+        } else if action == Action::MoveOntoReturn && rng.one_in(2) {
+            let date = self.tickets[&ticket].date;
+            let moves = vec![(ticket, TicketPlace::Seat(self.returned_seat(date).unwrap()))];
+            let reseat =
+                Reseat { organization: SHOP, showtime: showtime(date), plan: PLAN, moves, allow_blocked: false };
+            return self.house.apply(CLERK, reseat);
         } else if action == Action::Refund {
             let refund = self.house.refund_request(Actor::Buyer, order.id, &ids[..ids.len().min(2)]);
             return self.house.apply(Actor::Buyer, refund);
@@ -307,12 +344,13 @@ impl Story {
         let own_code = self.bookings[&order.id].code;
         let code = (action == Action::ExchangeWithCode).then(|| own_code.unwrap_or_else(|| random_code(rng)));
         let (is_waived, mut date) = (action == Action::WaiveDifference, rng.index(DATES));
-        if action == Action::ChangeSeats {
+        let keeps_date = matches!(action, Action::ChangeSeats | Action::MoveOntoReturn);
+        if keeps_date {
             date = self.tickets[&ticket].date;
             ids.retain(|id| self.tickets[id].date == date);
         }
         let mut kinds = random_kinds(rng, ids.len(), code);
-        for (kind, id) in kinds.iter_mut().zip(&ids).filter(|_| action == Action::ChangeSeats || rng.one_in(2)) {
+        for (kind, id) in kinds.iter_mut().zip(&ids).filter(|_| keeps_date || rng.one_in(2)) {
             *kind = self.tickets[id].kind;
         }
         let (by, mut twin) = (if is_waived { CLERK } else { Actor::Buyer }, self.house.clone());
@@ -324,7 +362,10 @@ impl Story {
                 ..fixture::exchange(self.house.office.next_id(), order.id, vec![], vec![])
             })
         } else {
-            let wanted = self.house.wanted(date, &kinds, code.map(name).as_deref());
+            let mut wanted = self.house.wanted(date, &kinds, code.map(name).as_deref());
+            if let Some(seat) = self.returned_seat(date).filter(|_| action == Action::MoveOntoReturn) {
+                (wanted.seats[0], wanted.types[0].seat) = (seat, seat);
+            }
             self.house.request(by, order.id, &ids, wanted)
         };
         let quoted = request.and_then(|mut request| {
