@@ -483,7 +483,7 @@
       </div>
       {#if changes && valid.some((t) => options?.[t.id]?.exchange_refused === 'too-many-exchanges') && !performances.some((s) => allows('exchange', s))}<p class="small no-print">{changes.tell('change.used_up')}</p>{/if}
       {#if optionsProblem && !keptAt}<ProblemBox problem={optionsProblem} retry={load} />{/if}
-      {#if reselling && changes && options}<changes.ResaleForm tickets={valid} {options} headers={holdToken(token)} {nameOf} {refundLabel} onchanged={load} onclose={() => { reselling = false; resaleButton?.focus(); }} />{/if}
+      {#if reselling && changes && options}<changes.ResaleForm order={order.id} tickets={valid} {options} headers={holdToken(token)} {nameOf} {refundLabel} onchanged={load} onclose={() => { reselling = false; resaleButton?.focus(); }} />{/if}
       {#if giving}
         {#await import('./order/RefundForm.svelte') then { default: RefundForm }}
           <RefundForm {order} tickets={returnable} headers={holdToken(token)} {nameOf} {keepsFees} paying={more} onrefunded={showRefunded} oncancel={() => { giving = false; refundButton?.focus(); }} />

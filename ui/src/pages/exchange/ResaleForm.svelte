@@ -11,6 +11,7 @@
   import { explained, tell } from './words';
 
   type Props = {
+    order: string;
     tickets: Schemas['Ticket'][];
     options: Record<string, Schemas['TicketOptions']>;
     headers: Record<string, string>;
@@ -20,7 +21,7 @@
     onchanged: () => Promise<void>;
     onclose: () => void;
   };
-  let { tickets, options, headers, nameOf, refundLabel, onchanged, onclose }: Props = $props();
+  let { order, tickets, options, headers, nameOf, refundLabel, onchanged, onclose }: Props = $props();
   let chosenIds: string[] = $state([]);
   let heading: HTMLElement | undefined = $state();
   const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
@@ -29,13 +30,9 @@
   onMount(() => heading?.focus());
 
   async function offer(): Promise<void> {
-    try {
-      for (const { id: ticket } of chosen)
-        await given(client.POST('/api/v1/tickets/{ticket}/return', { params: { path: { ticket } }, headers }));
-    } finally {
-      // Those before a refused one have been returned.
-      await onchanged();
-    }
+    const request = { params: { path: { order } }, headers, body: { tickets: chosen.map(({ id }) => id) } };
+    // A refusal may mean that the page is out of date, so the order is read again either way.
+    await given(client.POST('/api/v1/orders/{order}/returns', request)).finally(onchanged);
     onclose();
     document.getElementById('returned')?.focus();
   }

@@ -3,8 +3,11 @@
   import { client, given, type Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { inWords } from '../../show/rows';
+  import { returnedSeat } from './resale';
   import { explained, tell } from './words';
 
   type Props = {
@@ -16,8 +19,10 @@
   let { order, headers, nameOf, onchanged }: Props = $props();
   const work = new Work();
   let takenBack = $state('');
+  const taken = $derived(order.tickets.find(({ id, state }) => id === takenBack && state === 'valid'));
   const STATES = ['offered', 'wanted_back', 'sold'] as const;
   const focus = (element: HTMLElement) => element.focus();
+  const seatName = (label: string) => inWords([label])[0] ?? label;
 
   async function takeBack(ticket: string): Promise<void> {
     takenBack = ticket;
@@ -34,10 +39,17 @@
         {@const resale = STATES.find((one) => one === ticket.resale)}
         {#if resale}
           {@const isUnsold = resale === 'offered' && Date.parse(ticket.starts_at) < now()}
+          {@const before = returnedSeat(order.history, ticket)}
           <li class="row" data-resale={resale}>
             <span class="about">
               <strong id="returned-{ticket.id}"><Exact text={nameOf(ticket)} /></strong><br />
               <span class="small" role="status">{tell(isUnsold ? 'resale.unsold' : `resale.${resale}`)}</span>
+              {#if before}
+                <br /><span class="small">
+                  <Filled text={tell('resale.moved')} seat={seatName(before)} />
+                  {#if resale !== 'sold'}<Filled text={tell('resale.moved.back')} seat={seatName(ticket.label)} />{/if}
+                </span>
+              {/if}
             </span>
             {#if resale === 'offered'}
               <button
@@ -57,8 +69,14 @@
     {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
   </section>
 {/if}
-{#if order.tickets.some(({ id, state }) => id === takenBack && state === 'valid')}
-  <p class="note good no-print" tabindex="-1" use:focus>{tell('resale.taken')}</p>
+{#if taken}
+  <p class="note good no-print" tabindex="-1" use:focus>
+    {tell('resale.taken')}
+    {#if returnedSeat(order.history, taken)}<Filled
+        text={tell('resale.taken.moved')}
+        seat={seatName(taken.label)}
+      />{/if}
+  </p>
 {/if}
 
 <style>
