@@ -200,7 +200,7 @@
   }
   async function loadMoreFor(data: Schemas['Order']): Promise<void> {
     if (!ticketId && (data.exchange_payment || data.tickets.some((t) => t.exchanged || t.resale))) changes ??= await import('./exchange/order').catch(() => undefined);
-    if (!(data.gift || data.transfer || data.unpaid || data.to_return || data.payments.some((one) => one.kind === 'gift' || one.method === 'transfer') || data.refunds.some((one) => one.credited ?? one.deducted ?? one.charged_back ?? one.to_pay_out))) return;
+    if (!(data.gift || data.transfer || data.unpaid || data.to_return || data.credit_withheld || data.payments.some((one) => one.kind === 'gift' || one.method === 'transfer') || data.refunds.some((one) => one.credited ?? one.deducted ?? one.charged_back ?? one.to_pay_out))) return;
     // Tickets are shown without them, if need be.
     more ??= await import('../paying/order').catch((error: unknown) => { if (!data.tickets.length) throw error; return undefined; });
   }
@@ -313,7 +313,7 @@
 {#snippet progress(order: Schemas['Order'], again: string)}
   {@const ofGift = order.gift && more}
   {#if refusal}<ProblemBox problem={refusal} />{/if}
-  {#if more}<more.Returning {order} />{/if}
+  {#if more}<more.Returning {order} /><more.Withheld {order} />{/if}
   {#if order.state === 'pending' && here.query === '?repriced'}<p class="note bad" role="alert">{say('order.repriced')}</p>{/if}
   {#if more && order.state === 'pending' && order.transfer}
     <more.Awaited {order} transfer={order.transfer} {zone} {busy} oncancel={cancel} />

@@ -2,12 +2,11 @@
 <script lang="ts">
   import type { Schemas } from '../api/client';
   import type { Quote } from '../basket/quote.svelte';
-  import { money, sum } from '../i18n/format';
-  import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { CODES_MAX } from './codes';
-  import { explained, tell } from './words';
+  import CreditOffer from './CreditOffer.svelte';
+  import { explained } from './words';
 
   let { quote, options }: { quote: Quote; options: Schemas['PaymentOptions'] } = $props();
   const work = new Work();
@@ -23,19 +22,6 @@
 </script>
 
 {#if unused.length && takesMore}
-  {@const total = sum(
-    unused.map(({ balance }) => balance),
-    options.due.currency,
-  )}
-  <div class="note good">
-    <p><Filled text={tell('own_credit')} amount={money(total)} /></p>
-    <button class="button small" type="button" disabled={work.busy} onclick={use}>{tell('own_credit.use')}</button>
-  </div>
+  <CreditOffer credit={unused} currency={options.due.currency} busy={work.busy} onuse={use} />
   {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
 {/if}
-
-<style>
-  .note {
-    margin-block: 0;
-  }
-</style>

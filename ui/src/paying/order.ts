@@ -11,6 +11,7 @@ export { default as Invoiced } from './Invoiced.svelte';
 export { default as InvoiceEffect } from './InvoiceEffect.svelte';
 export { default as Returning } from './Returning.svelte';
 export { default as Tenders } from './Tenders.svelte';
+export { default as Withheld } from './Withheld.svelte';
 export { isOnlyCredited, isOnlyDeducted } from './cancellation';
 export { paidBack } from './refund';
 export { tell };
@@ -24,7 +25,7 @@ export function headingOf(order: Schemas['Order']): string | undefined {
   const cancelled = cancelledState(order);
   if (cancelled) return tell(`heading.${cancelled}`);
   const isRefunded = order.state === 'refunded' || order.state === 'partly_refunded';
-  if (isRefunded && isOnlyCredited(order.refunds.filter(({ exchange }) => !exchange))) return tell('heading.credited');
+  if (isRefunded && isOnlyCredited(order.refunds.filter(({ exchange }) => !exchange))) return tell(order.credit_withheld ? 'heading.credit' : 'heading.credited');
   return order.state === 'paid' && order.gift ? tell('gift.paid') : undefined;
 }
 

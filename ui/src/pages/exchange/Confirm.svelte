@@ -13,7 +13,8 @@
   import type { Booking } from './booking';
   import Consequences from './Consequences.svelte';
   import Difference from './Difference.svelte';
-  import GiftCode, { type Gift } from './GiftCode.svelte';
+  import GiftCode from './GiftCode.svelte';
+  import { type Gift, sharesOf } from './gifts';
   import { explained, tell } from './words';
 
   type Props = {
@@ -33,12 +34,12 @@
   let preview: Schemas['ExchangePreview'] | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   let isCurrent = $state(false);
-  let gift: Gift | undefined = $state.raw();
+  let gifts: Gift[] = $state.raw([]);
   let giftCode: ReturnType<typeof GiftCode> | undefined = $state();
   /** Set when the payment page opens. Back may bring this page out of the browser's cache. */
   let showOrder: (() => void) | undefined = $state.raw();
   let requests = 0;
-  const due = $derived(Math.max(0, (preview?.difference.amount ?? 0) - (gift?.balance ?? 0)));
+  const { shares, due } = $derived(sharesOf(gifts, preview?.difference.amount ?? 0));
   const isBusy = $derived(work.busy || !!showOrder);
   const [beforeTerms, terms, afterTerms] = $derived(tell('change.terms').split(/[[\]]/));
 
@@ -67,7 +68,7 @@
     const payment = {
       method: (due && provider.name) || 'free',
       return_url: location.origin + path,
-      gift_vouchers: gift ? [gift.code] : [],
+      gift_vouchers: shares.map(({ code }) => code),
     };
     const wanted = { ...body, expected_difference: difference, payment: difference > 0 ? payment : undefined };
     const order = await draft.once(wanted, (key) => {
@@ -99,7 +100,8 @@
   <Difference {preview} />
   {#if difference.amount > 0}<GiftCode
       bind:this={giftCode}
-      bind:gift
+      bind:gifts
+      order={booking.order}
       organization={event.organization}
       {difference}
     />{/if}
@@ -112,7 +114,8 @@
       <span>
         {#if isBusy}{say('paying')}
         {:else if due}<Filled text={tell('change.do.pay')} price={money({ ...difference, amount: due })} />
-        {:else}{tell(difference.amount > 0 ? 'change.do.gift' : 'change.do')}{/if}
+        {:else if difference.amount <= 0}{tell('change.do')}
+        {:else}{tell(shares.every(({ isCredit }) => isCredit) ? 'change.do.credit' : 'change.do.gift')}{/if}
       </span>
     </button>
   {/if}

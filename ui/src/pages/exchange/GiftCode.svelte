@@ -1,48 +1,78 @@
-<!-- A gift voucher that pays the difference, or a part of it. -->
-<script lang="ts" module>
-  export type Gift = { code: string; balance: number };
-</script>
-
+<!-- The buyer's credit and gift vouchers, which pay the difference or a part of it. -->
 <script lang="ts">
+  import { onMount, tick } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { Refused, told } from '../../api/problem';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { codeIn } from '../../paying/codes';
+  import { codeIn, CODES_MAX } from '../../paying/codes';
+  import CreditOffer from '../../paying/CreditOffer.svelte';
   import { explained, tell } from '../../paying/words';
+  import { type Gift, readAccountCredit, sharesOf } from './gifts';
 
-  type Props = { organization: string; difference: Schemas['Money']; gift: Gift | undefined };
-  let { organization, difference, gift = $bindable() }: Props = $props();
+  type Props = { order: Schemas['Order']; organization: string; difference: Schemas['Money']; gifts: Gift[] };
+  let { order, organization, difference, gifts = $bindable() }: Props = $props();
   let typed = $state('');
+  let accountCredit: Gift[] = $state.raw([]);
+  let list: HTMLElement | undefined = $state();
   const work = new Work();
+  const { shares, due } = $derived(sharesOf(gifts, difference.amount));
+  const takesMore = $derived(due > 0 && gifts.length < CODES_MAX);
+  const isUsed = (code: string) => gifts.some((gift) => codeIn(gift.code) === codeIn(code));
+  // The account's credit usually includes the order's.
+  const credit = $derived(new Map([...(order.credit ?? []), ...accountCredit].map((one) => [one.code, one])));
+  const unused = $derived(
+    [...credit.values()].filter(({ code, balance }) => balance.currency === difference.currency && !isUsed(code)),
+  );
+  onMount(async () => void (accountCredit = await readAccountCredit(organization)));
+
+  /** The button that was pressed is gone afterwards, so the focus moves to the list. */
+  async function use(wanted: Gift[]): Promise<void> {
+    gifts = sharesOf(wanted, difference.amount).shares;
+    await tick();
+    list?.focus();
+  }
+  const useCredit = () => use([...gifts, ...unused.map((one) => ({ ...one, isCredit: true }))]);
 
   async function redeem(): Promise<void> {
     const code = codeIn(typed);
+    if (isUsed(code)) throw new Refused({ code: 'conflict', status: 409, reason: 'duplicate-tender' });
     const { balance } = await given(client.POST('/api/v1/gift-balance', { body: { organization, code } }));
     if (balance.currency !== difference.currency) throw new Refused({ code: 'not-found', status: 404 });
     if (!balance.amount) throw new Refused({ code: 'gift-balance-too-low', status: 409 });
-    [gift, typed] = [{ code, balance: balance.amount }, ''];
+    typed = '';
+    await use([...gifts, { code, balance }]);
   }
 
   /** Redeems a code that was left in the field. Says whether the buyer has to look again before paying. */
   export function finish(): boolean {
-    if (!typed.trim() || work.problem) return false;
+    if (!takesMore || !typed.trim() || work.problem) return false;
     void work.do(redeem);
     return true;
   }
 </script>
 
-{#if gift}
-  <div class="row small" role="status">
-    {say('gift')}
-    <Exact text="−{money({ ...difference, amount: Math.min(gift.balance, difference.amount) })}" />
-    <button class="button quiet small" type="button" onclick={() => (gift = undefined)}>{say('remove')}</button>
-  </div>
-{:else}
+<div role="status" tabindex="-1" bind:this={list}>
+  {#each shares as { code, amount, isCredit } (code)}
+    <div class="row small" data-gift>
+      {isCredit ? tell('heading.credit') : say('gift')}
+      <Exact text="−{money({ ...difference, amount })}" />
+      <button class="button quiet small" type="button" onclick={() => use(gifts.filter((gift) => gift.code !== code))}>
+        {say('remove')}
+      </button>
+    </div>
+  {/each}
+</div>
+{#if takesMore}
+  {#if unused.length}
+    <div class="offer">
+      <CreditOffer credit={unused} currency={difference.currency} busy={work.busy} onuse={useCredit} />
+    </div>
+  {/if}
   <details class="small">
-    <summary>{tell('redeem.have')}</summary>
+    <summary>{tell(shares.some(({ isCredit }) => !isCredit) ? 'redeem.another' : 'redeem.have')}</summary>
     <form class="stack" onsubmit={(submitted) => (submitted.preventDefault(), work.do(redeem))}>
       <label class="field">
         <span>{tell('gift.code')}</span>
@@ -57,7 +87,8 @@
         />
         {#if work.problem}
           <span class="wrong" role="alert">
-            {work.problem.status === 404 ? tell('gift.unknown') : told(explained(work.problem))}
+            {#if work.problem.reason === 'duplicate-tender'}{tell('redeem.twice')}
+            {:else}{work.problem.status === 404 ? tell('gift.unknown') : told(explained(work.problem))}{/if}
           </span>
         {/if}
       </label>
@@ -65,3 +96,12 @@
     </form>
   </details>
 {/if}
+
+<style>
+  [role='status']:focus {
+    outline: none;
+  }
+  .offer {
+    margin-block: var(--s3) var(--s2);
+  }
+</style>

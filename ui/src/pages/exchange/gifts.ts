@@ -1,0 +1,24 @@
+// The credit and gift vouchers that pay the difference of an exchange.
+import { client, given, type Schemas } from '../../api/client';
+import { isSignedIn } from '../../api/kept';
+import { CODES_MAX } from '../../paying/codes';
+
+export type Gift = { code: string; balance: Schemas['Money']; isCredit?: boolean };
+
+/** What each pays of the difference, in turn, and what is then due. Those that are not needed are left out. */
+export function sharesOf(gifts: Gift[], difference: number): { shares: (Gift & { amount: number })[]; due: number } {
+  let due = Math.max(0, difference);
+  const shares = gifts.slice(0, CODES_MAX).flatMap((gift) => {
+    const amount = Math.min(gift.balance.amount, due);
+    due -= amount;
+    return amount ? { ...gift, amount } : [];
+  });
+  return { shares, due };
+}
+
+/** The credit of whoever is signed in. If it cannot be read, they can still type its code. */
+export async function readAccountCredit(organization: string): Promise<Gift[]> {
+  if (!isSignedIn()) return [];
+  const own = await given(client.GET('/api/v1/account/customer-records')).catch(() => undefined);
+  return own?.records.find((record) => record.organization === organization)?.credit ?? [];
+}

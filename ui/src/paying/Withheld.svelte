@@ -1,0 +1,16 @@
+<!-- Credit that cannot be spent while the order's payment is disputed. -->
+<script lang="ts">
+  import type { Schemas } from '../api/client';
+  import { money } from '../i18n/format';
+  import Filled from '../parts/Filled.svelte';
+  import { tell } from './words';
+
+  let { order }: { order: Schemas['Order'] } = $props();
+</script>
+
+{#if order.credit_withheld}
+  <div class="note warn no-print" data-withheld>
+    <h2><Filled text={tell('withheld')} sum={money(order.credit_withheld)} /></h2>
+    <p>{tell('withheld.more')}</p>
+  </div>
+{/if}
