@@ -70,7 +70,7 @@
   const items = $derived(order ? currentItems(order) : []);
   const isExchangePending = $derived(order?.exchange_payment?.state === 'pending');
   const underway = $derived(order?.state === 'pending' || isExchangePending || order?.tickets.some((t) => t.resale === 'wanted_back') || (order?.refunds ?? []).some((r) => (r.state === 'pending' && !r.to_pay_out) || r.state === 'sent'));
-  const tickets = $derived((lone ? [lone] : order?.tickets ?? []).filter((t) => (ticketId ? t.id === ticketId : !t.exchanged && !(t.resale && changes))));
+  const tickets = $derived(lone ? [lone] : (order?.tickets ?? []).filter((t) => (ticketId ? t.id === ticketId : !t.exchanged && !(t.resale && changes))));
   const valid = $derived(tickets.filter((t) => t.state === 'valid'));
   /** Tickets for a cancelled performance stay valid until they are refunded or exchanged, but let nobody in. */
   const isUsable = (t: Schemas['Ticket']) => t.state === 'valid' && showtimes[t.showtime]?.state !== 'cancelled';
@@ -204,17 +204,26 @@
     // Tickets are shown without them, if need be.
     more ??= await import('../paying/order').catch((error: unknown) => { if (!data.tickets.length) throw error; return undefined; });
   }
-  /** A ticket that somebody passed on: it alone, with its code. */
+  /** A ticket that somebody passed on, or the one that it was exchanged for in the end: it alone, with its code. */
   async function loadPassed(ticket: string, theirs: string): Promise<void> {
     const headers = bearer(theirs);
-    lone = (await given(client.GET('/api/v1/tickets/{ticket}', { params: { path: { ticket } }, headers }))) as Schemas['Ticket'];
-    const s = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: lone.showtime } } }));
+    const readTicket = async (ticket: string) => (await given(client.GET('/api/v1/tickets/{ticket}', { params: { path: { ticket } }, headers }))) as Schemas['Ticket'];
+    const replaced: Schemas['Ticket'][] = [];
+    let current = await readTicket(ticket);
+    while (current.replaced_by) {
+      replaced.push(current);
+      delete codes[current.id];
+      current = await readTicket(current.replaced_by);
+    }
+    const s = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: current.showtime } } }));
     showtimes[s.id] = s;
-    events[lone.event] = await given(client.GET('/api/v1/events/{event}', { params: { path: { event: lone.event } } }));
-    if (s.venue) venues[s.venue] = await given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue: s.venue } } }));
-    problem = undefined;
-    await readCodes([lone], headers);
-    void putAside([lone]);
+    events[current.event] = await given(client.GET('/api/v1/events/{event}', { params: { path: { event: current.event } } }));
+    // The page gives directions to every venue that it has, so the old ticket's must go.
+    venues = s.venue ? { [s.venue]: await given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue: s.venue } } })) } : {};
+    [lone, problem] = [current, undefined];
+    await readCodes([current], headers);
+    // The link names the first ticket, so the whole chain is needed without a network too.
+    void putAside([...replaced, current]);
   }
 
   /** Its code lets nobody in any more. */
@@ -419,6 +428,7 @@
   <section class="paper"><div class="wrap"><h1>{event.title}</h1></div></section>
   <div class="wrap body">
     {#if first.state === 'cancelled' || first.state === 'postponed'}<div class="note warn"><h2>{say(`state.${first.state}`)}</h2>{#if first.reason}<p>{first.reason}</p>{/if}</div>{/if}
+    {#if lone.id !== ticketId && usable.length && !transferred}<p class="note no-print" role="status">{say('ticket.replaced')}</p>{/if}
     {#if !transferred}{@render passes()}{/if}
     {#if refusal}<ProblemBox problem={refusal} />{/if}
     {#if usable.length && !transferred}<p class="no-print actions"><button class="button" type="button" disabled={busy} onclick={() => take('application/pdf')}>{say('pdf')}</button></p>{/if}
@@ -501,7 +511,7 @@
         {#await import('../parts/Answered.svelte') then { default: Answered }}<Answered {order} headers={holdToken(token)} onsaved={(now) => (order = now)} />{/await}
       {/if}
       {#if usable.some((t) => !t.inside_since) && !keptAt}
-        {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={usable.filter((t) => !t.inside_since)} headers={holdToken(token)} onpassed={(ticket, now) => { gone(ticket); order = now ?? order; }} />{/await}
+        {#await import('./pass/PassOn.svelte') then { default: PassOn }}<PassOn {nameOf} tickets={usable.filter((t) => !t.inside_since && !t.holder)} hasTransferred={usable.some((t) => t.holder)} headers={holdToken(token)} onpassed={(ticket, now) => { gone(ticket); order = now ?? order; }} />{/await}
       {/if}
       {#if more && order.unpaid && !isLarge}<more.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
       {#if changes && order.exchanges?.length}<changes.History {order} {zone} />{/if}

@@ -9,8 +9,8 @@
   import { tell } from './words';
 
   /** Who passes on a ticket that was passed on to them is told nothing of its order. */
-  type Props = { tickets: Schemas['Ticket'][]; headers: Record<string, string>; onpassed: (ticket: string, order?: Schemas['Order']) => void; nameOf: (ticket: Schemas['Ticket']) => string };
-  let { tickets, headers, onpassed, nameOf }: Props = $props();
+  type Props = { tickets: Schemas['Ticket'][]; hasTransferred?: boolean; headers: Record<string, string>; onpassed: (ticket: string, order?: Schemas['Order']) => void; nameOf: (ticket: Schemas['Ticket']) => string };
+  let { tickets, hasTransferred = false, headers, onpassed, nameOf }: Props = $props();
   const work = new Work();
   let [which, name, email] = $state(['', '', '']);
   let passed: { name: string; link: string } | undefined = $state.raw();
@@ -37,13 +37,14 @@
   {#if passed}
     <div class="note good" role="status" tabindex="-1" bind:this={confirmation}><p>{tell('pass.done', { name: passed.name })}<br /><a href={passed.link}>{passed.link}</a></p><p><button class="button small" type="button" onclick={async () => { copied = await copy(passed?.link ?? ''); }}>{copied ? say('link.copied') : tell('pass.copy')}</button></p></div>
   {/if}
+  {#if hasTransferred}<p class="small">{tell('pass.once')}</p>{/if}
   {#if ticket}
     <form class="stack" onsubmit={pass}>
       <p class="small">{tell('pass.more')}</p>
       {#if tickets.length > 1}<label class="field"><span>{tell('pass.which')}</span><select bind:value={which}>{#each tickets as one, n (one.id)}<option value={n ? one.id : ''}>{nameOf(one)}</option>{/each}</select></label>{/if}
       <label class="field"><span>{tell('pass.name')}</span><input maxlength="200" required autocomplete="off" bind:value={name} /></label>
       <label class="field"><span>{tell('pass.email')} <span class="dim">({say('optional')})</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={email} /><span class="hint">{tell('pass.email.hint')}</span></label>
-      {#if work.problem}<ProblemBox problem={work.problem} />{/if}
+      {#if work.problem}<ProblemBox problem={work.problem.reason === 'ticket-transferred' ? { ...work.problem, code: work.problem.reason } : work.problem} />{/if}
       <p><button class="button" disabled={work.busy}>{tell('pass.do')}</button></p>
     </form>
   {/if}
