@@ -25,6 +25,7 @@
 </script>
 
 {#if order.history.some(({ step }) => step === 'restored')}<p class="note">{tell('awaited.restored')}</p>{/if}
+{#if order.history.some(({ step }) => step === 'reduced')}<p class="note" data-reduced>{tell('awaited.reduced')}</p>{/if}
 <div class="note warn" role="status" data-awaited>
   {#if isLate}
     <h2>{tell('awaited.late')}</h2>

@@ -13,6 +13,8 @@ export const tell = (key: keyof typeof english, values: Record<string, string | 
 
 /** Gives a refusal the code under which these pages have a more precise text for it. */
 export function explained(problem: Problem): Problem {
-  const code = [`change.${problem.reason}`, `change.${problem.code}`].find((one) => sayIf(`problem.${one}`));
+  const code = [`change.${problem.reason}`, `change.${problem.code}`, problem.reason].find((one) =>
+    sayIf(`problem.${one}`),
+  );
   return code ? { ...problem, code } : problem;
 }
