@@ -9,6 +9,7 @@ const REFUNDS = { until_minutes_before_start: 1_440 };
 const FAILS_AT_CAPTURE = '4000 0000 0000 0341';
 const button = (page, name) => page.getByRole('button', { name });
 const link = (page, name) => page.getByRole('link', { name });
+const orderOf = (page) => new URL(page.url()).pathname.split('/')[2];
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 
 /** A theatre of its own, where an adult pays €20 on Tuesday and €28 on Friday, and a child half of that. */
@@ -46,7 +47,7 @@ async function theatre(demo, rules, size = { rows: 4, seats: 8 }) {
     await state(page, 'paid');
     return terms;
   }
-  return { call, event: event.id, tuesday, friday, hold, book };
+  return { call, event: event.id, tuesday, friday, places, hold, book };
 }
 
 export const exchanges = (demo) => ({
@@ -160,32 +161,89 @@ export const exchanges = (demo) => ({
       assert.deepEqual(page.complaints, []);
     },
 
+  'a buyer pays the difference of an exchange with the credit from their order': async () => {
+    const { call, book } = await theatre(demo, { exchanges: RULE });
+    const page = await visitor(SMALL_PHONE);
+    await book(page);
+    const { id, tickets } = await call('GET', `/orders/${orderOf(page)}`);
+    await call('POST', `/orders/${id}/refunds`, { tickets: [tickets[1].id], to_gift_voucher: true });
+    await page.reload();
+    await link(page, 'Change date or seats').click();
+    await button(page, /Friday, 19:30 Same seat €8 to pay/).click();
+    await page.getByText('You have €20.00 of credit.').waitFor();
+    await checkAllViews(page, 'exchange-credit');
+    await button(page, 'Use my credit').click();
+    await page.locator('[data-gift]', { hasText: /Your credit\s*−€8.00/ }).waitFor();
+    await button(page, 'Pay with credit and change tickets').click();
+    await heading(page, 'All changed!');
+    assert.equal((await call('GET', `/orders/${id}`)).credit[0].balance.amount, 1_200);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'the link of a transferred ticket follows it through two exchanges': async () => {
+    const { call, friday, hold, book } = await theatre(demo, {});
+    const [page, friend] = [await visitor(DESK), await visitor(SMALL_PHONE)];
+    async function transfer(from, name) {
+      await from.getByText('Transfer a ticket').click();
+      await from.getByLabel('Their name').fill(name);
+      await button(from, 'Transfer ticket').click();
+      return link(from, '/t/tkt_').textContent();
+    }
+    await book(page);
+    await friend.goto(await transfer(page, 'Zoe'));
+    await page.getByText('the box office can help').waitFor();
+    assert.equal(await page.getByLabel('Which ticket?').count(), 0, 'only the other ticket is left to transfer');
+
+    let { tickets } = await call('GET', `/orders/${orderOf(page)}`);
+    for (const seat of [4, 5]) {
+      const old = tickets.find(({ state, holder }) => state === 'valid' && holder);
+      const body = { tickets: [old.id], holds: [(await hold(friday, [seat])).id], waive_difference: true };
+      ({ tickets } = await call('POST', `/orders/${old.order}/exchanges`, body));
+    }
+    const code = (on) => on.getByRole('img', { name: /^Code for the door.*Seat 6/ }).waitFor();
+    await friend.reload();
+    await code(friend);
+    await friend.getByText('Your ticket has been exchanged').waitFor();
+    await checkAllViews(friend, 'ticket-exchanged');
+    await Promise.all([friend.waitForEvent('download'), button(friend, 'PDF').click()]);
+
+    await page.goto(await transfer(friend, 'Max'));
+    await code(page);
+    await friend.reload();
+    await heading(friend, 'This ticket has been transferred');
+    assert.deepEqual([...page.complaints, ...friend.complaints], []);
+  },
+
   'a buyer returns two tickets for resale, takes one back and is repaid for the other': async () => {
-    const { call, tuesday, hold, book } = await theatre(
+    const { call, tuesday, places, hold, book } = await theatre(
       demo,
       { resale: true, refunds: REFUNDS },
-      { rows: 1, seats: 2 },
+      { rows: 1, seats: 3 },
     );
+    const sell = ({ id }, name) =>
+      call('POST', '/orders', { holds: [id], buyer: { name }, payment: { method: 'box_office', kind: 'cash' } });
+    const neighbour = await sell(await hold(tuesday, [2]), 'Kim Reed');
     const page = await visitor(DESK);
     await book(page);
     await button(page, 'Return for resale').click();
     await page.getByText('You can still get a full refund').waitFor();
     for (const seat of [1, 2]) await page.getByRole('checkbox', { name: `Seat ${seat} €20.00 back` }).check();
-    await button(page, 'Return 2 tickets').click();
+    const [request] = await Promise.all([page.waitForRequest('**/returns'), button(page, 'Return 2 tickets').click()]);
+    assert.equal(request.postDataJSON().tickets.length, 2);
     await heading(page, 'Your tickets are up for resale');
     assert.equal(await page.locator('[data-ticket]').count(), 0);
-    assert.deepEqual(await barriers(page), []);
 
+    const moves = [{ ticket: neighbour.tickets[0].id, place: places[0].id }];
+    await call('POST', `/showtimes/${tuesday}/reseat`, { moves });
+    await page.reload();
+    await page.getByText(/The seat has changed.*Seat 1.*you’ll get.*Seat 3/s).waitFor();
+    await checkAllViews(page, 'resale-moved');
     await button(page, 'Take it back').first().click();
-    await page.getByRole('img', { name: /^Code for the door.*Seat 1/ }).waitFor();
-    const holds = [(await hold(tuesday, [1])).id];
+    await page.getByRole('img', { name: /^Code for the door.*Seat 3/ }).waitFor();
+    const held = await hold(tuesday, [1]);
     await button(page, 'Take it back').click();
     await page.locator('[data-resale=wanted_back]').waitFor();
-    await call('POST', '/orders', {
-      holds,
-      buyer: { name: 'Robin Ash' },
-      payment: { method: 'box_office', kind: 'cash' },
-    });
+    await sell(held, 'Robin Ash');
     await page
       .getByRole('listitem')
       .filter({ hasText: /Ticket resold\s*€20.00/ })
