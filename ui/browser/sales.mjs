@@ -25,11 +25,11 @@ export const sales = (demo) => ({
     await glance('7', '€70.00', '7', '€70.00');
 
     await page.getByRole('link', { name: '7 days' }).click();
-    const takings = page.getByRole('region', { name: 'Takings per day' });
+    const takings = page.getByRole('region', { name: 'Ticket value by day of order' });
     await takings.getByRole('button', { name: 'Table' }).click();
     await until('the table has a week', async () => (await takings.locator('tbody tr').count()) === 7, 30_000);
     await takings.getByRole('row', { name: 'Total €70.00' }).waitFor();
-    const bars = page.getByRole('slider', { name: 'Tickets sold per day' });
+    const bars = page.getByRole('slider', { name: 'Valid tickets by day of order' });
     await bars.press('Home');
     await bars.and(page.locator('[aria-valuetext$=": 0"]')).waitFor();
     assert.deepEqual(await barriers(page), []);

@@ -22,10 +22,46 @@ const TERMS: [language: string, term: string, synonyms: RegExp][] = [
   ['tr', 'kupon', /(promosyon|indirim) kod/i],
 ];
 
-test.each(TERMS)('the texts in %s have no other word for “%s”', (language, _term, synonyms) => {
-  const texts = Object.entries(files)
+/** The labels of figures, grouped by how they are calculated. */
+const FIGURES = {
+  'sales less refunds': ['reports.column.takings', 'till.takings', 'nav.takings'],
+  'sales less refunds, today': ['programme.today.takings', 'sales.glance.today.takings'],
+  'money received less paid back': ['month.takings'],
+  'money received less paid back, before chargebacks': ['reports.money.received'],
+  'the value of valid tickets': ['sales.takings', 'programme.takings'],
+  'today’s orders less their refunds': ['programme.today.orders'],
+  'tickets sold before returns': ['till.tickets.sold'],
+  'tickets sold before returns, today': ['programme.today.sold', 'sales.glance.today'],
+  'valid tickets': ['sales.tickets'],
+  'valid tickets, today': ['programme.today.valid'],
+  'the amount of sales': ['reports.column.sold'],
+  'the number of sales': ['till.sales'],
+  'an amount without VAT': ['month.net'],
+  'money in less money out': ['reports.money.net'],
+};
+
+const textsIn = (language: string): [key: string, text: string][] =>
+  Object.entries(files)
     .filter(([file]) => file.endsWith(`${language}.json`))
     .flatMap(([, words]) => Object.entries(words));
+
+test.each(['en', 'de', 'tr'])('in %s, each figure has one label that no other figure has', (language) => {
+  const texts = Object.fromEntries(textsIn(language));
+  const labels = Object.values(FIGURES).map((keys) => [...new Set(keys.map((key) => texts[key]))]);
+  expect(labels.filter((same) => same.length > 1 || !same[0])).toEqual([]);
+  expect(labels.flat().filter((label, nth, all) => all.indexOf(label) !== nth)).toEqual([]);
+});
+
+test.each([
+  ['en', /takings/i],
+  ['de', /Einnahmen/],
+  ['tr', /hasılat/i],
+])('the month end in %s does not call its figures takings', (language, takings) => {
+  expect(textsIn(language).filter(([key, text]) => key.startsWith('month.') && takings.test(text))).toEqual([]);
+});
+
+test.each(TERMS)('the texts in %s have no other word for “%s”', (language, _term, synonyms) => {
+  const texts = textsIn(language);
   expect(texts.length).toBeGreaterThan(0);
   expect(texts.filter(([, text]) => synonyms.test(text.replace(/\{\w+\}/g, '#')))).toEqual([]);
 });

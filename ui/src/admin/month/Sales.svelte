@@ -1,4 +1,4 @@
-<!-- A month's sales and VAT by rate, and the steps from its sales to its takings. -->
+<!-- A month's sales and VAT by rate, and the steps from its sales to its net receipts. -->
 <script lang="ts">
   import { amountIn, signedIn, taxRate } from '../books/format';
   import Sums from '../books/Sums.svelte';

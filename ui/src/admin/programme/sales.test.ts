@@ -1,7 +1,7 @@
 //! Sums of a day: tickets that are valid, money that stayed.
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
-import { netCash, saleOf, sums } from './sales';
+import { reported, saleOf, sums } from './sales';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const order = (tickets: string[], payment: object, back: number[] = []) => ({ id: 'ord', tickets: tickets.map((state) => ({ state })), payments: [{ captured: eur(0), ...payment }], refunds: back.map((amount) => ({ amount: eur(amount) })) }) as unknown as Schemas['Order'];
@@ -13,8 +13,11 @@ test('a day at the desk and online', () => {
     order(['valid'], { method: 'box_office', kind: 'comp' }),
     order([], { method: 'mock' }),
   ];
+  expect(sums(day.map(saleOf))).toEqual({ tickets: 4, online: 1, desk: 3, paid: '€130', cash: '' });
+});
+test('a report gives the tickets sold before returns, the takings and the cash', () => {
   const methods = [{ method: 'cash', received: 6_600, paid_out: 1_000 }, { method: 'card', received: 9_200, paid_out: 0 }];
-  const cash = netCash({ sections: [{ currency: 'EUR', money: { methods } }] } as Schemas['Report']);
-  expect(sums(day.map(saleOf), cash)).toEqual({ tickets: 4, online: 1, desk: 3, paid: '€130', cash: '€56' });
+  const rows = [{ key: 'online', figures: { tickets: 2, returned: 1, takings: 4_000 } }, { key: 'desk', figures: { tickets: 3, returned: 0, takings: 9_000 } }];
+  expect(reported({ sections: [{ currency: 'EUR', rows, money: { methods } }] } as Schemas['Report'])).toEqual({ tickets: 5, online: 2, desk: 3, returned: 1, paid: '€130', cash: '€56' });
 });
 test('a day without sales', () => expect(sums([])).toEqual({ tickets: 0, online: 0, desk: 0, paid: '', cash: '' }));

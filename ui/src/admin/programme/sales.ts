@@ -1,11 +1,14 @@
-//! What was sold today, reckoned from its orders, and the day's cash according to the ledger.
+//! What was sold today: from the ledger, or from the day's orders for staff who may not read reports.
 import { client, given, type Schemas } from '../../api/client';
+import { now } from '../../api/now.svelte';
 import { dayKey, money, sum } from '../../i18n/format';
+import { readReport } from '../reports/reading';
+import { sumOf } from '../sales/glance';
 
 type Order = Pick<Schemas['Order'], 'id' | 'payments' | 'refunds' | 'tickets'>;
 /** What of an order counts. */
 export type Sale = { tickets: number; desk: boolean; paid: Schemas['Money'][] };
-export type Sales = { tickets: number; online: number; desk: number; paid: string; cash: string };
+export type Sales = { tickets: number; online: number; desk: number; returned?: number; paid: string; cash: string };
 
 const PAGE = 100;
 /** Orders that are younger may still be paid, and are read again. */
@@ -21,11 +24,18 @@ export function saleOf({ payments, refunds, tickets }: Order): Sale {
 /** The cash that came in less the cash that was paid out, in each currency of a report. */
 export const netCash = ({ sections }: Schemas['Report']): Schemas['Money'][] =>
   sections.flatMap(({ currency, money: flows }) => (flows?.methods ?? []).filter(({ method }) => method === 'cash').map((cash) => ({ amount: cash.received - cash.paid_out, currency })));
-export function sums(sales: Sale[], cash: Schemas['Money'][] = []): Sales {
+const all = (amounts: Schemas['Money'][]) => [...new Set(amounts.map(({ currency }) => currency))].map((currency) => sum(amounts.filter((one) => one.currency === currency), currency)).filter(({ amount }) => amount).map((one) => money(one, true)).join(' + ');
+export function sums(sales: Sale[]): Sales {
   const count = (of: Sale[]) => of.reduce((n, { tickets }) => n + tickets, 0);
-  const all = (amounts: Schemas['Money'][]) => [...new Set(amounts.map(({ currency }) => currency))].map((currency) => sum(amounts.filter((one) => one.currency === currency), currency)).filter(({ amount }) => amount).map((one) => money(one, true)).join(' + ');
   const desk = count(sales.filter((sale) => sale.desk));
-  return { tickets: count(sales), online: count(sales) - desk, desk, paid: all(sales.flatMap((sale) => sale.paid)), cash: all(cash) };
+  return { tickets: count(sales), online: count(sales) - desk, desk, paid: all(sales.flatMap((sale) => sale.paid)), cash: '' };
+}
+/** The figures of a report by channel, added up as the Sales page does so that both pages agree. */
+export function reported(report: Schemas['Report']): Sales {
+  const day = sumOf(report.sections);
+  const ticketsIn = (channel: string) => sumOf(report.sections, (key) => key === channel).tickets;
+  const takings = report.sections.map(({ currency }) => ({ amount: day.takings(currency), currency }));
+  return { tickets: day.tickets, online: ticketsIn('online'), desk: ticketsIn('desk'), returned: day.returned, paid: all(takings), cash: all(netCash(report)) };
 }
 
 /** Today's sales, read whole at first and from then on only what may have changed. */
@@ -34,7 +44,12 @@ export class SalesOfToday {
   private read = 0;
   private sales = new Map<string, Sale>();
 
-  async look(withCash = true): Promise<Sales> {
+  async look(readsReports: boolean): Promise<Sales> {
+    if (readsReports) {
+      const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+      const today = dayKey(new Date(now()).toISOString(), zone);
+      return reported(await readReport({ by: 'channel', from: today, until: today, time_zone: zone }));
+    }
     const [midnight, began] = [new Date().setHours(0, 0, 0, 0), Date.now()];
     if (midnight !== this.day) [this.day, this.read, this.sales] = [midnight, 0, new Map()];
     const from = new Date(Math.max(midnight, this.read - YOUNG_MS)).toISOString();
@@ -46,9 +61,6 @@ export class SalesOfToday {
       cursor = page.next_cursor;
     } while (cursor);
     this.read = began;
-    if (!withCash) return sums([...this.sales.values()]);
-    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-    const report = await given(client.GET('/api/v1/reports', { params: { query: { by: 'channel', from: dayKey(new Date(midnight).toISOString(), zone), time_zone: zone } } }));
-    return sums([...this.sales.values()], netCash(report as Schemas['Report']));
+    return sums([...this.sales.values()]);
   }
 }
