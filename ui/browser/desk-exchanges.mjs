@@ -55,6 +55,27 @@ export const deskExchanges = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'orders: several tickets are returned for resale in one step, and are not resold for less': async () => {
+    const { owner, event, call, sell } = await smallHouse(demo, 'Return Row');
+    const order = await sell(['adult', 'adult'], 'cash', BUYER);
+    const page = await clerk(demo, `/admin/event/${event}`, owner);
+    await page.getByLabel('Don’t resell returned seats for less').check();
+    await button(page, 'Update event').click();
+    await until('the setting is saved', async () => (await call('GET', `/events/${event}`)).resale_same_price);
+    await look(page, 'event-resale');
+
+    await page.goto(`${demo.url}/admin/order/${order.id}`);
+    await page.getByLabel('Select all tickets').check();
+    await button(page, 'Return for resale…').click();
+    const [response] = await Promise.all([
+      page.waitForResponse(`**/orders/${order.id}/returns`),
+      button(page.getByRole('dialog'), 'Return for resale').click(),
+    ]);
+    assert.equal(response.request().postDataJSON().tickets.length, 2);
+    await page.getByText('The tickets are now offered for resale.').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
   'changes: a manager allows exchanges, and lets the customers of a cancelled performance choose': async () => {
     const { owner, event, showtime, call, sell } = await smallHouse(demo, 'Choice Court');
     const order = await sell(['adult'], 'cash', BUYER);

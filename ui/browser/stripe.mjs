@@ -108,6 +108,28 @@ export const stripeAccounts = () => ({
     await button('Void tickets').click();
     await page.getByText('was not refunded again').waitFor();
 
+    const repaid = await buy(house, showtime, false);
+    await api(house, 'POST', `/api/v1/orders/${repaid.id}/refunds`, { to_gift_voucher: true });
+    const [credit] = (await api(house, 'GET', `/api/v1/orders/${repaid.id}`)).credit;
+    const spare = await api(house, 'POST', `/api/v1/showtimes/${showtime}/holds`, { best_available: { quantity: 1 } });
+    await api(house, 'POST', '/api/v1/orders', { holds: [spare.id], payment: { method: 'box_office', tenders: [{ method: 'gift', amount: 400, reference: credit.code }, { method: 'card' }] } });
+    const second = { ...dispute, id: 'du_2', payment_intent: stripe.objects.get(repaid.payments[0].reference).payment_intent.id };
+    assert.equal(await stripe.send('charge.dispute.created', second), 200);
+    await page.goto(`${house.url}/admin/order/${repaid.id}`);
+    await page.getByText('Credit withheld').waitFor();
+    await good(page, 'withheld');
+    assert.equal(await stripe.send('charge.dispute.closed', { ...second, status: 'lost' }), 200);
+    await page.goto(`${house.url}/admin`);
+    await page.locator('[data-need=repaid_twice]').waitFor();
+    await good(page, 'today-twice');
+    await page.locator(`[aria-labelledby=disputes] a[href$="${repaid.id}"]`).click();
+    await page.locator('[data-repaid-twice]').getByText('€4.00').waitFor();
+    await good(page, 'twice');
+    await button('Write off').click();
+    await page.locator('[data-balance=none]').waitFor();
+    await button('Undo write-off').click();
+    await page.locator('[data-balance=due]').waitFor();
+
     const unfunded = await buy(house, showtime, false);
     [stripe.isEmpty, stripe.refusing] = [true, 'No valid payment method types for this Checkout Session.'];
     await api(house, 'POST', `/api/v1/orders/${unfunded.id}/refunds`, {});

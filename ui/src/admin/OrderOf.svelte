@@ -10,7 +10,6 @@
   import Answered from '../parts/Answered.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
-  import { Preview, wouldGoBack } from '../api/refunds.svelte';
   import { inWords } from '../show/rows';
   import Buyer from './Buyer.svelte';
   import Confirm from './Confirm.svelte';
@@ -29,6 +28,7 @@
   import { failureText } from './orders/failure';
   import { currentPerformances, currentTickets, isOnResale, isSelectable, onlyValid, UNGROUPED_MAX } from './orders/groups';
   import InvoiceEffect from './orders/InvoiceEffect.svelte';
+  import MissingInvoice from './orders/MissingInvoice.svelte';
   import OrderedGift from './orders/OrderedGift.svelte';
   import OrderInvoices from './orders/OrderInvoices.svelte';
   import { inMoney, isOnInvoice, refundsDue, stepName, transferDue } from './orders/owed';
@@ -38,7 +38,9 @@
   import RecordPayment from './orders/RecordPayment.svelte';
   import RecordWithdrawal from './orders/RecordWithdrawal.svelte';
   import RecordTransfer from './orders/RecordTransfer.svelte';
+  import { previewRefund, RefundPreview } from './orders/refund-preview.svelte';
   import Reprint from './orders/Reprint.svelte';
+  import Returned from './orders/Returned.svelte';
   import Receipts from './receipts/Receipts.svelte';
   import State from './orders/State.svelte';
   import Tickets from './orders/Tickets.svelte';
@@ -66,6 +68,7 @@
   let done = $state('');
   let showsAllSteps = $state(false);
   let moving = $state(false);
+  let issuing = $state(false);
   let payingOut: Schemas['Refund'] | undefined = $state.raw();
 
   let showtimes: Record<string, Schemas['Showtime']> = $state({});
@@ -83,11 +86,12 @@
   const due = $derived(order && transferDue(order));
   const isUnspentGift = $derived(order?.state === 'paid' && !!order.gift && order.gift.balance?.amount === order.gift.value.amount);
   /** What would go back for the chosen tickets, and for all. */
-  const preview = new Preview(() => (asks === 'refund' ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees } } : undefined));
-  const sum = $derived(preview.amount);
+  const preview = new RefundPreview(() => (asks === 'refund' ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees, to_gift_voucher: toVoucher } } : undefined));
+  const sum = $derived(preview.answer?.amount);
+  const isDisputed = $derived(!!order?.balance?.disputed.amount);
   /** Tickets that have not been paid for are cancelled, not refunded. */
   const refundLabel = $derived(!chosen.length ? word(order?.unpaid ? 'orders.cancel_tickets' : 'orders.refund_tickets') : order?.unpaid ? word('owed.cancel.do', { n: chosen.length }) : tell('refund.do', { n: chosen.length }));
-  let whole: Schemas['Money'] | undefined = $state.raw();
+  let whole: Schemas['RefundPreview'] | undefined = $state.raw();
 
   let payBy = $state('');
   const isOverdue = $derived(Date.parse(payBy) < clock());
@@ -114,7 +118,7 @@
   onMount(async () => {
     await load();
     const wanted = new URLSearchParams(location.search).get('payout');
-    if (order && may('sell')) payingOut = refundsDue(order).find((refund) => refund.id === wanted);
+    if (order && may('sell') && !isDisputed) payingOut = refundsDue(order).find((refund) => refund.id === wanted);
   });
   const list = { href: '/admin/orders', name: tell('orders') };
 
@@ -135,7 +139,7 @@
     busy = false;
     asks = undefined;
     await load();
-    payingOut = order && refundsDue(order).find((refund) => refund.to_pay_out && !earlier?.includes(refund.id));
+    payingOut = order && !isDisputed ? refundsDue(order).find((refund) => refund.to_pay_out && !earlier?.includes(refund.id)) : undefined;
     if (payingOut) done = '';
   }
   function settled(now: Schemas['Order'], text: string): void {
@@ -158,7 +162,7 @@
     refused = undefined;
     try {
       await load();
-      whole = selectable.length ? await wouldGoBack({ order: id, body: {} }) : undefined;
+      whole = selectable.length ? await previewRefund(id) : undefined;
       asks = 'cancel';
     } catch (error) {
       refused = problemOf(error);
@@ -177,6 +181,11 @@
 </script>
 
 {#snippet reasonField()}<label class="field"><span>{tell('refund.reason')} <span class="dim">{say('optional')}</span></span><input maxlength="500" bind:value={reason} /></label>{/snippet}
+{#snippet destinations(refund: Schemas['RefundPreview'] | undefined, isStale: boolean)}
+  <Returned returned={refund?.returned} hidesDeducted {isStale} />
+  {#if refund?.amount.amount && isDisputed}<p>{word('owed.goes.disputed')}</p>
+  {:else if refund?.amount.amount && order?.balance?.charged_back.amount}<p>{word('owed.goes.charged_back')}</p>{/if}
+{/snippet}
 
 {#if problem}
   <Head title={tell('order')} back={list} />
@@ -198,11 +207,12 @@
   {#if done}<div class="note good" role="status"><p>{done}</p></div>{/if}
   {#if refused}<Refusal problem={refused} />{/if}
   {#each refundsDue(order) as refund (refund.id)}
-    <div class="note warn row"><strong><Filled text={word(refund.state === 'failed' ? 'owed.failed.more' : 'owed.due.more')} amount={money(inMoney(refund))} /></strong>{#if may('sell')}<button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word(refund.state === 'failed' ? 'owed.failed.payout' : 'owed.payout')}</button>{/if}</div>
+    <div class="note warn row"><strong><Filled text={word(refund.state === 'failed' ? 'owed.failed.more' : 'owed.due.more')} amount={money(inMoney(refund))} /></strong>{#if isDisputed}<span>{word('owed.payout.waits')}</span>{:else if may('sell')}<button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word(refund.state === 'failed' ? 'owed.failed.payout' : 'owed.payout')}</button>{/if}</div>
   {/each}
   {#if order.unpaid?.amount}
     <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, zone, { dateStyle: 'long' })} /></span>{/if}{#if may('sell')}<span class="row push">{#if due && may('manage')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('manage') ? 'owed.record.other' : 'owed.record')}</button></span>{/if}</div>
   {/if}
+  {#if order.invoice_missing?.length && !moving}<MissingInvoice missing={order.invoice_missing} onissue={() => (issuing = true)} />{/if}
   <PendingExchange {order} onchange={(now) => settled(now, '')} />
   <Transfer {order} onrecord={() => (asks = 'transfer')} />
   {#if moving}
@@ -273,7 +283,7 @@
         {#if may('sell')}{#key order.id}<Buyer {order} onsaved={(now) => (order = now)} />{/key}{/if}
       </section>
       <section class="slip">
-        {#if order.tickets.length}{#key order}<OrderInvoices {order} onissued={load} />{/key}{/if}
+        {#if order.tickets.length}{#key order}<OrderInvoices {order} bind:issuing onissued={load} />{/key}{/if}
         {#key order}<Letters order={order.id} valid={valid.length > 0 && !!order.buyer.email} />{/key}
       </section>
     </aside>
@@ -288,22 +298,24 @@
   {:else if asks === 'print'}
     <Reprint {order} tickets={toPrint.map((ticket) => ticket.id)} onchange={(now) => ([order, done] = [now, word('reprint.done')])} onclose={() => (asks = undefined)} />
   {:else if asks === 'refund'}
-    <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={refundLabel} {busy} ready={!!sum} onyes={change} onno={() => (asks = undefined)}>
+    <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={refundLabel} {busy} ready={preview.isCurrent} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={picked} />
       <p>{tell(picked.some((ticket) => isCalledOff(ticket) || isOver(ticket)) ? 'refund.sure.off-sale' : 'refund.sure.more', { places: chosen.length > UNGROUPED_MAX ? word('order.count', { n: chosen.length }) : chosen.map(labelOf).join(' · ') })}</p>
       {@render reasonField()}
       <label class="check"><input type="checkbox" bind:checked={keepFees} />{tell('refund.fees')}</label>
       {#if preview.problem}<Refusal problem={preview.problem} />{/if}
       {#if sum?.amount && order.unpaid}<InvoiceEffect amount={sum} unpaid={order.unpaid} />
-      {:else if sum}<p><strong data-preview><Filled text={tell('refund.preview')} price={money(sum)} /></strong><br /><span class="small dim">{tell('refund.preview.more')}</span></p>{/if}
+      {:else if sum}<p><strong data-preview><Filled text={tell('refund.preview')} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>{/if}
+      {@render destinations(preview.answer, !preview.isCurrent)}
       {#if sum?.amount && !order.unpaid?.amount}<label class="check"><input type="checkbox" bind:checked={toVoucher} /><span><strong>{word('owed.to_voucher')}</strong><br /><span class="dim">{word('owed.to_voucher.more')}</span></span></label>{/if}
     </Confirm>
   {:else if asks === 'cancel'}
     <Confirm title={tell('cancel.sure')} does={tell('cancel')} {busy} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={valid} />
       {#if order.gift}<p><Filled text={word(order.state === 'pending' ? 'order.gift.cancel.unpaid' : 'order.gift.cancel')} price={money(order.total)} /></p>
-      {:else if whole && order.unpaid}<p>{word('owed.cancel.all')}</p><InvoiceEffect amount={whole} unpaid={order.unpaid} />
-      {:else}<p><Filled text={tell(order.state === 'pending' || !whole ? 'cancel.unpaid' : 'cancel.paid')} price={whole ? money(whole) : ''} /></p>{/if}
+      {:else if whole && order.unpaid}<p>{word('owed.cancel.all')}</p><InvoiceEffect amount={whole.amount} unpaid={order.unpaid} />
+      {:else}<p><Filled text={tell(order.state === 'pending' || !whole ? 'cancel.unpaid' : 'cancel.paid')} price={whole ? money(whole.amount) : ''} /></p>{/if}
+      {@render destinations(whole, false)}
       {#if order.state === 'pending' && order.transfer?.received.amount}<p><Filled text={word('owed.transfer.cancel')} amount={money(order.transfer.received)} /></p>{/if}
       {@render reasonField()}
     </Confirm>

@@ -21,10 +21,11 @@
   let { id: _ }: { id: string } = $props();
   const STATES = ['pending', 'paid', 'partly_refunded', 'refunded', 'cancelled', 'failed'] as const;
   const PAUSE_MS = 300;
-  const TABS = ['all', 'transfers', 'payouts', 'unpaid'] as const;
-  const PATHS = { transfers: '/api/v1/awaited-transfers', payouts: '/api/v1/payouts', unpaid: '/api/v1/unpaid-orders' } as const;
+  const TABS = ['all', 'transfers', 'payouts', 'unpaid', 'to_invoice'] as const;
+  const PATHS = { transfers: '/api/v1/awaited-transfers', payouts: '/api/v1/payouts', unpaid: '/api/v1/unpaid-orders', to_invoice: '/api/v1/orders-to-invoice' } as const;
   const OWED = {
     all: undefined,
+    to_invoice: undefined,
     transfers: { name: word('owed.unpaid'), of: (order: Schemas['Order']) => transferDue(order) ?? order.total },
     payouts: { name: word('owed.due'), of: toPayOut },
     unpaid: { name: word('owed.unpaid'), of: (order: Schemas['Order']) => order.unpaid ?? order.total },
@@ -81,7 +82,8 @@
 
 <Head title={tell('orders')}>{#if may('sell')}<a class="button" href="/admin/desk">{tell('today.sell')}</a>{/if}</Head>
 <nav class="either views" aria-label={tell('orders.views')}>
-  {#each TABS as one (one)}<a href="/admin/orders{one === 'all' ? '' : `?view=${one}`}" aria-current={one === tab ? 'page' : undefined}>{word(`orders.tab.${one}`)}</a>{/each}
+  <!-- Orders to invoice are rare, so only the to-do list leads to them. -->
+  {#each TABS.filter((one) => one !== 'to_invoice' || one === tab) as one (one)}<a href="/admin/orders{one === 'all' ? '' : `?view=${one}`}" aria-current={one === tab ? 'page' : undefined}>{word(`orders.tab.${one}`)}</a>{/each}
 </nav>
 {#if tab === 'all'}
   <form class="row search" role="search" onsubmit={find} oninput={findSoon}>

@@ -154,5 +154,11 @@
       </label>
       <div class="small dim">{word('event.resale.hint')}</div>
     </div>
+    <div id="event-resale_same_price">
+      <label class="check">
+        <input type="checkbox" bind:checked={editing.fields.resale_same_price} />{word('event.resale_same_price.on')}
+      </label>
+      <div class="small dim">{word('event.resale_same_price.hint')}</div>
+    </div>
   </div>
 </section>

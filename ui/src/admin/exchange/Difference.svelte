@@ -1,17 +1,20 @@
 <!-- How the difference of an exchange comes about, and how it is paid or returned. -->
 <script lang="ts">
   import Exact from '../../parts/Exact.svelte';
-  import Filled from '../../parts/Filled.svelte';
   import { includedReductions } from '../../parts/reductions';
   import { amountIn } from '../books/format';
+  import Returned from '../orders/Returned.svelte';
   import Tenders from '../paying/Tenders.svelte';
   import TillNote from '../paying/TillNote.svelte';
+  import Credit from './Credit.svelte';
   import type { Settlement } from './settlement.svelte';
   import { word } from './words';
 
   let { settlement = $bindable() }: { settlement: Settlement } = $props();
   const { preview, payment, amount, isCurrent } = $derived(settlement);
   const { currency } = $derived(settlement.order.total);
+  const { customer } = $derived(settlement.order);
+  let tenders: { focus: () => Promise<void> } | undefined = $state();
   const show = (value: number) => (isCurrent ? amountIn(currency)(value) : '–');
 </script>
 
@@ -63,15 +66,13 @@
       </select>
     </label>
   {/if}
-  {#each ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const as way (way)}
-    {@const part = preview.returned?.[way].amount}
-    {#if part && !settlement.isOnInvoice}<p><Filled text={word(`swap.${way}`)} amount={show(part)} /></p>{/if}
-  {/each}
+  {#if !settlement.isOnInvoice}<Returned returned={preview.returned} isStale={!isCurrent} />{/if}
   {#if preview.returned?.to_pay_out.amount}
     <label class="check"><input type="checkbox" bind:checked={settlement.paysOutLater} />{word('swap.later')}</label>
   {/if}
   {#if payment}
-    {#key payment}<Tenders {payment} />{/key}
+    {#if customer && !payment.terms.out}<Credit id={customer} {payment} onused={() => tenders?.focus()} />{/if}
+    {#key payment}<Tenders bind:this={tenders} {payment} />{/key}
     <p class="small"><TillNote till={settlement.till} {currency} /></p>
   {/if}
 {:else}<p class="dim">{word('swap.difference.hint')}</p>{/if}

@@ -12,9 +12,8 @@
   const task = new Task(() => page);
 
   async function offer(): Promise<void> {
-    let now = order;
-    for (const { id } of task.tickets)
-      now = await given(client.POST('/api/v1/tickets/{ticket}/return', { params: { path: { ticket: id } } }));
+    const request = { params: { path: { order: order.id } }, body: { tickets: task.tickets.map(({ id }) => id) } };
+    const now = await given(client.POST('/api/v1/orders/{order}/returns', request));
     task.finish(now, word('swap.resale.done', { n: task.tickets.length }));
   }
   async function takeBack(): Promise<void> {

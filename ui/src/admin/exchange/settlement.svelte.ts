@@ -101,8 +101,10 @@ export class Settlement {
       if (body !== this.#body) return;
       const toPayOut = preview.returned?.to_pay_out.amount;
       if (toPayOut && toPayOut !== this.#outgoing.terms.due().amount)
-        this.#outgoing.propose(usualPayout(this.order, toPayOut));
+        this.#outgoing.propose(usualPayout(this.order, toPayOut, !!preview.returned?.to_gift_vouchers.amount));
       this.preview = preview;
+      // Credit that was chosen for a larger difference would now pay too much.
+      if (this.#incoming.rest < 0) this.#incoming.parts = [];
       this.#previewed = body;
       this.#once = new Once();
     } catch (error) {

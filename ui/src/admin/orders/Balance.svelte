@@ -1,15 +1,15 @@
-<!-- The one amount that is open on an order, above what the order cost. -->
+<!-- What is open on an order, above what it cost and how it was paid. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Receipt from '../../parts/Receipt.svelte';
+  import { openAmounts } from './balance';
+  import Breakdown from './Breakdown.svelte';
   import { type Bands, currentTickets, groupBy, lineOf, namesOf } from './groups';
-  import { balanceOf } from './owed';
   import { word } from './words';
 
   let { order, bands }: { order: Schemas['Order']; bands: Bands } = $props();
-  const balance = $derived(balanceOf(order));
   const hasExchanges = $derived(!!order.exchanges?.length);
   const priced = $derived(
     hasExchanges
@@ -37,17 +37,18 @@
 
 <section class="slip">
   <h2>{word('order.balance')}</h2>
-  <p data-balance={balance}>
-    <strong class="num" class:open={balance}>
-      <Exact text={money({ ...order.total, amount: Math.abs(balance) })} />
-    </strong>
-    {word(!balance ? 'order.balance.none' : balance > 0 ? 'order.balance.due' : 'order.balance.owed')}
-  </p>
+  {#each openAmounts(order) as { kind, amount } (kind)}
+    <p data-balance={kind}>
+      <strong class="num" class:open={amount.amount}><Exact text={money(amount)} /></strong>
+      {word(`order.balance.${kind}`)}
+    </p>
+  {/each}
   {#if order.items.length || order.gift}<Receipt
       areas={lines}
       receipt={order.receipt}
       total={hasExchanges ? order.receipt.total : order.total}
     />{/if}
+  <Breakdown {order} />
 </section>
 
 <style>

@@ -26,6 +26,8 @@
   let preview: Schemas['InvoicePreview'] | undefined = $state.raw();
   let lastAsked = 0;
   const body = $derived({ buyer: { ...buyer }, language: written, purchase_order: purchaseOrder, exemption_reason: exemption });
+  // An invoice that an exchange has cancelled only supplies the details for the new one.
+  const corrected = $derived(order.invoice_missing?.length ? undefined : replaces);
   const lacks = (detail: string) => !!preview?.missing.includes(detail);
   const needsSeller = $derived(!!work.problem && 'reason' in work.problem && work.problem.reason === 'seller-missing');
 
@@ -58,8 +60,8 @@
 <!-- The settings may have been completed in another tab. -->
 <svelte:window onfocus={refresh} />
 
-<Confirm title={word(replaces ? 'billing.correct' : 'billing.issue')} does={word(replaces ? 'billing.correct.do' : 'billing.issue')} busy={work.busy} onyes={issue} {onno}>
-  <p>{replaces ? word('billing.correct.more', { number: replaces.number }) : word('billing.issue.more')} {order.buyer.email ? word('billing.mailed', { email: order.buyer.email }) : ''}</p>
+<Confirm title={word(corrected ? 'billing.correct' : 'billing.issue')} does={word(corrected ? 'billing.correct.do' : 'billing.issue')} busy={work.busy} onyes={issue} {onno}>
+  <p>{corrected ? word('billing.correct.more', { number: corrected.number }) : word('billing.issue.more')} {order.buyer.email ? word('billing.mailed', { email: order.buyer.email }) : ''}</p>
   <label class="field"><span>{word('billing.name')}</span><input required maxlength="200" autocomplete="off" bind:value={buyer.name} /></label>
   <label class="field"><span>{word('billing.address')}</span><textarea rows="3" required={lacks('buyer.address')} maxlength="500" bind:value={buyer.address}></textarea></label>
   <div class="fields">

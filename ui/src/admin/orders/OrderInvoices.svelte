@@ -11,10 +11,9 @@
   import { savePdf } from './pdf';
   import { word } from './words';
 
-  let { order, onissued }: { order: Schemas['Order']; onissued: () => void } = $props();
+  let { order, issuing = $bindable(false), onissued }: { order: Schemas['Order']; issuing?: boolean; onissued: () => void } = $props();
   const work = new Work();
   let items: Schemas['Invoice'][] | undefined = $state.raw();
-  let issuing = $state(false);
   const latest = $derived(items?.findLast((one) => one.kind === 'invoice'));
 
   const load = () => work.do(async () => {
@@ -32,9 +31,9 @@
       <li><span>{name}</span><span class="num push"><Exact text={money({ amount: invoice.total, currency: invoice.currency })} /></span><button class="button quiet" type="button" aria-label="{name}, PDF" onclick={() => work.do(() => savePdf(invoice))}>PDF</button></li>
     {:else}<li class="dim">{word('billing.none')}</li>{/each}
   </ul>
-  {#if may('sell') && order.tickets.some((ticket) => ticket.state === 'valid')}<p><button class="button quiet" type="button" onclick={() => (issuing = true)}>{word(latest ? 'billing.correct' : 'billing.issue')}</button></p>{/if}
+  {#if may('sell') && order.tickets.some((ticket) => ticket.state === 'valid')}<p><button class="button quiet" type="button" onclick={() => (issuing = true)}>{word(latest && !order.invoice_missing?.length ? 'billing.correct' : 'billing.issue')}</button></p>{/if}
 {/if}
-{#if issuing}<IssueInvoice {order} replaces={latest} ondone={() => { issuing = false; void load(); onissued(); }} onno={() => (issuing = false)} />{/if}
+{#if issuing && (items || work.problem)}<IssueInvoice {order} replaces={latest} ondone={() => { issuing = false; void load(); onissued(); }} onno={() => (issuing = false)} />{/if}
 
 <style>
   li { display: flex; align-items: center; gap: var(--s2); min-block-size: var(--line-height); border-block-end: 1px solid var(--hair); }

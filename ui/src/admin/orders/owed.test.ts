@@ -42,3 +42,10 @@ test('what was credited to a voucher is not paid out again, and a transfer goes 
   expect(toPayOut(refunded)).toEqual(eur(3_500));
   expect(usualPayout(refunded, 3_500)).toEqual([{ method: 'transfer', amount: 3_500 }]);
 });
+
+test('a voucher that paid at the desk and got its balance back is not proposed again', () => {
+  const mixed = paid(['cash', 3_500], ['gift', 1_500]);
+  const refunds = [{ amount: eur(5_000), credited: [{ code: 'REF', amount: eur(1_500) }], to_pay_out: true }];
+  expect(usualPayout(order({ ...mixed, refunds }), 3_500)).toEqual([{ method: 'cash', amount: 3_500 }]);
+  expect(usualPayout(order(mixed), 500, true)).toEqual([{ method: 'cash', amount: 500 }]);
+});

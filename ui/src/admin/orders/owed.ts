@@ -36,19 +36,14 @@ export function transferDue({ transfer, state, payments: [first] }: Order): Mone
   return transfer?.amount ?? (state === 'failed' && first?.method === 'transfer' ? first.amount : undefined);
 }
 
-/** Positive if the customer still has to pay, negative if they are owed money. */
-export function balanceOf(order: Order): number {
-  const due = order.state === 'pending' ? (order.transfer?.amount ?? order.total) : order.unpaid;
-  return (due?.amount ?? 0) - toPayOut(order).amount - (order.to_return?.amount ?? 0);
-}
-
 /** How to give an amount back: the way it came, with cash last so that a gift voucher is not turned into cash.
     What earlier refunds paid out is taken into account. */
-export function usualPayout(order: Order, amount: number): Part[] {
+export function usualPayout(order: Order, amount: number, creditsVouchers = false): Part[] {
   const paidOut = order.refunds.flatMap((refund) => refund.paid_out ?? []).map((tender) => ({ ...tender }));
-  // A voucher that paid online has been credited already.
+  // The server repays vouchers first, so once it has credited one, what is left to pay out was paid in another way.
+  const areVouchersRepaid = creditsVouchers || order.refunds.some(({ credited }) => credited?.length);
   const atSale = order.payments.filter(({ method }) => method !== 'gift').map(({ method, kind, captured, reference }) => ({ method: kind ?? method, amount: captured.amount, reference }));
-  const received = [...atSale, ...(order.invoice_payments ?? [])];
+  const received = [...atSale, ...(order.invoice_payments ?? [])].filter(({ method }) => method !== 'gift' || !areVouchersRepaid);
   const parts: Part[] = [];
   let rest = amount;
   const take = (method: Part['method'], most: number, reference?: string | null) => {

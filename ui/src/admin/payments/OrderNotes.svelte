@@ -4,6 +4,7 @@
   import { may } from '../session.svelte';
   import Dispute from './Dispute.svelte';
   import VoidTickets from './VoidTickets.svelte';
+  import WriteOff from './WriteOff.svelte';
   import { word } from './words';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
@@ -14,10 +15,12 @@
 
 {#if order.test}<div class="note warn" data-test-order><p>{word('stripe.order.test')}</p></div>{/if}
 {#if disputes.length}
-  <section class="note" class:bad={isOpen || isLost} aria-labelledby="order-disputes">
+  <section class="note" class:bad={isOpen || (isLost && !order.balance?.written_off)} aria-labelledby="order-disputes">
     <h2 id="order-disputes">{word('dispute')}</h2>
     {#each disputes as dispute (dispute.reference)}<p><Dispute {dispute} /></p>{/each}
     {#if isOpen || isLost}<p>{word(isOpen ? 'dispute.more' : 'dispute.lost.more')}</p>{/if}
+    {#if order.balance?.disputed.amount}<p>{word('dispute.withheld')}</p>{/if}
     {#if isLost && may('sell')}<VoidTickets {order} {onchange} />{/if}
+    {#if isLost}<WriteOff {order} {onchange} />{/if}
   </section>
 {/if}

@@ -2,10 +2,11 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { wouldGoBack } from '../../api/refunds.svelte';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import Confirm from '../Confirm.svelte';
+  import { previewRefund } from '../orders/refund-preview.svelte';
+  import Returned from '../orders/Returned.svelte';
   import Refusal from '../Refusal.svelte';
   import { word } from './words';
 
@@ -15,15 +16,15 @@
     (order.disputes ?? []).reduce((sum, { state, amount }) => sum + (state === 'lost' ? amount.amount : 0), 0),
   );
   const setOff = $derived(order.refunds.reduce((sum, refund) => sum + (refund.charged_back?.amount ?? 0), 0));
-  let rest: Schemas['Money'] | undefined = $state.raw();
+  let rest: Schemas['RefundPreview'] | undefined = $state.raw();
+  const isCovered = $derived(Object.values(rest?.returned ?? {}).every(({ amount }) => !amount));
   let problem: Problem | undefined = $state.raw();
   let busy = $state(false);
 
   async function preview(): Promise<void> {
     problem = undefined;
     try {
-      const price = await wouldGoBack({ order: order.id, body: {} });
-      rest = { ...price, amount: Math.max(price.amount - (lost - setOff), 0) };
+      rest = await previewRefund(order.id);
     } catch (error) {
       problem = problemOf(error);
     }
@@ -65,11 +66,8 @@
       onno={() => (rest = undefined)}
     >
       <p>{word('dispute.void.sure.more', { places: valid.map((ticket) => ticket.label).join(', ') })}</p>
-      <p>
-        <strong>
-          <Filled text={word(rest.amount ? 'dispute.void.rest' : 'dispute.void.nothing')} amount={money(rest)} />
-        </strong>
-      </p>
+      <p><strong>{word(isCovered ? 'dispute.void.nothing' : 'dispute.void.rest')}</strong></p>
+      <Returned returned={rest.returned} />
     </Confirm>
   </div>
 {/if}

@@ -55,7 +55,13 @@ async function provider(): Promise<Chore[]> {
 
 async function disputes(): Promise<Chore[]> {
   const query = { state: 'to_do', limit } as const;
-  return counted('disputes', '#disputes', await given(client.GET('/api/v1/disputes', { params: { query } })));
+  const page = await given(client.GET('/api/v1/disputes', { params: { query } }));
+  const twice = page.items.filter(({ repaid_twice }) => repaid_twice?.amount);
+  const others = page.items.filter((order) => !twice.includes(order));
+  return [
+    ...counted('disputes', '#disputes', { ...page, items: others }),
+    ...counted('repaid_twice', '#disputes', { ...page, items: twice }),
+  ];
 }
 
 async function tasks(): Promise<Chore[]> {
@@ -75,6 +81,11 @@ async function unpaid(): Promise<Chore[]> {
   const href = '/admin/orders?view=unpaid';
   const others = orders.filter((order) => !late.includes(order));
   return [...counted('overdue', href, { items: late }), ...counted('unpaid', href, { items: others })];
+}
+
+async function toInvoice(): Promise<Chore[]> {
+  const page = await given(client.GET('/api/v1/orders-to-invoice', { params: { query: { limit } } }));
+  return counted('to_invoice', '/admin/orders?view=to_invoice', page);
 }
 
 async function credits(): Promise<Chore[]> {
@@ -119,6 +130,7 @@ export const SOURCES: Source[] = [
   { right: 'orders', read: sending },
   { right: 'orders', read: payouts },
   { right: 'orders', read: unpaid, everyMs: 300_000 },
+  { right: 'sell', read: toInvoice },
   { right: 'finance', read: credits },
   { right: 'orders', read: mails },
   { right: 'orders', read: tills },

@@ -1,0 +1,17 @@
+<!-- Where the money of a refund or an exchange goes, according to the server's preview. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import { word } from './words';
+
+  type Props = { returned: Schemas['ExchangeReturn'] | null | undefined; hidesDeducted?: boolean; isStale?: boolean };
+  let { returned, hidesDeducted, isStale }: Props = $props();
+  const WAYS = ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
+</script>
+
+{#each WAYS.filter((way) => way !== 'deducted' || !hidesDeducted) as way (way)}
+  {#if returned?.[way].amount}
+    <p data-returned={way}><Filled text={word(`owed.goes.${way}`)} amount={isStale ? '–' : money(returned[way])} /></p>
+  {/if}
+{/each}

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import type { Schemas } from '../../api/client';
+import { needsBreakdown, openAmounts } from './balance';
+
+const eur = (amount: number) => ({ amount, currency: 'EUR' });
+const balance = (more: object = {}) => ({
+  paid: [{ method: 'online', amount: eur(5_000) }],
+  refunded: eur(0),
+  credited: eur(0),
+  paid_out: eur(0),
+  charged_back: eur(0),
+  disputed: eur(0),
+  owed_to_buyer: eur(0),
+  owed_by_buyer: eur(0),
+  repaid_twice: eur(0),
+  written_off: false,
+  ...more,
+});
+const open = (more: object) =>
+  openAmounts({ state: 'paid', total: eur(5_000), ...more } as Schemas['Order']).map(
+    ({ kind, amount }) => `${kind} ${amount.amount}`,
+  );
+
+test('an order that was simply paid, or is simply unpaid, has no breakdown', () => {
+  expect(needsBreakdown(balance())).toBe(false);
+  expect(needsBreakdown(balance({ paid: [], owed_by_buyer: eur(5_000) }))).toBe(false);
+  for (const field of ['credited', 'disputed', 'owed_by_buyer', 'owed_to_buyer'])
+    expect(needsBreakdown(balance({ [field]: eur(1) }))).toBe(true);
+});
+
+test('what each side owes is shown without setting it off', () => {
+  expect(open({ balance: balance() })).toEqual(['none 0']);
+  expect(open({ state: 'pending' })).toEqual(['due 5000']);
+  expect(open({ balance: balance({ owed_by_buyer: eur(700), owed_to_buyer: eur(700) }) })).toEqual([
+    'due 700',
+    'owed 700',
+  ]);
+});
+
+test('a chargeback that was written off is no longer to pay, but an invoice is', () => {
+  const writtenOff = balance({ owed_by_buyer: eur(5_000), written_off: true });
+  expect(open({ balance: writtenOff })).toEqual(['none 0']);
+  expect(open({ balance: writtenOff, unpaid: eur(300) })).toEqual(['due 300']);
+});
