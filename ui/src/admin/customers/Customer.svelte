@@ -2,7 +2,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { rename } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
@@ -10,9 +9,10 @@
   import { may } from '../session.svelte';
   import { tell } from '../words';
   import AccessNeeds from './AccessNeeds.svelte';
+  import Account from './Account.svelte';
   import Choose from './Choose.svelte';
   import Consents from './Consents.svelte';
-  import { amounts, contactLine, type Customer, customerName, pathOf, type Profile } from './customer';
+  import { contactLine, type Customer, customerName, pathOf, type Profile } from './customer';
   import DuplicateActions from './DuplicateActions.svelte';
   import Edit from './Edit.svelte';
   import History from './History.svelte';
@@ -98,19 +98,7 @@
           {/each}
         </dl>
       </section>
-      <section class="slip">
-        <h2>{word('cus.filter.balance')}</h2>
-        <dl class="pairs">
-          <dt>{word('cus.credit')}</dt>
-          <dd class="strong" data-credit><Exact text={amounts(totals.credit) || '–'} /></dd>
-          {#each (['unpaid', 'owed'] as const).filter((kind) => totals[kind].length) as kind (kind)}
-            <dt>{word(`cus.segment.${kind}`)}</dt>
-            <dd class="strong bad"><Exact text={amounts(totals[kind])} /></dd>
-          {/each}
-          <dt>{word('cus.spent')}</dt>
-          <dd><Exact text={amounts(totals.spent) || '–'} /></dd>
-        </dl>
-      </section>
+      <Account {customer} />
       <Consents {customer} onchange={load} />
       {#if may('manage')}<PersonalData {customer} onerased={() => (isErased = true)} />{/if}
     </div>

@@ -1,29 +1,22 @@
-<!-- A customer's orders, visits, answers about marketing and merges, latest first. Merges are undone here. -->
+<!-- A customer's orders, credit, visits, answers about marketing and merges, latest first. Merges are undone here. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
-  import { Work } from '../../parts/work.svelte';
-  import Confirm from '../Confirm.svelte';
-  import { currentPerformances } from '../orders/groups';
   import State from '../orders/State.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
-  import { contactLine, customerName, localDay, pairOf, type Profile } from './customer';
+  import { localDay, type Profile } from './customer';
+  import { type Entry, historyOf } from './history';
+  import UndoMerge from './UndoMerge.svelte';
   import { word } from './words';
 
-  type Entry = {
-    at: string;
-    text: string;
-    more?: string;
-    order?: Schemas['Order'];
-    record?: Schemas['CustomerRecord'];
-  };
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
-  const [orders, work] = [new Paged<Schemas['Order']>(), new Work()];
+  const orders = new Paged<Schemas['Order']>();
   let separating: Entry['record'] = $state.raw();
+  const close = () => (separating = undefined);
 
   $effect(() => {
     const wanted = { customer: customer.id, sort: 'newest' } as const;
@@ -32,55 +25,26 @@
     );
   });
   const entries = $derived.by(() => {
-    const all: Entry[] = [
-      ...(orders.items ?? []).map((order) => ({
-        at: order.placed_at,
-        text: word('cus.history.order'),
-        more: order.gift ? say('gift') : [...new Set(currentPerformances(order).map(({ title }) => title))].join(', '),
-        order,
-      })),
-      ...customer.past_visits.map(({ starts_at: at, came, title }) => ({
-        at,
-        text: word(came ? 'cus.history.came' : 'cus.history.missed'),
-        more: title,
-      })),
-      ...[...customer.consent_history].reverse().map(({ at, channel, state, source, wording }) => ({
-        at,
-        text: `${word('cus.marketing')} (${word(`cus.channel.${channel}`)}): ${word(`cus.state.${state}`)}`,
-        more: [word(`cus.source.${source}`), wording].filter(Boolean).join(' · '),
-      })),
-      ...customer.merged.map((record) => ({
-        at: record.merged_at ?? record.created_at,
-        text: word('cus.history.merged', { name: customerName(record) }),
-        more: contactLine(record),
-        record,
-      })),
-    ];
     // Older entries wait for the orders of their time, so that the list has no gaps.
     const from = orders.next ? Date.parse(orders.items?.at(-1)?.placed_at ?? '') || 0 : 0;
-    return all.filter(({ at }) => Date.parse(at) >= from).sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+    return historyOf(customer, orders.items ?? []).filter(({ at }) => Date.parse(at) >= from);
   });
-  const undo = (other: string) =>
-    work.do(async () => {
-      await given(client.DELETE('/api/v1/customers/{customer}/merges/{other}', pairOf(customer.id, other)));
-      await onchange();
-      separating = undefined;
-    });
 </script>
 
 <section class="card" data-history>
   <header><h2>{word('cus.history')}</h2></header>
   {#if orders.problem}<Refusal problem={orders.problem} retry={() => orders.load()} />{/if}
   <ol class="plain todo">
-    {#each entries as { at, text, more, order, record }, nth (nth)}
+    {#each entries as { at, text, more, link, amount, order, record }, nth (nth)}
       <li>
         <time class="dim" datetime={at}>{localDay(at)}</time>
         <div class="what">
           <strong>{text}</strong>
-          {#if order}<a href="/admin/order/{order.id}"><Exact text={order.booking_reference} /></a>{/if}
+          {#if link}<a href={link.href}><Exact text={link.text} /></a>{/if}
           <div class="dim">{more}</div>
         </div>
         {#if order}<span><State {order} /> <Exact text={money(order.total)} /></span>{/if}
+        {#if amount}<span class="num"><Exact text={money(amount)} /></span>{/if}
         {#if record?.merged_into === customer.id}
           <button class="button" type="button" onclick={() => (separating = record)}>{word('cus.unmerge')}</button>
         {/if}
@@ -92,17 +56,7 @@
     </footer>{/if}
 </section>
 {#if separating}
-  {@const { id } = separating}
-  <Confirm
-    title={word('cus.unmerge')}
-    does={word('cus.unmerge')}
-    busy={work.busy}
-    onyes={() => undo(id)}
-    onno={() => (separating = undefined)}
-  >
-    <p>{word('cus.unmerge.more', { name: customerName(separating) })}</p>
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+  <UndoMerge {customer} other={separating} ondone={() => onchange().then(close)} onno={close} />
 {/if}
 
 <style>

@@ -7,6 +7,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import GiftPayment from '../corrections/GiftPayment.svelte';
+  import { spendable } from '../paying/credit';
   import { printer, printOut } from '../printing/printer.svelte';
   import Receipts from '../receipts/Receipts.svelte';
   import Refusal from '../Refusal.svelte';
@@ -45,7 +46,9 @@
     <h2><Exact text={gift.code} /></h2>
     {#if gift.state !== 'active'}<p><span class="tag warn" data-state={gift.state}>{word(`gifts.state.${gift.state}`)}</span></p>{/if}
     <p><span class="dim">{word('gifts.balance')}</span><br /><b class="num" data-balance><Exact text={money({ amount: gift.balance, currency })} /></b></p>
-    {#if gift.reserved && gift.state === 'active'}<p data-reserved><Filled text={word('gifts.reserved.more')} amount={money({ amount: gift.reserved, currency })} left={money({ amount: gift.balance - gift.reserved, currency })} /></p>{/if}
+    {#if gift.reserved && gift.state === 'active'}<p data-reserved><Filled text={word('gifts.reserved.more')} amount={money({ amount: gift.reserved, currency })} left={money({ amount: spendable(gift), currency })} /></p>{/if}
+    {#if gift.withheld}<p data-withheld><Filled text={word('gifts.withheld.more')} amount={money({ amount: gift.withheld, currency })} /></p>{/if}
+    {#if gift.customer}<p>{word('gifts.credit')} {#if may('sell')}<a href="/admin/customer/{gift.customer}">{word('gifts.customer')}</a>{/if}</p>{/if}
     {#if gift.note}<p>{gift.note}</p>{/if}
     {#if gift.reserved}<p>{#each gift.reserved_by ?? [] as order, n (order)}<a href="/admin/order/{order}">{word('gifts.reserved.order', { n: n + 1 })}</a><br />{/each}<span class="dim small">{word('gifts.reserved.locked')}</span></p>{/if}
     {#if gift.state === 'active' || gift.state === 'blocked'}
@@ -57,7 +60,7 @@
         <button class="button" type="button" disabled={!!gift.reserved} onclick={() => (asks = 'replace')}>{word('gifts.replace')}</button>
         <button class="button" type="button" disabled={!isVoidable} onclick={() => (asks = 'void')}>{word('gifts.void')}</button>
       </p>{/if}
-      {#if !isVoidable && !gift.reserved}<p class="dim small">{word('gifts.void.spent')}</p>{/if}
+      {#if !isVoidable && !gift.reserved && !gift.withheld}<p class="dim small">{word('gifts.void.spent')}</p>{/if}
     {/if}
     <h3>{word('gifts.history')}</h3>
     <ol class="plain">

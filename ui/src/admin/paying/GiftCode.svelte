@@ -5,6 +5,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
+  import { spendable } from './credit';
   import type { Payment } from './payment.svelte';
   import { type PayingKey, word } from './words';
 
@@ -22,10 +23,10 @@
     else if (gift.currency !== payment.currency) wrong = 'tender.gift.currency';
     else if (payment.parts.some((part) => part.reference === gift.code)) wrong = 'tender.gift.twice';
     else if (!gift.balance) wrong = 'tender.gift.empty';
-    else if (gift.balance <= gift.reserved) wrong = 'tender.gift.reserved';
+    else if (!spendable(gift)) wrong = gift.withheld ? 'tender.gift.withheld' : 'tender.gift.reserved';
     else {
       // What unpaid online orders are waiting to use cannot be spent here.
-      const balance = gift.balance - gift.reserved;
+      const balance = spendable(gift);
       [payment.gift, payment.reference] = [{ ...gift, balance }, gift.code];
       if (balance < payment.rest && !payment.splitting) payment.add(balance);
       onfound();

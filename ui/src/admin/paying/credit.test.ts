@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { creditParts } from './credit';
 import { PARTS_MAX } from './tenders';
 
-const voucher = (code: string, amount: number, currency = 'EUR') => ({ code, balance: { amount, currency } });
+const voucher = (code: string, amount: number, currency = 'EUR') => ({ id: code, code, balance: { amount, currency } });
 const due = { amount: 50, currency: 'EUR' };
 
 test('credit pays only what is due, in its own currency, and each voucher once', () => {

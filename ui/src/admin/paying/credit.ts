@@ -12,3 +12,7 @@ export function creditParts(credit: Schemas['CustomerCredit'][], due: Schemas['M
   }
   return parts.slice(settled.length);
 }
+
+/** The part of a voucher's balance that is neither reserved for unpaid orders nor withheld for a dispute. */
+export const spendable = ({ balance, reserved, withheld }: Schemas['GiftVoucher']): number =>
+  Math.max(0, balance - reserved - (withheld ?? 0));

@@ -1,0 +1,76 @@
+// A customer's credit on the staff pages: spending it on an exchange, and getting it back after a wrong merge.
+import assert from 'node:assert/strict';
+import { button, clerk, look, nav, shows } from './clerk.mjs';
+import { smallHouse } from './small-house.mjs';
+
+const BEA = { name: 'Bea Lark', email: 'bea@lark.example' };
+
+/** Bea is left with a child's ticket and €45 of credit. */
+async function withCredit({ sell, call }) {
+  const order = await sell(['child', 'adult'], 'cash', BEA);
+  await call('POST', `/orders/${order.id}/refunds`, { tickets: [order.tickets[1].id], to_gift_voucher: true });
+  return order;
+}
+
+export const customerCredit = (demo) => ({
+  'customers: credit pays for an exchange, and its history leads to the gift voucher and back': async () => {
+    const house = await smallHouse(demo, 'Lark Lane');
+    const order = await withCredit(house);
+    const page = await clerk(demo, `/admin/order/${order.id}`, house.owner);
+    const dialog = page.getByRole('dialog');
+    await shows(page.locator('[data-breakdown] dt'), 'Paid: Cash', 'Refunded as credit');
+    await page.getByLabel('Select all tickets').check();
+    await button(page, 'Change ticket type…').click();
+    await dialog.getByLabel(order.tickets[0].label).selectOption('adult');
+    await button(dialog, 'Use €25.00 of credit').click();
+    await shows(dialog.locator('[data-rest]'), '€0.00');
+    await look(page, 'exchange-credit');
+    await button(dialog, /exchange/i).click();
+    await dialog.waitFor({ state: 'detached' });
+    await look(page, 'order-balance');
+
+    await nav(page, BEA.name);
+    await shows(page.locator('[data-credit]'), '€20.00');
+    await page.locator('[data-history] li', { hasText: 'Credit spent' }).getByText('€25.00').waitFor();
+    await look(page, 'customer-credit');
+    await page.locator('dd a[href^="/admin/gifts/"]').click();
+    await shows(page.locator('[data-balance]'), '€20.00');
+    await nav(page, 'Open the customer');
+    await shows(page.locator('main h1'), BEA.name);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'customers: undoing a merge corrects a booking and gives spent credit back': async () => {
+    const house = await smallHouse(demo, 'Twin Terrace');
+    const { call, showtime } = house;
+    const { customer: bea } = await withCredit(house);
+    const { id: alan } = await call('POST', '/customers', { name: 'Alan Reed', phone: '07700 900111' });
+    const { credit } = await call('PUT', `/customers/${alan}/merges/${bea}`);
+    const hold = await call('POST', `/showtimes/${showtime}/holds`, { places: [{ id: 'r1s0', ticket_type: 'child' }] });
+    const order = await call('POST', '/orders', {
+      holds: [hold.id],
+      buyer: { name: 'Alan Reed', email: BEA.email },
+      payment: { method: 'box_office', tenders: [{ method: 'gift', reference: credit[0].code }] },
+    });
+
+    const page = await clerk(demo, `/admin/customer/${alan}`, house.owner);
+    const dialog = page.getByRole('dialog');
+    await button(page, 'Undo merge').click();
+    await dialog.getByRole('radio', { name: BEA.name }).check();
+    await dialog.getByLabel('Give the credit back').waitFor({ state: 'detached' });
+    await dialog.getByRole('radio', { name: 'Alan Reed' }).check();
+    await dialog.getByText('Alan Reed then owes you €20.00.').waitFor();
+    await dialog.getByText('messages will go to 07700 900111').waitFor();
+    await look(page, 'customer-unmerge');
+    await button(dialog, 'Undo merge').click();
+    await page.getByText('Merge with Bea Lark undone').waitFor();
+    await nav(page, 'Open their record');
+    await shows(page.locator('[data-credit]'), '€45.00');
+    await page.getByText('Credit given back').waitFor();
+    await look(page, 'customer-unmerged');
+
+    const { customer, buyer, unpaid } = await call('GET', `/orders/${order.id}`);
+    assert.deepEqual([customer, buyer.email || '', unpaid.amount], [alan, '', 2_000]);
+    assert.deepEqual(page.complaints, []);
+  },
+});

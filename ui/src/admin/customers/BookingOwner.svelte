@@ -1,0 +1,47 @@
+<!-- A booking that was made while two customers were merged, and the choice of whose it is. -->
+<script lang="ts">
+  import { date, money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import { type Booking, type Names, SIDES } from './unmerge';
+  import { word } from './words';
+
+  let { booking, names, onmove }: { booking: Booking; names: Names; onmove: () => void } = $props();
+  const { id, kind, booking_reference, title, starts_at, zone, total, owner } = $derived(booking);
+  const when = $derived(starts_at && date(starts_at, zone ?? 'UTC', { dateStyle: 'medium', timeStyle: 'short' }));
+</script>
+
+<fieldset data-booking={id}>
+  <legend>
+    <strong>
+      {word(kind === 'order' ? 'cus.history.order' : 'cus.unmerge.reservation')}
+      <Exact text={booking_reference ?? ''} />
+    </strong>
+    <span class="dim"><Exact text={[title, when, money(total)].filter(Boolean).join(' · ')} /></span>
+  </legend>
+  <div class="row">
+    {#each SIDES as side (side)}
+      <label class="check">
+        <input type="radio" name={id} checked={side === owner} onchange={onmove} />{names[side]}
+      </label>
+    {/each}
+  </div>
+</fieldset>
+
+<style>
+  fieldset {
+    min-inline-size: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    overflow-wrap: anywhere;
+  }
+  legend {
+    padding: 0;
+  }
+  span {
+    display: block;
+  }
+  .row {
+    column-gap: var(--s4);
+  }
+</style>

@@ -1,0 +1,77 @@
+// The entries of a customer's History, from their profile and their orders.
+import type { Schemas } from '../../api/client';
+import { say, sayIf } from '../../i18n/words.svelte';
+import { currentPerformances } from '../orders/groups';
+import { contactLine, customerName, type Profile } from './customer';
+import { word } from './words';
+
+export type Entry = {
+  at: string;
+  text: string;
+  more?: string;
+  link?: { href: string; text: string };
+  amount?: Schemas['Money'];
+  order?: Schemas['Order'];
+  record?: Schemas['CustomerRecord'];
+};
+
+const orderEntry = (order: Schemas['Order']): Entry => ({
+  at: order.placed_at,
+  text: word('cus.history.order'),
+  more: order.gift ? say('gift') : [...new Set(currentPerformances(order).map(({ title }) => title))].join(', '),
+  link: { href: `/admin/order/${order.id}`, text: order.booking_reference },
+  order,
+});
+
+const creditEntries = ({ credit_history }: Profile): Entry[] =>
+  credit_history.map(({ at, kind, amount, gift_voucher, order, booking_reference, by_other }) => ({
+    at,
+    text: sayIf(`cus.history.credit.${kind}`) ?? word('cus.credit'),
+    more: by_other ? word('cus.history.credit.by_other') : undefined,
+    link: order
+      ? { href: `/admin/order/${order}`, text: booking_reference ?? word('cus.history.order') }
+      : { href: `/admin/gifts/${gift_voucher}`, text: say('gift') },
+    amount,
+  }));
+
+function mergeEntries({ merged, merge_history: steps }: Profile): Entry[] {
+  const current = merged.map((record) => ({
+    at: record.merged_at ?? record.created_at,
+    text: word('cus.history.merged', { name: customerName(record) }),
+    more: contactLine(record),
+    record,
+  }));
+  // A merge that still stands is shown from its record, which has the contact details and can be separated.
+  const standing = merged.map(({ id }) => steps.find(({ other, action }) => other === id && action === 'merged'));
+  const earlier = steps
+    .filter((step) => !standing.includes(step))
+    .map(({ at, action, other, name }) => ({
+      at,
+      text: word(action === 'merged' ? 'cus.history.merged' : 'cus.history.separated', {
+        name: name || word('cus.history.other'),
+      }),
+      link:
+        name && action === 'separated' && !merged.some(({ id }) => id === other)
+          ? { href: `/admin/customer/${other}`, text: word('cus.history.open') }
+          : undefined,
+    }));
+  return [...current, ...earlier];
+}
+
+/** Latest first. */
+export const historyOf = (customer: Profile, orders: Schemas['Order'][]): Entry[] =>
+  [
+    ...creditEntries(customer),
+    ...orders.map(orderEntry),
+    ...customer.past_visits.map(({ starts_at: at, came, title }) => ({
+      at,
+      text: word(came ? 'cus.history.came' : 'cus.history.missed'),
+      more: title,
+    })),
+    ...[...customer.consent_history].reverse().map(({ at, channel, state, source, wording }) => ({
+      at,
+      text: `${word('cus.marketing')} (${word(`cus.channel.${channel}`)}): ${word(`cus.state.${state}`)}`,
+      more: [word(`cus.source.${source}`), wording].filter(Boolean).join(' · '),
+    })),
+    ...mergeEntries(customer),
+  ].sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
