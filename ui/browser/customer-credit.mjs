@@ -23,11 +23,15 @@ export const customerCredit = (demo) => ({
     await button(page, 'Change ticket type…').click();
     await dialog.getByLabel(order.tickets[0].label).selectOption('adult');
     await button(dialog, 'Use €25.00 of credit').click();
-    await shows(dialog.locator('[data-rest]'), '€0.00');
+    await shows(dialog.locator('[data-difference]'), '€0.00');
     await look(page, 'exchange-credit');
-    await button(dialog, /exchange/i).click();
+    await button(dialog, 'Exchange tickets').click();
     await dialog.waitFor({ state: 'detached' });
-    await look(page, 'order-balance');
+    await page.getByLabel('Select all tickets').check();
+    await button(page, 'Refund 1 ticket').click();
+    await shows(dialog.locator('[data-returned]'), '€25.00 is credited to a gift voucher.', 'You pay out €20.00.');
+    await look(page, 'order-refund');
+    await button(dialog, 'Go back').click();
 
     await nav(page, BEA.name);
     await shows(page.locator('[data-credit]'), '€20.00');
@@ -35,6 +39,7 @@ export const customerCredit = (demo) => ({
     await look(page, 'customer-credit');
     await page.locator('dd a[href^="/admin/gifts/"]').click();
     await shows(page.locator('[data-balance]'), '€20.00');
+    await look(page, 'gift-credit');
     await nav(page, 'Open the customer');
     await shows(page.locator('main h1'), BEA.name);
     assert.deepEqual(page.complaints, []);
@@ -60,7 +65,7 @@ export const customerCredit = (demo) => ({
     await dialog.getByLabel('Give the credit back').waitFor({ state: 'detached' });
     await dialog.getByRole('radio', { name: 'Alan Reed' }).check();
     await dialog.getByText('Alan Reed then owes you €20.00.').waitFor();
-    await dialog.getByText('messages will go to 07700 900111').waitFor();
+    await dialog.getByText('the details of Bea Lark are removed').waitFor();
     await look(page, 'customer-unmerge');
     await button(dialog, 'Undo merge').click();
     await page.getByText('Merge with Bea Lark undone').waitFor();

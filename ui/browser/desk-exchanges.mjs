@@ -55,6 +55,36 @@ export const deskExchanges = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'orders: an invoice that an exchange could not replace is issued from the to-do list': async () => {
+    const { owner, call, sell } = await smallHouse(demo, 'Bill Bank');
+    const seller = { name: 'Bill Bank GmbH', address: 'Ufer 2\n10115 Berlin', country: 'DE', tax_id: 'DE123456789' };
+    await call('PUT', '/invoice-settings', {
+      seller,
+      prefix: 'B-',
+      footer: '',
+      exemption_reason: 'Exempt from VAT',
+      due_days: 14,
+      tax_rounding: 'per_ticket',
+    });
+    const { id, tickets } = await sell(Array(6).fill('child'), 'cash', BUYER);
+    await call('POST', `/orders/${id}/invoices`, { buyer: { name: BUYER.name } });
+    await call('POST', `/orders/${id}/exchanges`, {
+      ticket_types: tickets.map((ticket) => ({ ticket: ticket.id, ticket_type: 'adult' })),
+      payment: { method: 'box_office', tenders: [{ method: 'card' }] },
+    });
+    const page = await clerk(demo, '/admin', owner);
+    const [dialog, note] = [page.getByRole('dialog'), page.locator('[data-invoice-missing]')];
+    await page.locator('[data-need=to_invoice] a').click();
+    await page.locator(`[data-order=${id}] a`).click();
+    await note.getByText('the customer’s address').waitFor();
+    await look(page, 'order-invoice-missing');
+    await button(note, 'Issue invoice').click();
+    await dialog.getByLabel('Address').fill('Hauptstraße 1\n10115 Berlin');
+    await button(dialog, 'Issue invoice').click();
+    await note.waitFor({ state: 'detached' });
+    assert.deepEqual(page.complaints, []);
+  },
+
   'orders: several tickets are returned for resale in one step, and are not resold for less': async () => {
     const { owner, event, call, sell } = await smallHouse(demo, 'Return Row');
     const order = await sell(['adult', 'adult'], 'cash', BUYER);

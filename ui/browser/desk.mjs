@@ -176,7 +176,7 @@ export const desk = (demo) => ({
     await focused(page, '[data-cell]');
     await page.keyboard.type('u');
     await button(page.getByRole('dialog'), 'Cancel order').click();
-    await button(page.getByRole('dialog'), 'Pay out €30.02').click();
+    await button(page.getByRole('dialog'), 'Pay out €17.50').click();
     await until('the refund is paid out', async () => (await order(house, id)).refunds[0].state === 'done');
     await page.goto(`${demo.url}/admin/gifts?code=${code}`);
     await page.getByRole('link', { name: 'Refund added' }).waitFor();

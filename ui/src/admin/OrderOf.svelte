@@ -184,7 +184,7 @@
 {#snippet destinations(refund: Schemas['RefundPreview'] | undefined, isStale: boolean)}
   <Returned returned={refund?.returned} hidesDeducted {isStale} />
   {#if refund?.amount.amount && isDisputed}<p>{word('owed.goes.disputed')}</p>
-  {:else if refund?.amount.amount && order?.balance?.charged_back.amount}<p>{word('owed.goes.charged_back')}</p>{/if}
+  {:else if refund?.returned.deducted.amount && order?.balance?.charged_back.amount}<p>{word('owed.goes.charged_back')}</p>{/if}
 {/snippet}
 
 {#if problem}

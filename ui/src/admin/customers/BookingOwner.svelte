@@ -1,6 +1,7 @@
 <!-- A booking that was made while two customers were merged, and the choice of whose it is. -->
 <script lang="ts">
   import { date, money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { type Booking, type Names, SIDES } from './unmerge';
   import { word } from './words';
@@ -16,7 +17,7 @@
       {word(kind === 'order' ? 'cus.history.order' : 'cus.unmerge.reservation')}
       <Exact text={booking_reference ?? ''} />
     </strong>
-    <span class="dim"><Exact text={[title, when, money(total)].filter(Boolean).join(' · ')} /></span>
+    <span class="dim"><Exact text={[title || say('gift'), when, money(total)].filter(Boolean).join(' · ')} /></span>
   </legend>
   <div class="row">
     {#each SIDES as side (side)}

@@ -5,6 +5,7 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import { signedIn } from '../books/format';
   import State from '../orders/State.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
@@ -44,7 +45,7 @@
           <div class="dim">{more}</div>
         </div>
         {#if order}<span><State {order} /> <Exact text={money(order.total)} /></span>{/if}
-        {#if amount}<span class="num"><Exact text={money(amount)} /></span>{/if}
+        {#if amount}<span class="num"><Exact text={signedIn(amount.currency)(amount.amount)} /></span>{/if}
         {#if record?.merged_into === customer.id}
           <button class="button" type="button" onclick={() => (separating = record)}>{word('cus.unmerge')}</button>
         {/if}

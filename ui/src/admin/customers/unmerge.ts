@@ -1,9 +1,9 @@
 // What the parts of the dialog for undoing a merge share.
 import type { Schemas } from '../../api/client';
 
-export type Preview = Schemas['UnmergePreview'];
-export type Booking = Preview['bookings'][number];
-export type Side = Booking['owner'];
+export type Preview = Schemas['UndoMergePreview'];
+export type Booking = Schemas['BookingSinceMerge'];
+export type Side = Schemas['MergeSide'];
 export type Names = Record<Side, string>;
 
 export const SIDES = ['customer', 'other'] as const satisfies Side[];

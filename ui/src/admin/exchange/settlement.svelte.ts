@@ -5,6 +5,7 @@ import { type Problem, problemOf } from '../../api/problem';
 import { usualPayout } from '../orders/owed';
 import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
+import { restOf } from '../paying/tenders';
 import { OwnTill } from '../paying/till.svelte';
 import { amountOf } from '../prices/amounts';
 
@@ -66,15 +67,17 @@ export class Settlement {
     if (this.#incoming.terms.due().amount > 0) return this.#incoming;
     return this.#outgoing.terms.due().amount && !this.paysOutLater ? this.#outgoing : undefined;
   }
-  /** The difference after cash rounding. Negative if money goes back. */
+  /** The difference after cash rounding, less what vouchers and credit have settled. Negative if money goes back. */
   get amount(): number {
     const difference = this.preview?.difference.amount ?? 0;
-    return difference + Math.sign(difference) * (this.payment?.cash?.rounding ?? 0);
+    const settled = this.#incoming.parts.filter(({ method }) => method === 'gift');
+    return restOf(difference, settled) + Math.sign(difference) * (this.payment?.cash?.rounding ?? 0);
   }
   /** Whether only the amount due changes, so that the clerk neither takes nor returns money. */
   get isOnInvoice(): boolean {
     if (this.amount < 0) return this.preview?.returned?.deducted.amount === -this.amount;
-    return !!this.payment?.tenders.every(({ method }) => method === 'invoice');
+    const methods = this.payment?.tenders.map(({ method }) => method).filter((method) => method !== 'gift') ?? [];
+    return methods.length > 0 && methods.every((method) => method === 'invoice');
   }
   get isReady(): boolean {
     return this.isCurrent && !this.isBusy && !this.payment?.missing;

@@ -56,8 +56,7 @@
                 <td class="n" data-name={word('gifts.value')}><Exact text={money(gift)} /></td>
                 <td class="n" data-name={word('gifts.balance')}>{#if gift.balance}<Exact text={money({ ...gift, amount: gift.balance })} />{:else if gift.state === 'active'}<span class="tag">{word('gifts.spent')}</span>{/if}
                   {#if gift.state !== 'active'}<span class="tag warn">{word(`gifts.state.${gift.state}`)}</span>{/if}
-                  {#if gift.reserved}<br /><span class="small dim"><Filled text={word('gifts.reserved')} amount={money({ ...gift, amount: gift.reserved })} /></span>{/if}
-                  {#if gift.withheld}<br /><span class="small dim"><Filled text={word('gifts.withheld')} amount={money({ ...gift, amount: gift.withheld })} /></span>{/if}</td>
+                  {#if gift.reserved}<br /><span class="small dim"><Filled text={word('gifts.reserved')} amount={money({ ...gift, amount: gift.reserved })} /></span>{/if}</td>
               </tr>
             {/each}
           </tbody>

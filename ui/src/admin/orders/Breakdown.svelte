@@ -1,8 +1,9 @@
 <!-- How an order was paid, how money went back, and the credit that came of it. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { type Money, money } from '../../i18n/format';
+  import type { Money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { amountIn } from '../books/format';
   import { methodName } from '../books/words';
   import { needsBreakdown, waysBack } from './balance';
   import { word } from './words';
@@ -16,7 +17,7 @@
     <dt>
       {#if href}<a {href}>{name}</a>{:else}{name}{/if}
     </dt>
-    <dd class="num"><Exact text={money(amount)} /></dd>
+    <dd class="num"><Exact text={amountIn(amount.currency)(amount.amount)} /></dd>
   </div>
 {/snippet}
 

@@ -3,7 +3,7 @@ import type { Schemas } from '../../api/client';
 import { needsBreakdown, openAmounts } from './balance';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
-const balance = (more: object = {}) => ({
+const balance = (more: object = {}): Schemas['OrderBalance'] => ({
   paid: [{ method: 'online', amount: eur(5_000) }],
   refunded: eur(0),
   credited: eur(0),

@@ -16,7 +16,9 @@
   const check = () => work.do(async () => {
     const code = payment.reference.trim();
     if (!code) return;
-    const [gift] = (await given(client.GET('/api/v1/gift-vouchers', { params: { query: { code } } }))).items;
+    const [listed] = (await given(client.GET('/api/v1/gift-vouchers', { params: { query: { code } } }))).items;
+    // The list does not say what is withheld.
+    const gift = listed && (await given(client.GET('/api/v1/gift-vouchers/{gift}', { params: { path: { gift: listed.id } } })));
     if (payment.way !== 'gift' || payment.reference.trim() !== code) return;
     if (!gift) wrong = 'tender.gift.unknown';
     else if (gift.state !== 'active') wrong = `tender.gift.${gift.state}`;

@@ -17,7 +17,7 @@
   );
   const setOff = $derived(order.refunds.reduce((sum, refund) => sum + (refund.charged_back?.amount ?? 0), 0));
   let rest: Schemas['RefundPreview'] | undefined = $state.raw();
-  const isCovered = $derived(Object.values(rest?.returned ?? {}).every(({ amount }) => !amount));
+  const isCovered = $derived(rest?.returned.deducted.amount === rest?.amount.amount);
   let problem: Problem | undefined = $state.raw();
   let busy = $state(false);
 
@@ -67,7 +67,7 @@
     >
       <p>{word('dispute.void.sure.more', { places: valid.map((ticket) => ticket.label).join(', ') })}</p>
       <p><strong>{word(isCovered ? 'dispute.void.nothing' : 'dispute.void.rest')}</strong></p>
-      <Returned returned={rest.returned} />
+      <Returned returned={rest.returned} hidesDeducted />
     </Confirm>
   </div>
 {/if}

@@ -1,4 +1,4 @@
-<!-- Explains a chargeback that repaid a customer twice, and lets staff write it off or undo that. -->
+<!-- Lets staff write off a chargeback or undo that, and explains one that repaid the customer twice. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
@@ -11,7 +11,8 @@
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
   const PATH = '/api/v1/orders/{order}/write-off';
   const work = new Work();
-  const { balance } = $derived(order);
+  const { balance, unpaid } = $derived(order);
+  const isChargebackOwed = $derived((balance?.owed_by_buyer.amount ?? 0) > (unpaid?.amount ?? 0));
 
   const toggle = () =>
     work.do(async () => {
@@ -23,10 +24,10 @@
 {#if balance?.repaid_twice.amount}
   <p data-repaid-twice><Filled text={word('dispute.twice')} amount={money(balance.repaid_twice)} /></p>
 {/if}
-{#if balance?.repaid_twice.amount || balance?.written_off}
+{#if balance && (isChargebackOwed || balance.written_off)}
   <p class="row">
     <span role="status">{word(balance.written_off ? 'dispute.written_off' : 'dispute.write_off.more')}</span>
-    {#if may('sell')}
+    {#if may('manage')}
       <button class="button" type="button" aria-disabled={work.busy} onclick={() => work.busy || toggle()}>
         {word(balance.written_off ? 'dispute.write_off.undo' : 'dispute.write_off')}
       </button>
