@@ -14,7 +14,7 @@ use booking::command::{
 use booking::ids::{BlockId, ExchangeId, GiftId, HoldId, OrderId, PaymentId, ShowtimeId};
 use booking::selling::door::{Direction, Holder, Verdict};
 use booking::selling::orders::{Ticket, TicketPlace};
-use booking::{Actor, Command, Reply};
+use booking::{Actor, Added, Command, Reply};
 use raft::CommandResult;
 use seeded::Rng;
 

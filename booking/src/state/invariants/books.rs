@@ -59,25 +59,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{id} corrects a posting that is missing, or that was corrected twice"));
         }
     }
-    for (id, gift) in Gift::scan(state) {
-        let tenders = state.postings_of_gift(id).flat_map(|(_, posting)| &posting.tenders);
-        let spent: i64 = tenders.filter(|tender| tender.gift == Some(id)).map(|tender| tender.amount).sum();
-        if gift.balance != -spent {
-            broken.push(format!("the balance of {id} is not that of its postings"));
-        }
-        if matches!(gift.state(), GiftState::Voided | GiftState::Replaced) && gift.balance > 0 {
-            broken.push(format!("money is stranded on {id}, whose code no longer works"));
-        }
-        if gift.replaced_by().is_some_and(|new| state.gift(new).and_then(|new| new.replaces()) != Some(id)) {
-            broken.push(format!("the replacement of {id} does not name it"));
-        }
-        if gift.customer.is_some_and(|customer| state.customer_record(customer).is_none()) {
-            broken.push(format!("{id} is the credit of an unknown customer"));
-        }
-        if state.reserved_gift_amount(id) > gift.balance.max(0) {
-            broken.push(format!("unpaid orders wait for more of {id} than is left on it"));
-        }
-    }
+    broken.extend(check_gifts(state));
     // Every debt in the ledger is either an open refund or the remainder of a bank credit.
     let owed = Posting::scan(state).map(|(_, posting)| posting.owed).sum::<i64>() + super::archive::owed(state);
     let remainders: i64 = Credit::scan(state).map(|(_, credit)| credit.remainder).sum();
@@ -101,6 +83,30 @@ pub(super) fn check(state: &State) -> Vec<String> {
     for (id, _) in Reservation::scan(state) {
         if state.hold(id).is_none_or(|hold| hold.state != HoldState::Active) {
             broken.push(format!("{id} is reserved and not active"));
+        }
+    }
+    broken
+}
+
+fn check_gifts(state: &State) -> Vec<String> {
+    let mut broken = Vec::new();
+    for (id, gift) in Gift::scan(state) {
+        let tenders = state.postings_of_gift(id).flat_map(|(_, posting)| &posting.tenders);
+        let spent: i64 = tenders.filter(|tender| tender.gift == Some(id)).map(|tender| tender.amount).sum();
+        if gift.balance != -spent {
+            broken.push(format!("the balance of {id} is not that of its postings"));
+        }
+        if matches!(gift.state(), GiftState::Voided | GiftState::Replaced) && gift.balance > 0 {
+            broken.push(format!("money is stranded on {id}, whose code no longer works"));
+        }
+        if gift.replaced_by().is_some_and(|new| state.gift(new).and_then(|new| new.replaces()) != Some(id)) {
+            broken.push(format!("the replacement of {id} does not name it"));
+        }
+        if gift.customer.is_some_and(|customer| state.customer_record(customer).is_none()) {
+            broken.push(format!("{id} is the credit of an unknown customer"));
+        }
+        if state.reserved_gift_amount(id) > gift.balance.max(0) {
+            broken.push(format!("unpaid orders wait for more of {id} than is left on it"));
         }
     }
     broken

@@ -100,7 +100,7 @@ fn pass_on(
         let Some(at) = alike.or((!vacated.is_empty()).then_some(0)) else { break };
         let to = vacated.remove(at);
         change(state, cx, order.id, |order, now_ms| {
-            reseating::apply_move(order, now_ms, Actor::Node, &plan, ticket.id, to)
+            reseating::apply_move(order, now_ms, Actor::Node, &plan, ticket.id, to);
         });
         if ticket.resale.as_ref().is_some_and(|resale| resale.is_wanted_back) {
             give_to_seller(state, cx, ticket.id);
