@@ -8301,6 +8301,7 @@ export interface components {
             /** @description The amount that can be spent now, which excludes any part reserved for unpaid orders. */
             balance: components["schemas"]["Money"];
             state: components["schemas"]["GiftVoucherState"];
+            withheld?: components["schemas"]["Money"] | null;
         };
         GiftBalanceBody: {
             code: string;
