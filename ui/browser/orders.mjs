@@ -4,9 +4,52 @@ import { readFile } from 'node:fs/promises';
 import { button, clean, clerk, hold, look, printed, shows } from './clerk.mjs';
 import { letters, signIn, until } from './demo.mjs';
 import { openWatched, smallHouse } from './small-house.mjs';
+import { checkAllViews } from './views.mjs';
 import { DESK, fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
 
 export const orders = (demo) => ({
+  'orders: the box office transfers a ticket again after a mistyped address, and an accountant cannot': async () => {
+    const { sell, call, member } = await smallHouse(demo, 'Wrong Address');
+    const order = await sell(['adult', 'child'], 'cash', { name: 'Robin Ash' });
+    const [{ id }] = order.tickets;
+    const { token } = await call('POST', `/tickets/${id}/transfer`, { name: 'Kim Lee', email: 'kim@exmaple.org' });
+    const page = await clerk(demo, `/admin/order/${order.id}`, await member('box_office'));
+    const transfer = button(page.locator('footer'), 'Transfer ticket');
+    await page.locator('thead').getByRole('checkbox').check();
+    assert.ok(await transfer.isDisabled(), 'one ticket at a time');
+    await page
+      .locator('[data-ticket]')
+      .filter({ hasNotText: 'Transferred to Kim Lee' })
+      .getByRole('checkbox')
+      .uncheck();
+    await transfer.click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('kim@exmaple.org').waitFor();
+    await dialog.getByText('The old code stops working').waitFor();
+    await dialog.getByLabel('New holder’s name').fill('Kim Leigh');
+    await dialog.getByLabel('Their e-mail address').fill('kim@example.org');
+    await checkAllViews(page, 'order-transfer');
+    await button(dialog, 'Transfer ticket').click();
+    const link = await dialog.getByLabel('Link to the ticket').inputValue();
+    await checkAllViews(page, 'order-transferred');
+    await button(dialog, 'Done').click();
+    await page.locator(`[data-ticket="${id}"]`).getByText('Transferred to Kim Leigh').waitFor();
+    await checkAllViews(page, 'order-holder');
+    assert.deepEqual(page.complaints, []);
+    assert.equal((await call('GET', `/tickets/${id}`)).holder.email, 'kim@example.org');
+
+    const holder = await visitor(PHONE);
+    await holder.goto(link);
+    await holder.getByRole('img', { name: /^Code for the door/ }).waitFor();
+    const stranger = await visitor(PHONE);
+    await stranger.goto(`${demo.url}/t/${id}#${token}`);
+    await stranger.getByText('This ticket has been transferred').waitFor();
+
+    const accountant = await clerk(demo, `/admin/order/${order.id}`, await member('accountant'));
+    await accountant.getByText('Transferred to Kim Leigh').waitFor();
+    assert.equal(await button(accountant, 'Transfer ticket').count(), 0);
+  },
+
   'orders: Back from an order returns to the same place, also after "Show more"': async () => {
     const { sell, owner } = await smallHouse(demo, 'Long List');
     for (let nth = 0; nth < 60; nth += 1) await sell(['adult'], 'cash', { name: 'Robin Ash' });

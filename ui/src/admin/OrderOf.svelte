@@ -26,7 +26,7 @@
   import { dueAt } from './orders/due';
   import ExchangeStep from './orders/ExchangeStep.svelte';
   import { failureText } from './orders/failure';
-  import { currentPerformances, currentTickets, isOnResale, isSelectable, onlyValid, UNGROUPED_MAX } from './orders/groups';
+  import { currentPerformances, currentTickets, isOnResale, isSelectable, isTransferable, onlyValid, UNGROUPED_MAX } from './orders/groups';
   import InvoiceEffect from './orders/InvoiceEffect.svelte';
   import MissingInvoice from './orders/MissingInvoice.svelte';
   import OrderedGift from './orders/OrderedGift.svelte';
@@ -45,6 +45,7 @@
   import State from './orders/State.svelte';
   import Tickets from './orders/Tickets.svelte';
   import Transfer from './orders/Transfer.svelte';
+  import TransferTicket from './orders/TransferTicket.svelte';
   import { word } from './orders/words';
   import Refusal from './Refusal.svelte';
   import Reseat from './Reseat.svelte';
@@ -63,7 +64,7 @@
   let keepFees = $state(false);
   let toVoucher = $state(false);
   let reason = $state('');
-  let asks: 'refund' | 'cancel' | 'payment' | 'transfer' | 'print' | undefined = $state();
+  let asks: 'refund' | 'cancel' | 'payment' | 'transfer' | 'holder' | 'print' | undefined = $state();
   let busy = $state(false);
   let done = $state('');
   let showsAllSteps = $state(false);
@@ -237,6 +238,7 @@
               <span class="small dim">{chosen.length ? word('order.selected', { n: chosen.length }) : word('order.select')}</span>
               <div class="row push">
                 <button class="button" type="button" disabled={busy || picked.some(isOnResale) || new Set(picked.map((ticket) => ticket.showtime)).size !== 1} onclick={() => { done = ''; moving = true; }}>{tell('reseat')}</button>
+                <button class="button" type="button" disabled={busy || picked.length !== 1 || !picked.every(isTransferable)} onclick={() => ([done, asks] = ['', 'holder'])}>{word('order.transfer')}</button>
                 {#if picked.some(isOnResale) || !(picked.some(isCalledOff) || selectable.every(isCalledOff))}<Resale {order} {picked} {page} />{/if}
                 <button class="button stop" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button>
               </div>
@@ -295,6 +297,8 @@
     <RecordPayment order={id} unpaid={order.unpaid} hasBank={!!due} ondone={(now) => settled(now, word('owed.record.done'))} onno={() => (asks = undefined)} />
   {:else if asks === 'transfer' && due}
     <RecordTransfer {order} {due} ondone={({ state }) => { [asks, done] = [undefined, word(state === 'uncertain' ? 'owed.transfer.record.uncertain' : 'owed.transfer.record.done')]; void load(); }} onno={() => (asks = undefined)} />
+  {:else if asks === 'holder' && picked[0]}
+    <TransferTicket ticket={picked[0]} label={labelOf(picked[0].id) ?? ''} onchange={(now) => (order = now)} onclose={() => (asks = undefined)} />
   {:else if asks === 'print'}
     <Reprint {order} tickets={toPrint.map((ticket) => ticket.id)} onchange={(now) => ([order, done] = [now, word('reprint.done')])} onclose={() => (asks = undefined)} />
   {:else if asks === 'refund'}

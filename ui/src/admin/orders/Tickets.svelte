@@ -115,6 +115,7 @@
       {@render tick([ticket], describe(ticket.label, ticket))}
       <th scope="row" style:--depth={depth}>
         <Exact text={ticket.label} /> <span class="small dim number"><Exact text={ticket.number} /></span>
+        {#if ticket.holder}<div class="small dim holder">{word('order.holder', { name: ticket.holder.name })}</div>{/if}
       </th>
       {@render facts([ticket])}
     </tr>
@@ -197,6 +198,10 @@
   .number {
     font-weight: 400;
     white-space: nowrap;
+  }
+  .holder {
+    font-weight: 400;
+    overflow-wrap: anywhere;
   }
   .performance {
     background: var(--soft);

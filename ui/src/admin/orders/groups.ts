@@ -31,6 +31,8 @@ export const onlyValid = (tickets: Ticket[]): Ticket[] => tickets.filter(({ stat
 export const isOnResale = ({ resale }: Ticket): boolean => resale === 'offered' || resale === 'wanted_back';
 /** A ticket that waits for resale is void, but can still be taken back or refunded. */
 export const isSelectable = (ticket: Ticket): boolean => ticket.state === 'valid' || isOnResale(ticket);
+export const isTransferable = ({ state, inside_since, left_at }: Ticket): boolean =>
+  state === 'valid' && !inside_since && !left_at;
 
 /** An order's tickets without those that were exchanged for others. */
 export const currentTickets = ({ tickets }: Schemas['Order']): Ticket[] =>
