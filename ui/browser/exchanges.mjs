@@ -1,6 +1,7 @@
 // Buyers change their tickets, choose after a cancellation, and return tickets for resale.
 import assert from 'node:assert/strict';
 import { api, until } from './demo.mjs';
+import { answerWithheld } from './gifts.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { barriers, DESK, fillIn, pay, reachPaymentPage, state, visitor } from './visitor.mjs';
 
@@ -163,7 +164,7 @@ export const exchanges = (demo) => ({
 
   'a buyer pays the difference of an exchange with the credit from their order': async () => {
     const { call, book } = await theatre(demo, { exchanges: RULE });
-    const page = await visitor(SMALL_PHONE);
+    const page = await visitor({ ...SMALL_PHONE, serviceWorkers: 'block' });
     await book(page);
     const { id, tickets } = await call('GET', `/orders/${orderOf(page)}`);
     await call('POST', `/orders/${id}/refunds`, { tickets: [tickets[1].id], to_gift_voucher: true });
@@ -171,7 +172,16 @@ export const exchanges = (demo) => ({
     await link(page, 'Change date or seats').click();
     await button(page, /Friday, 19:30 Same seat €8 to pay/).click();
     await page.getByText('You have €20.00 of credit.').waitFor();
+    await page.getByText('Have a gift voucher?').click();
+    await page.getByLabel('Gift voucher code').fill('DISPUTED');
+    await answerWithheld(page, 0, 500);
+    await button(page, 'Redeem').click();
+    await page.getByRole('alert').getByText('This credit is on hold').waitFor();
+    await answerWithheld(page, 200, 300);
+    await button(page, 'Redeem').click();
+    await page.getByText('Another €3.00 is on hold').waitFor();
     await checkAllViews(page, 'exchange-credit');
+    await button(page.locator('[data-gift]'), 'Remove').click();
     await button(page, 'Use my credit').click();
     await page.locator('[data-gift]', { hasText: /Your credit\s*−€8.00/ }).waitFor();
     await button(page, 'Pay with credit and change tickets').click();

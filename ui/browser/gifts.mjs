@@ -2,7 +2,14 @@
 import assert from 'node:assert/strict';
 import { api } from './demo.mjs';
 import { houseWithAccount, isSound } from './transfer.mjs';
+import { checkAllViews } from './views.mjs';
 import { DESK, fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+
+/** Stands in for a dispute, which the demo's payment provider cannot open. */
+export function answerWithheld(page, balance, withheld) {
+  const euros = (amount) => ({ amount, currency: 'EUR' });
+  return page.route('**/gift-balance', (route) => route.fulfill({ json: { state: 'active', balance: euros(balance), withheld: euros(withheld) } }));
+}
 
 export const gifts = (demo) => ({
   'a gift voucher is bought, pays a part beside a card, takes the refund, and then pays everything': async () => {
@@ -33,7 +40,7 @@ export const gifts = (demo) => ({
     await giver.getByRole('link', { name: /^Gift voucher, €20.00/ }).waitFor();
 
     // Its code is typed where promo codes go.
-    const page = await visitor({ ...PHONE, viewport: { width: 320, height: 640 } });
+    const page = await visitor({ ...PHONE, viewport: { width: 320, height: 640 }, serviceWorkers: 'block' });
     await page.goto(url);
     await takeBest(page);
     await fillIn(page, 'Grace Hopper', 'grace.gift@example.org');
@@ -49,8 +56,11 @@ export const gifts = (demo) => ({
     };
     await redeem('NO-SUCH-CODE');
     await page.getByText('We can’t find a gift voucher').waitFor();
+    await answerWithheld(page, 2_000, 500);
     await redeem(code);
     await page.getByText('Left on it afterwards: €0.00').waitFor();
+    await page.getByText('Another €5.00 is on hold').waitFor();
+    await page.unrouteAll();
     await isSound(page, 'gift-checkout');
     // A refused code that stays in the field does not stop the payment.
     await redeem('NO-SUCH-CODE');
@@ -65,7 +75,9 @@ export const gifts = (demo) => ({
     for (const seat of await page.getByRole('checkbox', { name: /seat/i }).all()) await seat.check();
     await page.getByRole('checkbox', { name: 'Refund as a gift voucher' }).check();
     await page.getByRole('button', { name: 'Refund 2 tickets' }).tap();
-    await page.getByText(`€26.00 credited to gift voucher ${code}`).waitFor();
+    await page.getByText(`€20.00 credited to gift voucher ${code}`).waitFor();
+    const [, credit] = (await page.getByText('€6.00 credited to gift voucher').textContent()).match(/voucher (\w+)/);
+    assert.notEqual(credit, code, 'what the card paid becomes the customer’s own credit');
     assert.equal(await page.locator('main li .tag', { hasText: /refund/i }).count(), 0, 'nothing else is paid back');
     await isSound(page, 'gift-refunded');
 
@@ -75,8 +87,10 @@ export const gifts = (demo) => ({
     await giver.getByLabel('Promo code').fill(code);
     await takeBest(giver);
     await fillIn(giver, 'Ada Lovelace', 'ada.gift@example.org');
-    await giver.getByRole('button', { name: 'Pay €26.00 by gift voucher' }).waitFor();
     await giver.getByText('Add another gift voucher').click();
+    await giver.getByLabel('Gift voucher code').fill(credit);
+    await giver.getByRole('button', { name: 'Redeem' }).click();
+    await giver.getByRole('button', { name: 'Pay €26.00 by gift voucher' }).waitFor();
     await giver.getByLabel('Gift voucher code').fill('half-price');
     await giver.getByRole('button', { name: 'Redeem' }).click();
     await giver.getByText('That’s a promo code').waitFor();
@@ -87,8 +101,15 @@ export const gifts = (demo) => ({
     await page.goto(`${demo.url}/gift/${id}`);
     await page.getByLabel('Gift voucher code').fill(code);
     await page.getByRole('button', { name: 'Check balance' }).tap();
-    await page.getByText('Left on this voucher: €13.00').waitFor();
+    await page.getByText('Left on this voucher: €7.00').waitFor();
     await isSound(page, 'gift-balance');
+    await answerWithheld(page, 0, 700);
+    await page.getByRole('button', { name: 'Check balance' }).tap();
+    await page.getByText(/^€7.00 of credit is on hold/).waitFor();
+    await answerWithheld(page, 200, 500);
+    await page.getByRole('button', { name: 'Check balance' }).tap();
+    await page.getByText(/You can spend €2.00 now.*Another €5.00 is on hold/).waitFor();
+    await checkAllViews(page, 'gift-withheld');
     assert.deepEqual([...giver.complaints, ...page.complaints], []);
   },
 });

@@ -241,6 +241,7 @@
         bind:this={redeem}
         {quote}
         {options}
+        {organization}
       />{/if}
     {#if paying && options?.transfer && due?.amount}
       <paying.Method

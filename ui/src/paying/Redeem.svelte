@@ -8,9 +8,10 @@
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import { codeIn, CODES_MAX } from './codes';
+  import GiftWithheld from './GiftWithheld.svelte';
   import { explained, tell } from './words';
 
-  let { quote, options }: { quote: Quote; options: Schemas['PaymentOptions'] } = $props();
+  let { quote, options, organization }: { quote: Quote; options: Schemas['PaymentOptions']; organization: string } = $props();
 
   let typed = $state('');
   let wrong = $state('');
@@ -85,6 +86,7 @@
         <li data-gift>
           <div class="line"><span>{say('gift')}<br /><span class="small dim"><Exact text={gift.code} /></span></span><span class="num">−<Exact text={money(gift.amount)} /></span></div>
           <div class="row small"><span class="dim"><Filled text={tell('redeem.left')} sum={money(gift.left)} /></span><button class="button quiet small" type="button" aria-label={tell('redeem.remove', { code: gift.code })} onclick={() => change(() => remove(gift.code))}>{say('remove')}</button></div>
+          <GiftWithheld {organization} code={gift.code} />
         </li>
       {/each}
     </ul>

@@ -9,10 +9,14 @@ export const codeIn = (typed: string): string => typed.replace(/\s/g, '').toUppe
 export const keptCodes = (): string[] => stored<string[]>(CODES, [], visit);
 export const keepCodes = (codes: string[]): void => store(CODES, codes, visit);
 
+/** What is on a gift voucher; nothing if the code is unknown or the request fails. */
+export const balanceOf = (organization: string, code: string) =>
+  given(client.POST('/api/v1/gift-balance', { body: { organization, code } })).catch(() => undefined);
+
 /** Keeps a code for the checkout if it is a gift voucher's with money on it; says whether it is. */
 export async function keepIfGift(organization: string, typed: string): Promise<boolean> {
   const code = codeIn(typed);
-  const found = await given(client.POST('/api/v1/gift-balance', { body: { organization, code } })).catch(() => undefined);
+  const found = await balanceOf(organization, code);
   if (!found?.balance.amount) return false;
   keepCodes([...new Set([...keptCodes(), code])]);
   return true;

@@ -6,6 +6,7 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { codeIn, CODES_MAX } from '../../paying/codes';
   import CreditOffer from '../../paying/CreditOffer.svelte';
@@ -39,11 +40,12 @@
   async function redeem(): Promise<void> {
     const code = codeIn(typed);
     if (isUsed(code)) throw new Refused({ code: 'conflict', status: 409, reason: 'duplicate-tender' });
-    const { balance } = await given(client.POST('/api/v1/gift-balance', { body: { organization, code } }));
+    const { balance, withheld } = await given(client.POST('/api/v1/gift-balance', { body: { organization, code } }));
     if (balance.currency !== difference.currency) throw new Refused({ code: 'not-found', status: 404 });
+    if (!balance.amount && withheld) throw new Refused({ code: 'conflict', status: 409, reason: 'gift-withheld' });
     if (!balance.amount) throw new Refused({ code: 'gift-balance-too-low', status: 409 });
     typed = '';
-    await use([...gifts, { code, balance }]);
+    await use([...gifts, { code, balance, withheld }]);
   }
 
   /** Redeems a code that was left in the field. Says whether the buyer has to look again before paying. */
@@ -55,7 +57,7 @@
 </script>
 
 <div role="status" tabindex="-1" bind:this={list}>
-  {#each shares as { code, amount, isCredit } (code)}
+  {#each shares as { code, amount, isCredit, withheld } (code)}
     <div class="row small" data-gift>
       {isCredit ? tell('heading.credit') : say('gift')}
       <Exact text="−{money({ ...difference, amount })}" />
@@ -63,6 +65,7 @@
         {say('remove')}
       </button>
     </div>
+    {#if withheld}<p class="small dim"><Filled text={tell('balance.withheld.rest')} sum={money(withheld)} /></p>{/if}
   {/each}
 </div>
 {#if takesMore}

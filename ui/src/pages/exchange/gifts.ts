@@ -3,7 +3,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { isSignedIn } from '../../api/kept';
 import { CODES_MAX } from '../../paying/codes';
 
-export type Gift = { code: string; balance: Schemas['Money']; isCredit?: boolean };
+export type Gift = { code: string; balance: Schemas['Money']; withheld?: Schemas['Money'] | null; isCredit?: boolean };
 
 /** What each pays of the difference, in turn, and what is then due. Those that are not needed are left out. */
 export function sharesOf(gifts: Gift[], difference: number): { shares: (Gift & { amount: number })[]; due: number } {
