@@ -120,5 +120,5 @@ pub const REPLACED_INVOICES: u32 = 11;
 pub const EARLY_TRANSFERS: u32 = 11;
 /// An order that awaits a transfer keeps its other showtimes when one is cancelled.
 pub const REDUCED_ORDERS: u32 = 11;
-/// The buyer cannot transfer a ticket that somebody else holds.
-pub const HOLDERS_KEEP_TICKETS: u32 = 11;
+/// A transfer can be refused if the ticket has a holder already.
+pub const UNLESS_TRANSFERRED: u32 = 11;

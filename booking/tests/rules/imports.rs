@@ -162,7 +162,12 @@ fn old_code_admits_one_person_until_transfer_or_refund() {
     assert!(matches!(scan(&mut fixture, 1), Verdict::AlreadyInside { .. }));
     let ticket = fixture.state.ticket_of_old_code(SHOP, 2).unwrap();
     let holder = Holder { name: "Ben".into(), email: "ben@x.org".into() };
-    fixture.must(Command::TransferTicket(Box::new(TransferTicket { organization: Some(SHOP), ticket, holder })));
+    fixture.must(Command::TransferTicket(Box::new(TransferTicket {
+        organization: Some(SHOP),
+        ticket,
+        holder,
+        unless_transferred: Added(None),
+    })));
     assert_eq!(scan(&mut fixture, 2), Verdict::Replaced);
     // The refund is paid outside Usher, so it has no task for the payment provider.
     let tickets = vec![fixture.state.ticket_of_old_code(SHOP, 3).unwrap()];

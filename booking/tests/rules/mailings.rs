@@ -84,7 +84,12 @@ fn refund(fixture: &mut Fixture, order: u128) {
 pub(crate) fn transfer(fixture: &mut Fixture, order: u128, nth: usize, email: &str) {
     let ticket = fixture.state.order(OrderId(order)).unwrap().tickets[nth].id;
     let holder = Holder { name: "Ben".into(), email: email.into() };
-    fixture.must(Command::TransferTicket(Box::new(TransferTicket { organization: Some(SHOP), ticket, holder })));
+    fixture.must(Command::TransferTicket(Box::new(TransferTicket {
+        organization: Some(SHOP),
+        ticket,
+        holder,
+        unless_transferred: Added(None),
+    })));
 }
 
 fn announce(id: u128, showtime: ShowtimeId, audience: Audience) -> Command {

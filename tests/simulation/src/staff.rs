@@ -113,7 +113,8 @@ impl StaffClient {
     async fn transfer(&mut self, showtime: ShowtimeId) -> Option<()> {
         let (_, ticket) = self.random_ticket(showtime)?;
         let holder = Holder { name: "Zoe".into(), email: "zoe@example.org".into() };
-        let transfer = TransferTicket { organization: Some(SHOP), ticket: ticket.id, holder };
+        let transfer =
+            TransferTicket { organization: Some(SHOP), ticket: ticket.id, holder, unless_transferred: Added(None) };
         self.submit(Command::TransferTicket(Box::new(transfer))).await?.outcome.ok()?;
         self.workload.machines.trace.count("tickets passed on");
         Some(())
@@ -147,7 +148,7 @@ impl StaffClient {
             types,
             voucher,
             access,
-            replaces: booking::Added(None),
+            replaces: Added(None),
         };
         self.submit(Command::PlaceHold(hold)).await?.outcome.ok()?;
         let online = Pay::Online { id: PaymentId(id), return_url: None, token: None };

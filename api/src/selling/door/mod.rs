@@ -7,9 +7,9 @@
 use axum::extract::State as AxumState;
 use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
-use booking::rules_version;
 use booking::selling::door::{Direction, Holder, Scanned, Verdict};
 use booking::selling::orders::{Order, Payment, TicketNumber};
+use booking::{Added, rules_version};
 use documents::showtime_view::order_showtimes;
 use raft::CommandResult;
 use serde::{Deserialize, Deserializer, Serialize, de};
@@ -122,6 +122,10 @@ pub(crate) struct TransferBody {
     #[serde(default)]
     #[schema(value_type = String, max_length = 200)]
     email: Box<str>,
+    /// For the buyer and staff: refuses with `ticket-transferred` if the ticket has a holder already, instead of taking
+    /// it from them. It has no effect until every node runs 0.5.0.
+    #[serde(default)]
+    unless_transferred: bool,
 }
 
 /// The order, with the transferred ticket's new token.
@@ -319,11 +323,10 @@ async fn transferrer(
 
 #[utoipa::path(post, path = "/api/v1/tickets/{ticket}/transfer", tag = "Holds and orders",
     summary = "Transfer a ticket",
-    description = "The ticket gets a new code, and the old one stops working. For the buyer until the ticket has a \
-        holder, for that holder (whose response only has `token`), and for staff with the scope `sell`. \
-        Give the `token` to the new holder, for \
-        example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the ticket and \
-        its code until the ticket is transferred again.", request_body = TransferBody,
+    description = "The ticket gets a new code, and the old one stops working. For the buyer, for the ticket's \
+        holder (whose response only has `token`), and for staff with the scope `sell`. Give the `token` to the new \
+        holder, for example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the \
+        ticket and its code until the ticket is transferred again.", request_body = TransferBody,
     responses((status = 200, description = "The new holder's token, and the order", body = TransferredJson)))]
 pub(crate) async fn transfer(
     AxumState(app): AxumState<App>,
@@ -343,7 +346,10 @@ pub(crate) async fn transfer(
     }
     let result = match by {
         Transferrer::Owner(organization) => {
-            app.propose(&request, tenant, TransferTicket { organization, ticket: id, holder }).await?
+            let is_in_force = app.cluster.state().meta().rules_version >= rules_version::UNLESS_TRANSFERRED;
+            let unless_transferred = Added((body.unless_transferred && is_in_force).then_some(()));
+            app.propose(&request, tenant, TransferTicket { organization, ticket: id, holder, unless_transferred })
+                .await?
         }
         Transferrer::Holder(generation) => {
             app.propose(&request, tenant, TransferHeldTicket { ticket: id, generation, holder }).await?

@@ -8,7 +8,8 @@ use documents::showtime_view::ShowtimeView;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::view::{ItemJson, PaymentJson, item, online_payment, provider_name, state_name};
+use super::payments::{PaymentJson, online_payment, provider_name};
+use super::view::{ItemJson, item, state_name};
 use crate::app::App;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;

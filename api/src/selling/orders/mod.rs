@@ -27,6 +27,7 @@ pub(crate) mod index;
 pub(crate) mod options;
 pub(crate) mod paying;
 pub(crate) mod payment_status;
+mod payments;
 pub(crate) mod reissuing;
 mod remote;
 pub(crate) mod reseating;

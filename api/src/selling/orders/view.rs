@@ -1,17 +1,11 @@
-//! An order as JSON: items, payments, refunds, tickets, history.
-
-use std::borrow::Cow;
+//! An order as JSON: items, refunds, tickets, history.
 
 use booking::State;
 use booking::finance::books::ledger::{Posting, PostingId, PostingKind};
-use booking::finance::books::tenders::{Method, Tender};
+use booking::finance::books::tenders::Method;
 use booking::finance::merchants::Mode;
-use booking::finance::payments::list::OrderPayment;
-use booking::finance::payments::{OnlinePayment, OnlineState};
 use booking::finance::refunds::{Refund, RefundCause, RefundState};
-use booking::ids::{
-    CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, PaymentId, RefundId, ShowtimeId, TicketId,
-};
+use booking::ids::{CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, RefundId, ShowtimeId, TicketId};
 use booking::messages::contacts::ContactId;
 use booking::selling::orders::{BookingReference, Buyer, Order, OrderPart, OrderState, Payment};
 use documents::receipt::Receipt;
@@ -23,7 +17,7 @@ use super::answers::{self, AnsweredQuestionJson};
 use super::balance::BalanceJson;
 use super::exchanges::{self, ExchangeJson, ExchangePaymentJson};
 use super::history::{StepJson, is_for_buyers, step};
-use super::paying::{FREE, TRANSFER};
+use super::payments::{PaymentJson, add_provider_details, exchange_payments, first_payments};
 use super::remote::{self, CreditedJson, GiftJson};
 use super::waiver::WaiverJson;
 use crate::app::App;
@@ -62,34 +56,6 @@ pub(crate) enum BoxOfficeKind {
     Comp,
 }
 
-/// How a payment at the box office was made.
-#[derive(Debug, Clone, Copy, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = PaymentKind)]
-enum KindJson {
-    Cash,
-    Comp,
-    Card,
-    Transfer,
-    Invoice,
-    Gift,
-    Register,
-}
-
-impl KindJson {
-    fn from_method(method: Method) -> Option<Self> {
-        match method {
-            Method::Cash => Some(Self::Cash),
-            Method::Card => Some(Self::Card),
-            Method::Transfer => Some(Self::Transfer),
-            Method::Invoice => Some(Self::Invoice),
-            Method::Gift => Some(Self::Gift),
-            Method::Register => Some(Self::Register),
-            Method::Online | Method::Elsewhere => None,
-        }
-    }
-}
-
 /// The part of an order that comes from one hold.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = OrderItem)]
@@ -109,50 +75,6 @@ pub(super) struct ItemJson<'a> {
     voucher: Option<&'a str>,
     receipt: ReceiptJson,
     total: MoneyJson,
-}
-
-#[derive(Debug, Serialize, ToSchema)]
-#[schema(as = OrderPayment)]
-pub(super) struct PaymentJson<'a> {
-    /// For payments by the provider.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    id: Option<PaymentId>,
-    /// `box_office`, `free` (there was nothing to pay), `imported` (paid in another ticket system, where the order's
-    /// number was `reference`), `transfer`, `gift` or the payment provider's name.
-    method: &'a str,
-    /// For sales at the box office, and gift vouchers.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    kind: Option<KindJson>,
-    /// `creating` (waiting for the provider), `awaiting_buyer`, `capturing` (authorized, seats are kept) or `captured`;
-    /// `lapsing`, `voiding` and `voided` if it will not be paid. Until its order is paid, a transfer is
-    /// `awaiting_transfer` and a gift voucher `reserved`.
-    state: &'static str,
-    amount: MoneyJson,
-    captured: MoneyJson,
-    /// Where the buyer can pay, while payment is due.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    page: Option<&'a str>,
-    /// How long the seats are kept. An authorized payment keeps them longer.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pays_until: Option<Time>,
-    /// Why the last attempt was declined.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    declined: Option<&'a str>,
-    /// The provider's ID of the payment, or the reference of a tender.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    reference: Option<Cow<'a, str>>,
-    /// What the provider has refunded of this payment; staff only.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    refunded: Option<MoneyJson>,
-    /// The `order` in the metadata that the provider has with this payment; staff only.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    provider_order: Option<OrderId>,
-    /// The exchange whose difference this paid.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    exchange: Option<ExchangeId>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -304,132 +226,6 @@ pub(crate) fn state_name(state: OrderState) -> &'static str {
     }
 }
 
-impl<'a> PaymentJson<'a> {
-    fn captured(method: &'a str, kind: Option<KindJson>, amount: MoneyJson) -> Self {
-        Self {
-            id: None,
-            method,
-            kind,
-            state: "captured",
-            amount,
-            captured: amount,
-            page: None,
-            pays_until: None,
-            declined: None,
-            reference: None,
-            refunded: None,
-            provider_order: None,
-            exchange: None,
-        }
-    }
-
-    fn at_desk(order: &Order, tender: &Tender, viewer: OrderViewer) -> Self {
-        let amount = MoneyJson::new(tender.amount, order.total.currency);
-        let reference =
-            (!tender.reference.is_empty() && viewer == OrderViewer::Staff).then(|| tender.reference.to_string().into());
-        Self { reference, ..Self::captured("box_office", KindJson::from_method(tender.method), amount) }
-    }
-}
-
-pub(super) fn provider_name<'a>(app: &'a App, order: &Order) -> &'a str {
-    if order.payee.is_some() { STRIPE } else { app.payment_method() }
-}
-
-fn exchange_payments<'a>(app: &'a App, state: &State, order: &Order, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
-    let payments = state.payments_of(order).into_iter().filter_map(|OrderPayment { tender, exchange, provider }| {
-        let mut json = PaymentJson { exchange: Some(exchange?.id), ..PaymentJson::at_desk(order, &tender, viewer) };
-        if let Some(paid) = provider {
-            (json.id, json.method) = (Some(paid.online.id), provider_name(app, paid.order));
-            json.reference = paid.online.intent().map(|intent| intent.to_owned().into());
-        } else if !exchange?.is_at_desk {
-            (json.method, json.reference) = ("gift", Some(tender.reference.into_string().into()));
-        }
-        Some(json)
-    });
-    payments.collect()
-}
-
-/// Adds what is needed to compare the payments with the provider's ledger.
-fn add_provider_details(state: &State, order: &Order, payments: &mut [PaymentJson<'_>]) {
-    for paid in state.provider_payments(order) {
-        if let Some(json) = payments.iter_mut().find(|json| json.id == Some(paid.online.id)) {
-            let refunded = state.refunded_by_provider(order, paid.order.id);
-            json.refunded = Some(MoneyJson::new(refunded, order.total.currency));
-            json.provider_order = Some(paid.order.id);
-        }
-    }
-}
-
-fn payments<'a>(order: &'a Order, method: &'a str, viewer: OrderViewer) -> Vec<PaymentJson<'a>> {
-    let amount = MoneyJson::new(order.first_total(), order.total.currency);
-    let immediate = |method, kind| PaymentJson::captured(method, kind, amount);
-    match &order.payment {
-        Payment::Cash => return vec![immediate("box_office", Some(KindJson::Cash))],
-        Payment::Comp => return vec![immediate("box_office", Some(KindJson::Comp))],
-        Payment::Free => return vec![immediate(FREE, None)],
-        Payment::Imported(number) => {
-            return vec![PaymentJson { reference: Some(Cow::Borrowed(number)), ..immediate("imported", None) }];
-        }
-        Payment::Desk(paid) if paid.tenders.is_empty() => return vec![immediate("box_office", None)],
-        Payment::Desk(paid) => {
-            return paid.tenders.iter().map(|one| PaymentJson::at_desk(order, one, viewer)).collect();
-        }
-        Payment::Online(_) | Payment::Remote(_) => {}
-    }
-    let part = |method, kind, pending_state, amount| {
-        let (state, captured) = match order.state {
-            OrderState::Pending => (pending_state, 0),
-            OrderState::Cancelled | OrderState::Failed => ("voided", 0),
-            OrderState::Paid | OrderState::PartlyRefunded | OrderState::Refunded => ("captured", amount),
-        };
-        let [amount, captured] = [amount, captured].map(|amount| MoneyJson::new(amount, order.total.currency));
-        PaymentJson { state, amount, captured, ..immediate(method, kind) }
-    };
-    let transfer = order.transfer().map(|transfer| PaymentJson {
-        pays_until: Some(Time(transfer.kept_until_ms)),
-        reference: order.transfer_code().map(|code| bank::grouped(&bank::reference(code)).into()),
-        ..part(TRANSFER, None, "awaiting_transfer", order.due().amount)
-    });
-    let gifts = order.gifts().iter().map(|tender| PaymentJson {
-        reference: Some(Cow::Borrowed(&tender.reference)),
-        ..part("gift", Some(KindJson::Gift), "reserved", tender.amount)
-    });
-    order
-        .online()
-        .map(|online| online_payment(order, online, method))
-        .into_iter()
-        .chain(transfer)
-        .chain(gifts)
-        .collect()
-}
-
-pub(super) fn online_payment<'a>(order: &Order, online: &'a OnlinePayment, method: &'a str) -> PaymentJson<'a> {
-    let is_payable = online.state().may_lapse();
-    PaymentJson {
-        id: Some(online.id),
-        method,
-        kind: None,
-        state: match online.state() {
-            OnlineState::Creating => "creating",
-            OnlineState::Awaiting => "awaiting_buyer",
-            OnlineState::Capturing => "capturing",
-            OnlineState::Captured => "captured",
-            OnlineState::Lapsing => "lapsing",
-            OnlineState::Voiding => "voiding",
-            OnlineState::Voided => "voided",
-        },
-        amount: order.due().into(),
-        captured: MoneyJson::new(online.captured(), order.total.currency),
-        page: online.page().filter(|_| is_payable),
-        pays_until: Some(Time(online.pays_until_ms)),
-        declined: online.declined(),
-        reference: online.intent().map(Cow::Borrowed),
-        refunded: None,
-        provider_order: None,
-        exchange: order.exchange_order.as_ref().map(|exchange_order| exchange_order.exchange.id),
-    }
-}
-
 /// The tenders of a posting that staff recorded, after its corrections. A reversed posting has none.
 fn corrected_tenders(state: &State, id: PostingId, viewer: OrderViewer) -> Option<Vec<TenderJson>> {
     let manual = state.manual_posting(id)?;
@@ -544,7 +340,7 @@ pub(crate) fn view<'a>(
     let state = (staff || !is_plain).then(|| app.cluster.state());
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
-    let mut payments = payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer);
+    let mut payments = first_payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer);
     payments.extend(state.iter().flat_map(|state| exchange_payments(app, state, order, viewer)));
     let for_staff = state.as_deref().filter(|_| staff);
     if let Some(state) = for_staff {

@@ -1,4 +1,4 @@
-//! `/api/v1/tickets/{ticket}/return`, `/api/v1/orders/{order}/returns`: returns tickets for resale, and takes them back.
+//! `/api/v1/tickets/{ticket}/return`, `/api/v1/orders/{order}/returns`: returns tickets for resale, or takes them back.
 
 use axum::extract::State as AxumState;
 use booking::Added;

@@ -223,14 +223,18 @@ async fn a_voucher_is_bought_spent_and_refunded_to_and_its_code_cannot_be_guesse
     assert_eq!(rest["transfer"]["amount"]["amount"], 2 * TICKET_PRICE - 6_000);
     shop.transfer(&rest, "33,00").await;
     let refunded = shop.post(&format!("/orders/{}/refunds", id(&rest)), json!({ "to_gift_voucher": true })).await;
-    let credited = json!([{ "code": code, "amount": { "amount": TICKET_PRICE, "currency": "EUR" } }]);
-    assert_eq!(refunded.expect(201)["refunds"][0]["credited"], credited);
-    assert!(shop.last_email(&rest).text.contains(&format!("€46.50 on the gift voucher {code}")));
+    // The voucher gets back what it paid, and what the buyer transferred becomes their own credit.
+    let refunded = refunded.expect(201);
+    let own = refunded["credit"][0]["code"].as_str().unwrap();
+    let credited = |code, amount| json!({ "code": code, "amount": { "amount": amount, "currency": "EUR" } });
+    assert_eq!(refunded["refunds"][0]["credited"], json!([credited(code, 1_350), credited(own, 3_300)]));
+    let text = shop.last_email(&rest).text;
+    assert!(text.contains(&format!("€13.50 on the gift voucher {code}")) && text.contains(own), "{text}");
 
     let balance = async |code: &str| {
         shop.node.buyer("POST", "/api/v1/gift-balance", &json!({ "organization": organization, "code": code })).await
     };
-    assert_eq!(balance(code).await.expect(200)["balance"]["amount"], TICKET_PRICE);
+    assert_eq!(balance(code).await.expect(200)["balance"]["amount"], 1_350);
     for guess in 0..10 {
         balance(&format!("GUESS{guess}")).await.problem(404, "not-found");
     }

@@ -182,6 +182,8 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/customers/{customer}/duplicates/{other}",
     "/customers/{customer}/merges/{other}",
     "/customers/{customer}/merges/{other}",
+    "/customers/{customer}/merges/{other}/undo",
+    "/customers/{customer}/merges/{other}/undo/preview",
     "/customers/{customer}/orders/{order}",
     "/gift-vouchers",
     "/gift-vouchers/{gift}/block",

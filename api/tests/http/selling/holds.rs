@@ -187,9 +187,10 @@ async fn holds_become_an_order_with_tickets() {
 
     let path = format!("/api/v1/orders/{}", id(&order));
     assert_eq!(node.staff("GET", &path, &Value::Null).await.expect(200), order);
-    // Only staff see the seller's name and the customer.
+    // Only staff see the seller's name, the customer and the balance.
     let mut buyer_view = order.clone();
     buyer_view.as_object_mut().unwrap().remove("customer").unwrap();
+    buyer_view.as_object_mut().unwrap().remove("balance").unwrap();
     for step in buyer_view["history"].as_array_mut().unwrap() {
         assert_eq!(step.as_object_mut().unwrap().remove("by_name").unwrap(), "first key");
     }

@@ -150,6 +150,11 @@ async fn transferred_ticket_has_a_new_code_only_for_the_new_holder() {
     }
     assert_eq!(sold.scan(&json!({"code": old})).await["verdict"], "replaced");
 
+    let careful = json!({"name": "Ann", "unless_transferred": true});
+    let refused = sold.node.with_token(&sold.token, "POST", &transfer, &careful).await.problem(409, "conflict");
+    assert_eq!(refused["reason"], "ticket-transferred");
+    sold.node.with_token(&sold.token, "POST", &format!("{}/transfer", sold.path(1)), &careful).await.expect(200);
+
     // After a second transfer, the previous holder's token gets 409.
     let again = json!({"name": "Ann", "email": "ann@example.org"});
     let transferred = sold.node.with_token(&sold.token, "POST", &transfer, &again).await.expect(200);

@@ -265,6 +265,8 @@ pub struct TransferTicket {
     pub ticket: TicketId,
     /// The new holder.
     pub holder: Holder,
+    /// Refuses the transfer if the ticket has a holder already.
+    pub unless_transferred: Added<(), 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -551,31 +551,6 @@ impl State {
         self.bank.credits.get(&id)
     }
 
-    /// How many credits an organization has, including duplicates. The number never decreases.
-    pub fn credit_count(&self, organization: OrganizationId) -> u32 {
-        self.bank.credits.index().counts.get(&organization).copied().unwrap_or(0)
-    }
-
-    /// The credits of an organization with ids before `end`, newest first. With `open`, only those that are unmatched
-    /// or have a remainder.
-    pub fn credits_before(
-        &self,
-        organization: OrganizationId,
-        end: CreditId,
-        open: bool,
-    ) -> impl Iterator<Item = &Arc<Credit>> {
-        let index = self.bank.credits.index();
-        let ids =
-            if open { &index.open } else { &index.listed }.range((organization, CreditId(0))..(organization, end));
-        ids.rev().filter_map(|((_, id), ())| self.credit(*id))
-    }
-
-    /// The credits that were ever assigned to an order, oldest first.
-    pub fn credits_of(&self, order: OrderId) -> impl Iterator<Item = &Arc<Credit>> {
-        let ids = self.bank.credits.index().by_order.range((order, CreditId(0))..=(order, CreditId(u128::MAX)));
-        ids.filter_map(|((_, id), ())| self.credit(*id))
-    }
-
     pub(super) fn unused_credits(&self, order: OrderId) -> impl Iterator<Item = &Arc<Credit>> {
         self.credits_of(order).filter(move |credit| credit.remainder > 0 && credit.orders.last() == Some(&order))
     }

@@ -1,5 +1,5 @@
-//! A transfer that the bank booked before a refund reduced its invoice, but that was imported afterwards. It is too much
-//! today, but it was not on its own day: the books must show neither an unpaid invoice nor a debt for the days between.
+//! A transfer that the bank booked before a refund reduced its invoice, but that was imported afterwards. It is too
+//! much today, but was not on its own day. For the days between, the books must show neither unpaid invoice nor debt.
 
 use std::collections::BTreeMap;
 

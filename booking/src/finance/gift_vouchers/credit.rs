@@ -1,5 +1,5 @@
-//! Refunds to gift vouchers. A voucher gets back what it paid. Anything more is *credit*: money of the order's customer,
-//! on a voucher that names them.
+//! Refunds to gift vouchers. A voucher gets back what it paid. Anything more is *credit*: money of the order's
+//! customer, on a voucher that names them.
 
 use std::collections::{BTreeMap, BTreeSet};
 

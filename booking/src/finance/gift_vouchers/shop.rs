@@ -99,8 +99,8 @@ impl State {
         self.gift_vouchers.shops.get(&organization)
     }
 
-    /// The spendable amount of a gift voucher, in minor units: its balance less what unpaid orders have reserved and what
-    /// is withheld. It is 0 unless the voucher is active.
+    /// The spendable amount of a gift voucher, in minor units: its balance less what unpaid orders have reserved and
+    /// what is withheld. It is 0 unless the voucher is active.
     pub fn available_gift_balance(&self, gift: GiftId) -> i64 {
         let active = self.gift(gift).filter(|voucher| voucher.state() == GiftState::Active);
         active.map_or(0, |voucher| self.unreserved_gift_balance(voucher.id) - self.withheld_credit(gift))

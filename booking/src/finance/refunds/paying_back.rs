@@ -31,7 +31,7 @@ pub(crate) fn pay_back(
         order_postings::post_order(state, cx, order.id, None);
     }
     let (id, split) = (refund.id, RefundSplit::new(state, order, refund.amount, as_gift.is_some()));
-    // Credit that a chargeback covers is issued and taken back, so that an appeal returns it as credit and not as money.
+    // Credit that a chargeback covers is issued and taken back, so that an appeal returns it as credit, not as money.
     let covered_credit = if has_balance && as_gift.is_some() { split.charged_back } else { 0 };
     let credits = credit::refund_tenders(state, cx, order, split.to_gifts, covered_credit, as_gift);
     if !credits.is_empty() {

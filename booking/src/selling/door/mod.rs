@@ -13,7 +13,6 @@ use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket, text
 use crate::finance::refunds::find;
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
 use crate::operations::archive::ArchiveKey;
-use crate::rules_version;
 use crate::selling::orders::{Order, OrderStep, Ticket, add_step, change};
 use crate::state::{Context, State};
 use crate::{limits, messages};
@@ -235,6 +234,10 @@ pub(crate) fn transfer(
     actor: Actor,
     c: &TransferTicket,
 ) -> Result<Arc<Order>, Rejection> {
+    let order = state.order_of_ticket(c.ticket).and_then(|order| find(state, order.id, c.organization).ok());
+    if c.unless_transferred.is_some() && order.is_some_and(|o| o.ticket(c.ticket).is_some_and(|t| t.holder.is_some())) {
+        return Err(Conflict::TicketTransferred.into());
+    }
     transfer_to(state, cx, actor, c.ticket, c.organization, None, &c.holder)
 }
 
@@ -272,10 +275,6 @@ fn transfer_to(
     }
     if ticket.admission.is_some() {
         return Err(Conflict::TicketUsed.into());
-    }
-    let by_buyer = organization.is_none() && expected_generation.is_none();
-    if by_buyer && ticket.holder.is_some() && state.follows(rules_version::HOLDERS_KEEP_TICKETS) {
-        return Err(Conflict::TicketTransferred.into());
     }
     if ticket.generation >= limits::TRANSFERS_PER_TICKET_MAX {
         return Err(Conflict::TooManyTransfers.into());

@@ -168,8 +168,8 @@ fn undoing_a_merge_gives_spent_credit_back_and_takes_the_wrong_address_off_the_o
 #[test]
 fn an_order_that_was_really_the_other_persons_goes_to_them_with_nothing_to_restore() {
     let (mut office, undo, id) = BoxOffice::after_wrong_merge();
-    let older = office.fixture.state.orders_of_customer(undo.other).next().unwrap().id;
-    let refused = office.apply(UndoMerge { moved_orders: vec![older], ..undo.clone() }.into_command());
+    let before_merge = office.fixture.state.orders_of_customer(undo.other).next().unwrap().id;
+    let refused = office.apply(UndoMerge { moved_orders: vec![before_merge], ..undo.clone() }.into_command());
     assert_eq!(refused, Err(Conflict::NotBookedSinceMerge.into()));
     office.apply(UndoMerge { moved_orders: vec![id], ..undo.clone() }.into_command()).unwrap();
     let order = office.latest(id);

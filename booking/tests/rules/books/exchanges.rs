@@ -184,7 +184,14 @@ fn a_scan_transfer_or_refund_meanwhile_fails_the_exchange_and_releases_the_payme
         };
         match case {
             0 => drop(office.apply(scan.into_command()).unwrap()),
-            1 => drop(office.apply(TransferTicket { organization: None, ticket, holder }.into_command()).unwrap()),
+            1 => drop(
+                office
+                    .apply(
+                        TransferTicket { organization: None, ticket, holder, unless_transferred: Added(None) }
+                            .into_command(),
+                    )
+                    .unwrap(),
+            ),
             _ => assert!(office.refund(&order, &[0], false).is_ok()),
         }
         let exchange_order = office.exchange_order(order.id);

@@ -329,22 +329,24 @@ impl Evening {
         Some(self.office.apply(Command::ReportDispute(report.into())).map(drop))
     }
 
+    fn resell(&mut self) -> Option<Result<(), Rejection>> {
+        let ticket = self.random_order(|order| !order.tickets.is_empty())?.tickets.last()?.clone();
+        let set = SetResale {
+            organization: Some(SHOP),
+            ticket: ticket.id,
+            is_returned: ticket.is_valid(),
+            more_tickets: Added(None),
+        };
+        Some(self.office.apply(set.into_command()).map(drop))
+    }
+
     /// Performs a random action and returns its name and result. Returns `None` if there was nothing to act on, or if
     /// the step only changed prices and advanced the time.
     fn step(&mut self) -> Option<(&'static str, Result<(), Rejection>)> {
         self.office.clerk = Actor::Key(KeyId(self.rng.choose(&[1, 2])));
         Some(match self.rng.below(54) {
             47..=52 => self.exchange()?,
-            53 => {
-                let ticket = self.random_order(|order| !order.tickets.is_empty())?.tickets.last()?.clone();
-                let set = SetResale {
-                    organization: Some(SHOP),
-                    ticket: ticket.id,
-                    is_returned: ticket.is_valid(),
-                    more_tickets: Added(None),
-                };
-                ("resale", self.office.apply(set.into_command()).map(drop))
-            }
+            53 => ("resale", self.resell()?),
             43..=46 => self.change_gift()?,
             37..=42 => self.correct_credit()?,
             36 => ("chargeback", self.lose_dispute()?),

@@ -229,7 +229,12 @@ pub(super) fn order_commands() -> Vec<Command> {
         }))
     };
     let held = TransferHeldTicket { ticket: TicketId(0x1a), generation: 1, holder: holder() };
-    let transfer = TransferTicket { organization: None, ticket: TicketId(0x1a), holder: holder() };
+    let transfer = TransferTicket {
+        organization: None,
+        ticket: TicketId(0x1a),
+        holder: holder(),
+        unless_transferred: Added(None),
+    };
     vec![
         place(Pay::Comp),
         place(Pay::Cash),

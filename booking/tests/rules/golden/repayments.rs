@@ -1,6 +1,6 @@
 //! Samples of write-offs, named credit, undone merges, returns of several tickets and replaced invoices.
 
-use booking::command::{SetResale, UndoMerge, WriteOffChargeback};
+use booking::command::{SetResale, TransferTicket, UndoMerge, WriteOffChargeback};
 use booking::customers::{Customer, UndoneMerge};
 use booking::finance::bank_transfers::transfers::TransferMessage;
 use booking::finance::books::invoice_details::MissingDetails;
@@ -10,6 +10,7 @@ use booking::finance::gift_vouchers::Gift;
 use booking::finance::merchants::disputes::Disputes;
 use booking::ids::{CreditId, CustomerId, HoldId, MessageId, RefundId, TicketId};
 use booking::messages::{DeliveryStatus, Message, MessageKind};
+use booking::selling::door::Holder;
 use booking::selling::orders::OrderStep;
 use booking::{Actor, Added, Command, Payload, Record};
 
@@ -28,9 +29,14 @@ pub(super) fn commands() -> [Command; 2] {
     [WriteOffChargeback { organization: ORG, order: ORDER, is_written_off: true }.into_command(), undo.into_command()]
 }
 
-pub(super) fn commands_with_added_fields() -> [Command; 1] {
+pub(super) fn commands_with_added_fields() -> [Command; 2] {
+    let holder = Holder { name: "Bea".into(), email: "bea@example.org".into() };
     let more_tickets = Added(Some(vec![TicketId(2)]));
-    [SetResale { organization: Some(ORG), ticket: TicketId(1), is_returned: true, more_tickets }.into_command()]
+    [
+        SetResale { organization: Some(ORG), ticket: TicketId(1), is_returned: true, more_tickets }.into_command(),
+        TransferTicket { organization: None, ticket: TicketId(1), holder, unless_transferred: Added(Some(())) }
+            .into_command(),
+    ]
 }
 
 pub(super) fn records() -> Vec<Record> {

@@ -7,7 +7,7 @@ use booking::limits::{CHANGE_EVENT_KEPT_MS, DAY_MS};
 use booking::selling::door::{Direction, Holder};
 use booking::selling::orders::{Order, OrderState};
 use booking::state::invariants;
-use booking::{Command, State, rules_version};
+use booking::{Added, Command, State, rules_version};
 
 use super::super::fixture::SHOP;
 use super::refunds::Shop;
@@ -69,7 +69,9 @@ fn erasing_a_buyer_reaches_every_earlier_change() {
     let ticket = shop.get(id).tickets[0].id;
     for email in ["ben@example.org", "cy@example.org"] {
         let holder = Holder { name: "Somebody".into(), email: email.into() };
-        shop.fixture.must(Command::TransferTicket(TransferTicket { ticket, organization: Some(SHOP), holder }.into()));
+        shop.fixture.must(Command::TransferTicket(
+            TransferTicket { ticket, organization: Some(SHOP), holder, unless_transferred: Added(None) }.into(),
+        ));
     }
     let shown = format!("{:?}", orders(&shop.fixture.state));
     assert!(shown.contains("ada@") && shown.contains("cy@") && !shown.contains("ben@"), "{shown}");

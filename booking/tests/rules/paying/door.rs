@@ -6,7 +6,7 @@ use booking::limits::SCANS_PER_TICKET_MAX;
 use booking::selling::door::{Attendance, Direction, Gate, Holder, Verdict};
 use booking::selling::orders::OrderStep;
 use booking::state::invariants;
-use booking::{Command, Rejection, Reply, Resource};
+use booking::{Added, Command, Rejection, Reply, Resource};
 
 use super::super::fixture::SHOP;
 use super::refunds::Shop;
@@ -73,7 +73,12 @@ fn only_the_newest_code_of_a_transferred_ticket_is_valid() {
     let ticket = shop.get(order).tickets[0].id;
     let transfer = |name: &str, organization| {
         let holder = Holder { name: name.into(), email: "zoe@example.org".into() };
-        Command::TransferTicket(Box::new(TransferTicket { organization, ticket, holder }))
+        Command::TransferTicket(Box::new(TransferTicket {
+            organization,
+            ticket,
+            holder,
+            unless_transferred: Added(None),
+        }))
     };
     let rejected = shop.fixture.apply(transfer("Zoe", Some(OrganizationId(9))), None).reply;
     assert_eq!(rejected, Err(Rejection::NotFound(Resource::Ticket)));

@@ -7,7 +7,7 @@ use booking::ids::{MessageId, OrderId, ShowtimeId, TicketId};
 use booking::messages::MessageKind;
 use booking::messages::showtime::ScheduleChange;
 use booking::selling::door::Holder;
-use booking::{Command, RULES_VERSION, Rejection};
+use booking::{Added, Command, RULES_VERSION, Rejection};
 
 use super::super::fixture::SHOP;
 use super::messages::{ADA, new_messages};
@@ -24,7 +24,8 @@ fn holder(email: &str) -> Holder {
 fn transfer(shop: &mut Shop, order: OrderId, to: &[&str]) -> Vec<TicketId> {
     let tickets: Vec<TicketId> = shop.get(order).tickets.iter().map(|ticket| ticket.id).collect();
     for (ticket, to) in tickets.iter().zip(to) {
-        let transfer = TransferTicket { organization: None, ticket: *ticket, holder: holder(to) };
+        let transfer =
+            TransferTicket { organization: None, ticket: *ticket, holder: holder(to), unless_transferred: Added(None) };
         shop.fixture.must(Command::TransferTicket(Box::new(transfer)));
     }
     tickets
@@ -94,7 +95,7 @@ fn only_the_current_holder_transfers_a_ticket_and_is_notified() {
         "nobody holds it but its buyer: {untransferred:?}"
     );
     transfer(&mut shop, order, &[BEN]);
-    let again = TransferTicket { organization: None, ticket, holder: holder(ADA) };
+    let again = TransferTicket { organization: None, ticket, holder: holder(ADA), unless_transferred: Added(Some(())) };
     let by_buyer = shop.fixture.apply(Command::TransferTicket(Box::new(again)), None).reply;
     assert_eq!(by_buyer, Err(Conflict::TicketTransferred.into()));
     shop.fixture.must(transfer_held(ticket, 1, CLEO));

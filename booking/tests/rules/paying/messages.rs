@@ -16,7 +16,7 @@ use booking::messages::showtime::ScheduleChange;
 use booking::messages::{DeliveryStatus, Message, MessageKind};
 use booking::selling::door::Holder;
 use booking::state::invariants;
-use booking::{Command, Rejection, Reply, Resource};
+use booking::{Added, Command, Rejection, Reply, Resource};
 
 use super::super::fixture::{SHOP, SHOW_START_MS, sell};
 use super::refunds::Shop;
@@ -70,7 +70,12 @@ fn refunds_and_transfers_notify_the_affected_people() {
     new_messages(&shop, &mut since);
     let ticket = shop.get(order).tickets[1].id;
     let holder = Holder { name: "Ben".into(), email: "ben@example.org".into() };
-    shop.fixture.must(Command::TransferTicket(Box::new(TransferTicket { organization: None, ticket, holder })));
+    shop.fixture.must(Command::TransferTicket(Box::new(TransferTicket {
+        organization: None,
+        ticket,
+        holder,
+        unless_transferred: Added(None),
+    })));
     let to_ben = ("ben@example.org".to_owned(), MessageKind::TicketTransferred(order, ticket, 1));
     assert_eq!(new_messages(&shop, &mut since), [to_ben]);
     shop.refund(order, Some(SHOP), &[0], false).unwrap();
@@ -226,7 +231,7 @@ fn delivery_is_recorded_and_staff_can_resend() {
         name: None,
         email: Some("lovelace@example.org".into()),
         phone: None,
-        sms_phone: booking::Added(None),
+        sms_phone: Added(None),
         language: None,
         note: None,
         answers: Vec::new(),

@@ -128,7 +128,12 @@ impl Generator {
                     let generation = self.rng.below(3) as u16;
                     return Command::TransferHeldTicket(Box::new(TransferHeldTicket { ticket, generation, holder }));
                 }
-                Command::TransferTicket(Box::new(TransferTicket { organization: self.caller(), ticket, holder }))
+                Command::TransferTicket(Box::new(TransferTicket {
+                    organization: self.caller(),
+                    ticket,
+                    holder,
+                    unless_transferred: Added(None),
+                }))
             }
             0 => Command::CancelOrder(CancelOrder {
                 order: order.id,

@@ -1,4 +1,4 @@
-//! Return for resale: the ticket becomes void and its place is freed, but the refund waits until one more place is sold.
+//! Return for resale: the ticket becomes void and its place free, but the refund waits until one more place is sold.
 //!
 //! - `mod`: returning tickets, and taking them back
 //! - `buying`: who may have a returned place, and at what price

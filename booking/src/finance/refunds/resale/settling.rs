@@ -75,8 +75,8 @@ fn give_to_seller(state: &mut State, cx: &mut Context, id: TicketId) {
     }
 }
 
-/// Takes the latest of the returns that exceed the showtime's gain out of `taken`, and moves each to a vacated place, if
-/// possible in the same tier.
+/// Takes the latest of the returns that exceed the showtime's gain out of `taken`, and moves each to a vacated place,
+/// if possible in the same tier.
 fn pass_on(
     state: &mut State,
     cx: &mut Context,
@@ -108,8 +108,8 @@ fn pass_on(
     }
 }
 
-/// Leaves out the returns in an area for which this command's tickets cost too little. Their order was placed before the
-/// return, so it has one of the organization's own places.
+/// Leaves out the returns in an area for which this command's tickets cost too little. Their order was placed before
+/// the return, so it has one of the organization's own places.
 fn sold_for_enough(state: &State, cx: &Context, showtime: ShowtimeId, mut taken: Vec<Returned>) -> Vec<Returned> {
     let lowest = |(order, ticket): &Returned| {
         buying::lowest_price(state, order, ticket).filter(|_| matches!(ticket.place, TicketPlace::Area(_)))

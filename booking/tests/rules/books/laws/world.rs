@@ -102,9 +102,10 @@ impl World {
         let with_vouchers = |tenders: &[Tender]| -> i64 {
             tenders.iter().filter(|tender| tender.method == Method::Gift).map(|tender| tender.amount).sum()
         };
-        let in_cash = match &order.payment {
-            Payment::Desk(paid) => order.first_total() - with_vouchers(&paid.tenders),
-            other => i64::from(other.is_at_desk()) * order.first_total(),
+        let in_cash = if let Payment::Desk(paid) = &order.payment {
+            order.first_total() - with_vouchers(&paid.tenders)
+        } else {
+            i64::from(order.payment.is_at_desk()) * order.first_total()
         };
         by_card + in_cash - self.paid_out.get(&order.id).unwrap_or(&0) - self.in_disputes(order.id, DisputeState::Lost)
     }
