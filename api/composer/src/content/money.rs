@@ -4,6 +4,7 @@
 use booking::catalogue::ShowtimeState;
 use booking::finance::bank_transfers::transfers::TransferMessage;
 use booking::finance::books::invoices::InvoiceId;
+use booking::finance::gift_vouchers::credit::code_ending;
 use booking::finance::refunds::RefundCause;
 use booking::ids::GiftId;
 use booking::ids::RefundId;
@@ -199,7 +200,9 @@ impl OrderContext<'_> {
         for tender in
             parts().flat_map(|part| self.state.refund_gift_credits(self.order.id, part.id, written_at_ms(message)))
         {
-            let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&tender.reference))];
+            let is_hidden = tender.gift.is_some_and(|id| self.state.hides_code_from_buyer(&self.order, id));
+            let code = if is_hidden { code_ending(&tender.reference) } else { tender.reference.into_string() };
+            let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&code))];
             lines.push(fill(texts.to_gift_voucher, &values));
         }
         let is_withheld = |gift: &GiftId| self.state.withheld_credit(*gift) > 0;

@@ -206,7 +206,7 @@ struct PaymentsJson {
     floats: i64,
     /// What card terminals took more than their tills recorded.
     card_differences: i64,
-    /// Payments lost in disputes, as a negative amount. Once their tickets are voided, they count as paid out instead.
+    /// Payments lost in disputes, as a negative amount. Once they are set off or repaid, they count as paid out.
     chargebacks: i64,
     /// Negative.
     provider_fees: i64,

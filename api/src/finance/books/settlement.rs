@@ -66,7 +66,8 @@ pub(crate) async fn pay_out(
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/payments", tag = "Desk and books",
-    summary = "Take payment for an order on invoice", description = "Pays `unpaid`, in whole or in part.",
+    summary = "Take payment for an order on invoice",
+    description = "Pays `unpaid`, in whole or in part. Without it, this repays a chargeback: `balance.owed_by_buyer`.",
     request_body = InvoicePaymentBody, responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn pay(
     AxumState(app): AxumState<App>,

@@ -73,7 +73,7 @@ fn has_chargeback_to_do(state: &State, id: OrderId) -> bool {
     let has_tickets = showtimes.any(|showtime| showtime.details.starts_at_ms > state.now_ms());
     let bought = order.gift_purchase().map(|purchase| state.current_gift(purchase.gift.id));
     let (has_voucher, balance) =
-        (bought.is_some_and(|gift| state.available_gift_balance(gift) > 0), state.balance(order));
+        (bought.is_some_and(|gift| state.gift(gift).is_some_and(|gift| gift.balance > 0)), state.balance(order));
     !balance.is_written_off && (has_tickets || has_voucher || balance.repaid_twice() > 0)
 }
 

@@ -2,11 +2,14 @@
 //! to, and the payer of its bank transfer.
 
 use booking::State;
+use booking::finance::books::tenders::Tender;
+use booking::finance::gift_vouchers::credit::code_ending;
 use booking::ids::RefundId;
 use booking::selling::orders::Order;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::view::OrderViewer;
 use crate::finance::gift_vouchers::withdrawal::WithdrawalJson;
 use crate::json::money::MoneyJson;
 
@@ -39,13 +42,24 @@ pub(super) fn gift<'a>(state: &State, order: &'a Order) -> Option<GiftJson<'a>> 
 #[schema(as = GiftCredit)]
 pub(super) struct CreditedJson {
     code: String,
+    /// For the buyer: `code` is only its ending, because staff paid with credit that may be somebody else's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hidden: Option<bool>,
     amount: MoneyJson,
 }
 
-pub(super) fn credited(state: &State, order: &Order, refund: RefundId) -> Vec<CreditedJson> {
+pub(super) fn credited(state: &State, order: &Order, refund: RefundId, viewer: OrderViewer) -> Vec<CreditedJson> {
     let tenders = state.refund_gift_credits(order.id, refund, u64::MAX).into_iter();
-    let amount = |amount: i64| MoneyJson::new(-amount, order.total.currency);
-    tenders.map(|tender| CreditedJson { code: tender.reference.to_string(), amount: amount(tender.amount) }).collect()
+    let json = |tender: Tender| {
+        let is_hidden =
+            viewer == OrderViewer::Buyer && tender.gift.is_some_and(|id| state.hides_code_from_buyer(order, id));
+        CreditedJson {
+            code: if is_hidden { code_ending(&tender.reference) } else { tender.reference.into() },
+            hidden: is_hidden.then_some(true),
+            amount: MoneyJson::new(-tender.amount, order.total.currency),
+        }
+    };
+    tenders.map(json).collect()
 }
 
 pub(super) fn payer_iban(state: &State, order: &Order) -> Option<String> {

@@ -285,7 +285,7 @@ pub(crate) fn refund<'a>(
             .map(|amount| MoneyJson::new(amount, order.total.currency)),
         paid_out: state.map(|state| paid_out(state, order, refund.id, viewer)).unwrap_or_default(),
         deducted: deducted.map(|amount| MoneyJson::new(amount, order.total.currency)),
-        credited: state.map(|state| remote::credited(state, order, refund.id)).unwrap_or_default(),
+        credited: state.map(|state| remote::credited(state, order, refund.id, viewer)).unwrap_or_default(),
     }
 }
 

@@ -32,8 +32,10 @@ pub struct Balance {
     pub owed_to_buyer: i64,
     /// On invoice.
     pub unpaid: i64,
-    /// The part of `charged_back` that no refund has been set off against.
+    /// The part of `charged_back` that has been neither set off nor repaid.
     pub open_chargeback: i64,
+    /// The part of `charged_back` that the buyer has paid again. `paid` includes it.
+    pub repaid: i64,
     /// Whether staff have given up getting `open_chargeback` back.
     pub is_written_off: bool,
 }
@@ -54,7 +56,7 @@ impl Balance {
     /// The part of a chargeback that had already gone back in another way, and could not be taken back.
     pub fn repaid_twice(&self) -> i64 {
         let made_credit = self.credited - self.paid.get(&Method::Gift).copied().unwrap_or(0);
-        self.open_chargeback.min(self.refunded + self.paid_out + made_credit.max(0))
+        self.open_chargeback.min(self.refunded + self.paid_out + made_credit.max(0) - self.repaid).max(0)
     }
 
     /// How much of the order's credit may have to be taken back.
@@ -89,6 +91,7 @@ impl State {
             );
             if posting.kind == PostingKind::Chargeback(order.id) {
                 balance.charged_back -= posting.by_method(Method::Online);
+                balance.repaid += posting.billed_chargeback();
             } else if is_repayment && posting.correction.is_none() {
                 for tender in self.with_corrections(id).flat_map(|(_, posting)| &posting.tenders) {
                     if tender.method == Method::Online {

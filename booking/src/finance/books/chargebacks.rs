@@ -3,6 +3,7 @@
 //!
 //! - while a dispute is open, the order's credit is withheld and nothing is paid out;
 //! - when it is lost, unpaid refunds and unspent credit are set off, and so are later refunds;
+//! - what is left, the customer can repay;
 //! - when it is won on appeal, what was set off goes back after all.
 
 use std::collections::BTreeSet;
@@ -75,6 +76,30 @@ pub(crate) fn backfill(state: &mut State, cx: &mut Context) {
 pub(crate) fn set_off(state: &mut State, cx: &mut Context, by: Actor, order: &Order, refund: RefundId, amount: i64) {
     let posting = Posting::new(PostingKind::ChargebackSetOff(order.id, refund), by, order.total.currency);
     post(state, cx, order.organization, cx.now_ms, Posting { owed: -amount, ..posting });
+}
+
+/// Moves part of a chargeback from the loss to the order's invoice, so that the customer's repayment is an invoice
+/// payment like any other. A negative amount moves it back.
+pub(crate) fn bill(state: &mut State, cx: &mut Context, by: Actor, order: &Order, amount: i64) {
+    let posting = Posting::new(PostingKind::Chargeback(order.id), by, order.total.currency);
+    post(
+        state,
+        cx,
+        order.organization,
+        cx.now_ms,
+        Posting { tenders: Tender::only(Method::Invoice, amount), ..posting },
+    );
+}
+
+/// Makes a repayment that has been reversed a chargeback again, which can be written off or won on appeal.
+pub(crate) fn withdraw_unpaid_bill(state: &mut State, cx: &mut Context, by: Actor, order: &Order) {
+    let unpaid = state.unpaid(order.organization, order.id);
+    if unpaid > 0 {
+        let billed: i64 = state.postings_of(order.id).map(|(_, posting)| posting.billed_chargeback()).sum();
+        if billed > 0 {
+            bill(state, cx, by, order, -billed.min(unpaid));
+        }
+    }
 }
 
 /// Takes credit back from a gift voucher, and sets its refund off instead. A negative amount undoes that.
@@ -204,8 +229,15 @@ fn settle_failed_refunds(state: &mut State, cx: &mut Context, id: OrderId) {
     }
 }
 
+impl Posting {
+    /// The amount of a posting that [`bill`] has made, or 0.
+    pub(super) fn billed_chargeback(&self) -> i64 {
+        if matches!(self.kind, PostingKind::Chargeback(_)) { self.by_method(Method::Invoice) } else { 0 }
+    }
+}
+
 impl State {
-    /// The part of an order's chargebacks that no refund has been set off against, in minor units.
+    /// The part of an order's chargebacks that has been neither set off nor repaid, in minor units.
     pub fn open_chargeback(&self, order: OrderId) -> i64 {
         self.uncovered_chargeback(order).max(0)
     }

@@ -87,7 +87,8 @@ pub enum PostingKind {
     GiftVoided(GiftId),
     /// A gift voucher's balance moved to a new code.
     GiftReplaced(GiftId),
-    /// The cardholder's bank took a payment back after a lost dispute.
+    /// The cardholder's bank took a payment back after a lost dispute. With a tender on invoice, the customer is
+    /// charged for it instead.
     Chargeback(OrderId),
     /// The payment provider deducted fees from the balance.
     ProviderFee,

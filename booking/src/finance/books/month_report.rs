@@ -267,9 +267,12 @@ impl State {
         self.visit_postings(organization, period.time_ms(), |state, (id, posting)| {
             let lines = state.entry_lines(id, posting);
             sections.entry(posting.currency).or_default().add(posting, &lines);
-            // Neither of these moves any money.
+            // None of these moves any money.
             let is_set_off = has_details && matches!(posting.kind, PostingKind::ChargebackSetOff(..));
-            if !is_set_off && lines.iter().all(|line| line.account != Account::Imported) {
+            if !is_set_off
+                && posting.billed_chargeback() == 0
+                && lines.iter().all(|line| line.account != Account::Imported)
+            {
                 payments.entry(posting.currency).or_default().add(posting);
             }
             checks.entries += 1;

@@ -182,7 +182,7 @@ pub struct Payments {
     pub floats: i64,
     /// What card terminals took more than their tills recorded.
     pub card_differences: i64,
-    /// Payments lost in disputes, less the price of tickets that were voided for them. Negative.
+    /// Payments lost in disputes, less what was set off against them or repaid. Negative.
     pub chargebacks: i64,
     /// Negative.
     pub provider_fees: i64,
@@ -202,6 +202,11 @@ impl Payments {
             for tender in &Tender::only(Method::Online, posting.owed) {
                 Flow::add(&mut self.flows, tender, 1);
             }
+        }
+        // So does the part that the customer repays.
+        let billed = posting.billed_chargeback();
+        for tender in &Tender::only(Method::Online, -billed.abs()) {
+            Flow::add(&mut self.flows, tender, billed.signum());
         }
         if let Some(account) = self.own_account(posting.kind) {
             *account += posting.own_account_amount();

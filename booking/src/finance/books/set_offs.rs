@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::command::Actor;
+use crate::finance::books::chargebacks;
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind, post};
 use crate::finance::books::tenders::{Method, Tender};
 use crate::finance::refunds::RefundState;
@@ -16,6 +17,7 @@ use crate::{limits, rules_version};
 /// counts in `till`, and a set-off that follows from a correction counts in the till of that correction.
 pub(crate) fn set_off(state: &mut State, cx: &mut Context, id: OrderId, by: Actor, till: Option<TillId>) {
     let Some(order) = state.order(id).filter(|_| state.follows(rules_version::CORRECTIONS)).cloned() else { return };
+    chargebacks::withdraw_unpaid_bill(state, cx, by, &order);
     for refund in order.refunds.iter().filter(|refund| refund.state == RefundState::Due) {
         let unpaid = state.unpaid(order.organization, id);
         if unpaid <= 0 {

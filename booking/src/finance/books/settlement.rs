@@ -1,11 +1,11 @@
-//! Settling debts at the desk: paying out a refund, and taking a payment for an order on invoice.
+//! Settling debts at the desk: paying out a refund, and taking a payment for an invoice or a chargeback.
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{Actor, PayInvoice, PayOut};
 use crate::finance::bank_transfers::questions;
 use crate::finance::books::ledger::{Posting, PostingKind, post};
-use crate::finance::books::order_postings;
 use crate::finance::books::tenders::{Desk, Method, Tender, TenderPurpose};
+use crate::finance::books::{chargebacks, order_postings};
 use crate::finance::money::Money;
 use crate::finance::refunds::{RefundState, find};
 use crate::finance::{gift_vouchers, tasks};
@@ -80,7 +80,9 @@ pub(crate) fn pay_invoice(
     c: &PayInvoice,
 ) -> Result<Arc<Order>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
-    let due = Money { amount: state.unpaid(c.organization, c.order), ..order.total };
+    let unpaid = state.unpaid(c.organization, c.order);
+    let is_for_chargeback = unpaid == 0 && state.follows(rules_version::BALANCES);
+    let due = Money { amount: if is_for_chargeback { state.open_chargeback(c.order) } else { unpaid }, ..order.total };
     if due.amount == 0 {
         return Err(Conflict::NothingUnpaid.into());
     }
@@ -92,6 +94,9 @@ pub(crate) fn pay_invoice(
     let earlier = state.postings_of(c.order).filter(|(_, posting)| is_payment(posting)).count();
     if paid.amount() < due.amount && earlier >= limits::INSTALMENTS_MAX {
         return Err(Conflict::TooManyInstalments.into());
+    }
+    if is_for_chargeback {
+        chargebacks::bill(state, cx, actor, &order, paid.amount());
     }
     let settled = Tender::only(Method::Invoice, -paid.amount());
     let posting = Posting::new(PostingKind::InvoicePaid(c.order), actor, due.currency);

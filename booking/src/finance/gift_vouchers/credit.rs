@@ -101,14 +101,21 @@ pub(crate) fn refundable_to_gifts(state: &State, order: &Order) -> Vec<(GiftId, 
     Tender::net(tenders).into_iter().filter_map(refundable).collect()
 }
 
+/// Whether a voucher is the credit of an order's customer. A merge can be a mistake, so it leaves that in doubt.
+fn is_surely_own(state: &State, order: &Order, gift: &Gift) -> bool {
+    *gift.customer == *order.customer && order.customer.is_some_and(|own| state.merged_into(own).next().is_none())
+}
+
+/// The end of a code, by which its owner can recognise it.
+pub fn code_ending(code: &str) -> String {
+    let shown = (code.chars().count() / 3).min(4);
+    std::iter::once('…').chain(code.chars().skip(code.chars().count() - shown)).collect()
+}
+
 /// Whether a voucher that paid for an order may also take its credit. Rules 10 allowed anybody's.
 fn may_take_credit(state: &State, order: &Order, id: GiftId) -> bool {
-    // A merge can be a mistake, and its undoing could not divide one voucher.
-    let is_own = |gift: &Gift| {
-        *gift.customer == *order.customer && order.customer.is_some_and(|own| state.merged_into(own).next().is_none())
-    };
     let active = state.gift(id).filter(|gift| gift.state() == GiftState::Active);
-    active.is_some_and(|gift| !state.follows(rules_version::NAMED_CREDIT) || is_own(gift))
+    active.is_some_and(|gift| !state.follows(rules_version::NAMED_CREDIT) || is_surely_own(state, order, gift))
 }
 
 /// The parts of a refund that go to gift vouchers. Vouchers that paid for the order are refunded first, so a voucher
@@ -221,12 +228,13 @@ impl State {
         self.records_of_customer(id).into_iter().flat_map(|record| self.credit_of_record(record.id)).collect()
     }
 
-    /// The credit from an order that its bank may still return too, by the voucher that has it now. Some of it may have
-    /// been spent.
+    /// The credit from an order that its bank may still return too, or the voucher that it bought, by the voucher that
+    /// has it now. Some of it may have been spent.
     pub fn credit_at_risk(&self, order: &Order) -> BTreeMap<GiftId, i64> {
         let mut at_risk = BTreeMap::new();
         if self.follows(rules_version::BALANCES) && self.disputes_of_order(order).next().is_some() {
             let mut left = self.balance(order).at_risk();
+            at_risk.extend(order.gift_purchase().map(|purchase| (self.current_gift(purchase.gift.id), left)));
             for credit in GiftFlows::of(self, order).credit.into_iter().rev() {
                 let amount = credit.standing.min(left).max(0);
                 *at_risk.entry(self.current_gift(credit.gift)).or_default() += amount;
@@ -236,12 +244,23 @@ impl State {
         at_risk
     }
 
+    /// Whether a voucher that has paid for an order may be somebody else's credit, whose code the buyer never had:
+    /// staff can spend a customer's credit without it, and two customers may have been merged by mistake.
+    pub fn hides_code_from_buyer(&self, order: &Order, id: GiftId) -> bool {
+        let online = order.exchanges().iter().filter(|exchange| !exchange.is_at_desk);
+        let mut typed = order.gifts().iter().chain(online.flat_map(|exchange| &exchange.paid.tenders));
+        self.gift(id).is_some_and(|gift| gift.customer.is_some() && !is_surely_own(self, order, gift))
+            && !typed.any(|tender| tender.gift == Some(id))
+            && !self.issued_credit(order).contains(&id)
+    }
+
     /// The part of a voucher's balance that cannot be spent because of a dispute, in minor units.
     pub fn withheld_credit(&self, id: GiftId) -> i64 {
-        if self.gift(id).is_none_or(|gift| !self.has_disputes(gift.organization)) {
-            return 0;
-        }
-        let orders = crediting_orders(self, id).into_iter().filter_map(|order| self.order(order));
+        let Some(gift) = self.gift(id).filter(|gift| self.has_disputes(gift.organization)) else { return 0 };
+        let bought = if let Some(GiftOrigin::Online(order)) = self.gift_origin(id) { Some(order) } else { None };
+        let mut orders = crediting_orders(self, id);
+        orders.extend(bought.filter(|order| !self.disputes_of(gift.organization, *order).is_empty()));
+        let orders = orders.into_iter().filter_map(|order| self.order(order));
         let at_risk: i64 = orders.filter_map(|order| self.credit_at_risk(order).remove(&id)).sum();
         at_risk.min(self.unreserved_gift_balance(id)).max(0)
     }

@@ -238,7 +238,12 @@ fn validate(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, 
         // The gift voucher may have been given to somebody else, so only staff can refund it.
         c.organization.ok_or(Violation::NotRefundable)?;
         let gift = state.gift(state.current_gift(purchase.gift.id));
-        if gift.map_or(0, |gift| gift.balance - state.reserved_gift_amount(gift.id)) < order.total.amount {
+        let unreserved = gift.map_or(0, |gift| gift.balance - state.reserved_gift_amount(gift.id));
+        // What is left of a voucher that is partly spent never turns into money, but it can cover a chargeback.
+        let is_charged_back = state.follows(rules_version::BALANCES)
+            && unreserved == state.unspent_purchase(&order)
+            && (1..=state.open_chargeback(order.id)).contains(&unreserved);
+        if unreserved < order.total.amount && !is_charged_back {
             return Err(Conflict::GiftInUse.into());
         }
     }

@@ -14,7 +14,7 @@ pub(crate) fn check(state: &State) -> Vec<String> {
     for (id, order) in Order::scan(state) {
         let mut wrong: Vec<&str> = Vec::new();
         wrong.extend(check_tickets(state, order));
-        wrong.extend(check_sums(order).filter(|_| order.exchange_order.is_none()));
+        wrong.extend(check_sums(state, order).filter(|_| order.exchange_order.is_none()));
         wrong.extend(super::exchanges::fault(state, order));
         wrong.extend(check_payment_state(order));
         wrong.extend(check_tasks(state, order));
@@ -54,7 +54,7 @@ fn check_tickets(state: &State, order: &Order) -> Option<&'static str> {
     (!found).then_some("a ticket is not found by its id")
 }
 
-fn check_sums(order: &Order) -> Option<&'static str> {
+fn check_sums(state: &State, order: &Order) -> Option<&'static str> {
     let first = order.first_parts().iter().map(|p| p.places.total());
     let total = order.total.amount;
     let returned: i64 = order.exchanges().iter().map(|exchange| -exchange.amounts.difference().min(0)).sum();
@@ -67,8 +67,10 @@ fn check_sums(order: &Order) -> Option<&'static str> {
         OrderState::Paid => received == total && refunded == returned,
         OrderState::PartlyRefunded | OrderState::Refunded => {
             let all_fees_back = order.refunds.iter().all(|refund| !refund.keeps_fees);
-            // A withdrawal does not refund the part of a gift voucher that was spent.
-            let all = order.state == OrderState::Refunded && all_fees_back && order.withdrawn_at_ms().is_none();
+            // After a withdrawal or a chargeback, the part of a gift voucher that was spent is not refunded.
+            let is_disputed = order.gift_purchase().is_some() && state.disputes_of_order(order).next().is_some();
+            let may_be_spent = is_disputed || order.withdrawn_at_ms().is_some();
+            let all = order.state == OrderState::Refunded && all_fees_back && !may_be_spent;
             received == total && refunded <= total && (!all || refunded == total)
         }
         // Any money received for an order that was never completed is refunded.

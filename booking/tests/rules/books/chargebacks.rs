@@ -4,8 +4,9 @@ use booking::catalogue::ShowtimeState::Cancelled;
 use booking::command::rejection::Conflict;
 use booking::command::{GiftChange, NewGift, Pay, RefundEvent, ReportDispute, ReportRefund, WriteOffChargeback};
 use booking::finance::books::balance::Balance;
+use booking::finance::books::ledger::{PostingId, PostingKind};
 use booking::finance::books::report::GroupBy;
-use booking::finance::books::tenders::Method::{Gift, Transfer};
+use booking::finance::books::tenders::Method::{Cash, Gift, Invoice, Transfer};
 use booking::finance::merchants::disputes::DisputeState::{Lost, NeedsResponse, Won};
 use booking::finance::merchants::disputes::{Dispute, DisputeState};
 use booking::finance::refunds::RefundState;
@@ -43,6 +44,17 @@ impl BoxOffice {
 
     pub(super) fn order_balance(&self, id: OrderId) -> Balance {
         self.fixture.state.balance(&self.latest(id))
+    }
+
+    /// The newest that has not been reversed, with its amount.
+    pub(super) fn last_invoice_payment(&self, order: OrderId) -> Option<(PostingId, i64)> {
+        let state = &self.fixture.state;
+        let standing = state.postings_of(order).filter(|(id, posting)| {
+            posting.kind == PostingKind::InvoicePaid(order)
+                && posting.correction.is_none()
+                && state.correction_of(*id).is_none()
+        });
+        standing.map(|(id, posting)| (id, -posting.by_method(Invoice))).last()
     }
 
     fn write_off(&mut self, order: OrderId, is_written_off: bool) -> Result<(), Rejection> {
@@ -221,4 +233,64 @@ fn credit_that_a_chargeback_covers_does_not_count_as_repaying_the_voucher_that_p
     office.refund_to_gift(&order, "COVERED").unwrap();
     office.refund_by_buyer(order.id).unwrap();
     assert_eq!((office.left_on("CREDIT").unwrap().0, office.order_balance(order.id).owed_to_buyer), (TICKET_PRICE, 0));
+}
+
+#[test]
+fn a_customer_repays_a_chargeback_and_a_reversal_makes_it_one_again() {
+    let (mut office, id) = with_credit(RULES_VERSION);
+    let till = office.open_till("Desk", 0, 1).unwrap().id;
+    office.buy_with_credit("CREDIT").unwrap();
+    assert_eq!(office.pay_invoice(id, all_by(Cash)), Err(Conflict::NothingUnpaid.into()));
+    office.dispute(id, TICKET_PRICE, Lost);
+    let before = office.order_balance(id);
+    office.pay_invoice(id, paying(&[(Cash, Some(1_000), "")])).unwrap();
+    let balance = office.order_balance(id);
+    assert_eq!((balance.unpaid, balance.repaid_twice(), balance.paid[&Cash]), (0, TICKET_PRICE - 1_000, 1_000));
+    assert_eq!(office.fixture.state.till(till).unwrap().expected_cash(), 1_000);
+    // The card payment came and went, so the house has only the cash.
+    let (month, money) = (office.month_figures(office.this_month()), office.report(GroupBy::Event).payments.unwrap());
+    let reported = money.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>() + money.chargebacks;
+    assert_eq!(
+        [month.takings(), reported, month.provider_closing(), month.receivables.closing()],
+        [1_000, 1_000, 0, 0]
+    );
+
+    office.reverse_posting(office.last_invoice_payment(id).unwrap().0, None).unwrap();
+    assert_eq!(office.order_balance(id), before);
+    office.pay_invoice(id, all_by(Cash)).unwrap();
+    assert_eq!(office.order_balance(id).owed_by_buyer(), 0);
+    office.dispute(id, TICKET_PRICE, Won);
+    assert_eq!(office.order_balance(id).owed_to_buyer, TICKET_PRICE);
+    office.reverse_posting(office.last_invoice_payment(id).unwrap().0, None).unwrap();
+    let balance = office.order_balance(id);
+    assert_eq!((balance.owed_to_buyer, balance.owed_by_buyer()), (0, 0));
+}
+
+#[test]
+fn a_voucher_that_was_bought_with_a_disputed_payment_is_withheld_and_its_rest_covers_the_chargeback() {
+    let mut office = BoxOffice::new();
+    office.open_shop();
+    let card = office.by_card();
+    let id = office.order_gift("BOUGHT", 10_000, card).unwrap().id;
+    office.capture(id, 10_000).unwrap();
+    office.buy_with_credit("BOUGHT").unwrap();
+    let left = 10_000 - TICKET_PRICE;
+    office.dispute(id, 10_000, NeedsResponse);
+    assert_eq!(office.buy_with_credit("BOUGHT"), Err(Conflict::GiftWithheld.into()));
+    assert_eq!(office.cancel(id).map(drop), Err(Conflict::GiftInUse.into()));
+    office.dispute(id, 10_000, Lost);
+    assert_eq!(office.left_on("BOUGHT"), Some((left, 0)));
+    office.write_off(id, true).unwrap();
+    assert_eq!(office.left_on("BOUGHT"), Some((left, left)));
+    office.write_off(id, false).unwrap();
+
+    office.cancel(id).unwrap();
+    let balance = office.order_balance(id);
+    assert_eq!(
+        (office.left_on("BOUGHT"), balance.owed_by_buyer(), balance.owed_to_buyer),
+        (Some((0, 0)), TICKET_PRICE, 0)
+    );
+    office.dispute(id, 10_000, Won);
+    office.answer_refunds(id, &RefundEvent::Done);
+    assert_eq!((office.left_on("BOUGHT"), office.order_balance(id).refunded), (Some((0, 0)), left));
 }

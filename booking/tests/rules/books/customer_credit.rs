@@ -9,6 +9,7 @@ use booking::command::{
 };
 use booking::customers::CustomerDetails;
 use booking::finance::books::tenders::Method::{Card, Cash, Gift};
+use booking::finance::gift_vouchers::credit::code_ending;
 use booking::ids::{CustomerId, GiftId, OrderId};
 use booking::selling::exchanges::{ExchangeRule, LowerPrice};
 use booking::selling::orders::{Buyer, Order};
@@ -178,4 +179,17 @@ fn an_order_that_was_really_the_other_persons_goes_to_them_with_nothing_to_resto
         ("Bea", "bea@example.org", Some(undo.other))
     );
     assert_eq!((office.credit(undo.other), office.order_balance(id).unpaid), (TICKET_PRICE - 4_150, 0));
+}
+
+#[test]
+fn a_buyer_is_not_shown_the_code_of_credit_that_staff_spent_during_a_merge() {
+    let (mut office, undo, id) = BoxOffice::after_wrong_merge();
+    let is_hidden =
+        |office: &BoxOffice, id| office.fixture.state.hides_code_from_buyer(&office.latest(id), office.gift_id("BEAS"));
+    assert!(is_hidden(&office, id));
+    office.apply(undo.clone().into_command()).unwrap();
+    let own =
+        office.sell_to("Bea", "bea@example.org", Some(undo.other), Pay::Desk(paying(&[(Gift, None, "BEAS")]).into()));
+    assert_eq!([is_hidden(&office, id), is_hidden(&office, own.id)], [true, false]);
+    assert_eq!(["ZJ4HZ2NWCZUD", "BEAS"].map(code_ending), ["…CZUD", "…S"]);
 }

@@ -14,7 +14,7 @@ use seeded::Rng;
 use super::story::{CUSTOMERS, Story};
 use super::{ADULT, DATES, SEATED, buyer, showtime};
 use crate::books::exchanges::valid;
-use crate::books::{CLERK, all_by};
+use crate::books::{CLERK, all_by, paying};
 use crate::fixture::SHOP;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,6 +26,7 @@ pub(super) enum MoneyAction {
     LoseDispute,
     /// Also on appeal.
     WinDispute,
+    RepayChargeback,
     SellReturn,
     Merge,
     UndoMerge,
@@ -50,6 +51,7 @@ impl Story {
             MoneyAction::Dispute => self.report_dispute(DisputeState::NeedsResponse, rng).into_iter().collect(),
             MoneyAction::LoseDispute => self.report_dispute(DisputeState::Lost, rng).into_iter().collect(),
             MoneyAction::WinDispute => self.report_dispute(DisputeState::Won, rng).into_iter().collect(),
+            MoneyAction::RepayChargeback => all.into_iter().filter(|id| self.repay_chargeback(*id, rng)).collect(),
             MoneyAction::SellReturn => self.sell_return(rng).into_iter().collect(),
             MoneyAction::Merge => self.merge().map(|()| all).unwrap_or_default(),
             MoneyAction::UndoMerge => self.undo_merge().map(|()| all).unwrap_or_default(),
@@ -142,8 +144,28 @@ impl Story {
         let card = self.world.cards.get_mut(&paid)?;
         let amount = card.dispute.map_or_else(|| card.captured / rng.choose(&[1, 1, 2]), |(_, amount)| amount);
         card.dispute = Some((state, amount));
+        let id = card.order;
         self.house.office.dispute(paid, amount, state);
-        Some(card.order)
+        // After an appeal, the order's page asks staff to reverse the customer's repayment.
+        while self.house.office.order_balance(id).owed_to_buyer
+            > self.house.state().owed_to_buyer(&self.house.office.latest(id))
+        {
+            let Some((posting, amount)) = self.house.office.last_invoice_payment(id) else { break };
+            self.house.office.reverse_posting(posting, None).unwrap();
+            *self.world.repaid.entry(id).or_default() -= amount;
+        }
+        Some(id)
+    }
+
+    /// Staff ask every customer with a lost dispute, who pays all or half of what is open.
+    fn repay_chargeback(&mut self, id: OrderId, rng: &mut Rng) -> bool {
+        let balance = self.house.office.order_balance(id);
+        let amount = balance.open_chargeback / rng.choose(&[1, 2]);
+        if balance.unpaid == 0 && amount > 0 && self.house.has_terms() {
+            self.house.office.pay_invoice(id, paying(&[(Method::Cash, Some(amount), "")])).unwrap();
+            *self.world.repaid.entry(id).or_default() += amount;
+        }
+        balance.charged_back > 0
     }
 
     /// Somebody new buys a returned seat at the desk.

@@ -15,7 +15,7 @@ const STORIES: u64 = 1_500;
 const STEPS: usize = 50;
 /// An order begins with exactly one of these.
 const SALES: [Action; 4] = [Action::Buy, Action::SellToGroup, Action::Reserve, Action::BuyWithCredit];
-const LATER: [Action; 27] = [
+const LATER: [Action; 28] = [
     Action::Exchange,
     Action::ExchangeWithCode,
     Action::ExchangeUnpaid,
@@ -39,6 +39,7 @@ const LATER: [Action; 27] = [
     Action::Money(MoneyAction::Dispute),
     Action::Money(MoneyAction::LoseDispute),
     Action::Money(MoneyAction::WinDispute),
+    Action::Money(MoneyAction::RepayChargeback),
     Action::Money(MoneyAction::SellReturn),
     Action::Money(MoneyAction::Merge),
     Action::Money(MoneyAction::UndoMerge),

@@ -52,6 +52,8 @@ pub(super) struct World {
     /// By the order that the provider knows.
     pub(super) cards: BTreeMap<OrderId, Card>,
     pub(super) paid_out: BTreeMap<OrderId, i64>,
+    /// In cash, for chargebacks.
+    pub(super) repaid: BTreeMap<OrderId, i64>,
     /// The orders of those who have bought returned seats.
     pub(super) resold: Vec<OrderId>,
     pub(super) merged: Option<(CustomerId, CustomerId)>,
@@ -107,7 +109,9 @@ impl World {
         } else {
             i64::from(order.payment.is_at_desk()) * order.first_total()
         };
-        by_card + in_cash - self.paid_out.get(&order.id).unwrap_or(&0) - self.in_disputes(order.id, DisputeState::Lost)
+        by_card + in_cash + self.repaid.get(&order.id).unwrap_or(&0)
+            - self.paid_out.get(&order.id).unwrap_or(&0)
+            - self.in_disputes(order.id, DisputeState::Lost)
     }
 }
 
@@ -290,7 +294,8 @@ impl Story {
             views.push(("invoiced", state.invoices_of(order.id).map(|invoice| invoice.total()).sum(), costs));
         }
         if order.refunds.iter().all(|refund| refund.state == RefundState::Done) {
-            views.push(("on receipts", state.order_receipts(order).iter().map(Receipt::total).sum(), costs));
+            let repaid = world.repaid.get(&order.id).unwrap_or(&0);
+            views.push(("on receipts", state.order_receipts(order).iter().map(Receipt::total).sum(), costs + repaid));
         }
         self.require_equal(&views);
     }
@@ -303,7 +308,10 @@ impl Story {
         let months = [Month(office.this_month().0 - 1), office.this_month()].map(|month| office.month_figures(month));
         let sales = months.iter().flat_map(|month| month.tickets.iter().chain(&month.fees));
         let money = PRESENT + orders.iter().map(|order| world.money_kept(order)).sum::<i64>();
+        let reported = office.report(GroupBy::Event).payments.unwrap();
+        let received: i64 = reported.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
         let mut views = vec![
+            ("the report's money", received + reported.chargebacks, money),
             ("reported", office.report(GroupBy::Event).total.takings(), costs),
             ("the month's sales", sales.map(|sum| sum.gross).sum(), costs),
             ("the month's money", months.iter().map(MonthFigures::takings).sum(), money),
