@@ -2772,7 +2772,7 @@ export interface paths {
         put?: never;
         /**
          * Take payment for an order on invoice
-         * @description Pays `unpaid`, in whole or in part.
+         * @description Pays `unpaid`, in whole or in part. Without it, this repays a chargeback: `balance.owed_by_buyer`.
          */
         post: operations["post_orders_order_payments"];
         delete?: never;
@@ -5018,7 +5018,7 @@ export interface paths {
         put?: never;
         /**
          * Transfer a ticket
-         * @description The ticket gets a new code, and the old one stops working. For the buyer until the ticket has a holder, for that holder (whose response only has `token`), and for staff with the scope `sell`. Give the `token` to the new holder, for example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the ticket and its code until the ticket is transferred again.
+         * @description The ticket gets a new code, and the old one stops working. For the buyer, for the ticket's holder (whose response only has `token`), and for staff with the scope `sell`. Give the `token` to the new holder, for example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the ticket and its code until the ticket is transferred again.
          */
         post: operations["post_tickets_ticket_transfer"];
         delete?: never;
@@ -8314,6 +8314,8 @@ export interface components {
         GiftCredit: {
             amount: components["schemas"]["Money"];
             code: string;
+            /** @description For the buyer: `code` is only its ending, because staff paid with credit that may be somebody else's. */
+            hidden?: boolean | null;
         };
         GiftOrder: {
             hold: string;
@@ -9211,7 +9213,7 @@ export interface components {
             card_differences: number;
             /**
              * Format: int64
-             * @description Payments lost in disputes, as a negative amount. Once their tickets are voided, they count as paid out instead.
+             * @description Payments lost in disputes, as a negative amount. Once they are set off or repaid, they count as paid out.
              */
             chargebacks: number;
             /**
@@ -11991,6 +11993,8 @@ export interface components {
         TransferBody: {
             email?: string;
             name: string;
+            /** @description For the buyer and staff: refuses with `ticket-transferred` if the ticket has a holder already, instead of taking it from them. It has no effect until every node runs 0.5.0. */
+            unless_transferred?: boolean;
         };
         Transferred: components["schemas"]["PassedOn"] | components["schemas"]["PassedOnAgain"];
         TypeBody: {
