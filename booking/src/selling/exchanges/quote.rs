@@ -134,10 +134,11 @@ fn held_parts(state: &State, order: &Order, c: &ExchangeTickets, is_needed: bool
 }
 
 /// Checks the places that have not been checked against the quotas as an ordinary hold.
-fn check_quotas(old: &OldTickets<'_>, parts: &[OrderPart]) -> Result<(), Rejection> {
+fn check_quotas(old: &OldTickets<'_>, holds: &[HoldId], parts: &[OrderPart]) -> Result<(), Rejection> {
     let mut by_showtime: BTreeMap<ShowtimeId, [Vec<&PricedPlaces>; 2]> = BTreeMap::new();
     for part in parts {
-        let hold = old.state.hold(part.hold);
+        // The id of a part that only changes types is made up, and must not be taken for that of an old hold.
+        let hold = old.state.hold(part.hold).filter(|_| holds.contains(&part.hold));
         if hold.is_none_or(|hold| hold.replaces.is_some()) {
             let [wanted, counted] = by_showtime.entry(part.showtime).or_default();
             wanted.push(&part.places);
@@ -272,7 +273,7 @@ impl State {
         parts.extend(held_parts(self, &order, c, !leaving.is_empty())?);
         check_targets(self, &order, old, &parts, terms, c.staff)?;
         if self.follows(rules_version::RESULT_LIMITS) {
-            check_quotas(&given, &parts)?;
+            check_quotas(&given, &c.holds, &parts)?;
         }
         let waives_difference = c.staff.is_some_and(|staff| staff.waives_difference || c.pay == Pay::Comp);
         let pricing = Pricing { old: &given, terms, by_staff: c.staff.is_some(), waives_difference, now_ms };
