@@ -26,7 +26,7 @@ const TERMS: [language: string, term: string, synonyms: RegExp][] = [
 const FIGURES = {
   'sales less refunds': ['reports.column.takings', 'till.takings', 'nav.takings'],
   'sales less refunds, today': ['programme.today.takings', 'sales.glance.today.takings'],
-  'money received less paid back': ['month.takings'],
+  'money received less paid back': ['month.takings', 'reports.money.receipts'],
   'money received less paid back, before chargebacks': ['reports.money.received'],
   'the value of valid tickets': ['sales.takings', 'programme.takings'],
   'today’s orders less their refunds': ['programme.today.orders'],

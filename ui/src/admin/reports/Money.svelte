@@ -18,6 +18,10 @@
     { name: word('reports.money.gifts'), by: money.gift_vouchers },
     { name: word('reports.money.invoices'), by: -money.unpaid_invoices },
   ].filter(({ by }) => by));
+  const afterChargebacks = $derived(money.chargebacks ? [
+    { name: word('reports.money.chargebacks'), value: signed(money.chargebacks) },
+    { name: word('reports.money.receipts'), value: amount(received + money.chargebacks), total: true },
+  ] : []);
   const differences = $derived(tillDifferences(money));
   const total = (side: 'received' | 'paid_out') => money.methods.reduce((sum, one) => sum + one[side], 0);
 </script>
@@ -37,6 +41,7 @@
         <tfoot><tr><th scope="row">{word('reports.total')}</th>{@render flow(total('received'), total('paid_out'))}</tr></tfoot>
       </table>
     </div>
+    {#if money.chargebacks}<footer><Sums lines={afterChargebacks} /></footer>{/if}
     {#if money.movements}
       <footer><Sums lines={[{ name: word('reports.money.movements'), value: signed(money.movements) }]} /></footer>
     {/if}
@@ -49,6 +54,7 @@
         ...adjustments.map(({ name, by }) => ({ name, value: signed(by) })),
         { name: word('reports.money.expected'), value: amount(expected), total: true },
         { name: word('reports.money.received'), value: amount(received) },
+        ...afterChargebacks,
         ...differences.map(({ kind, by }) => ({ name: word(`reports.money.${kind}`), value: signed(by) })),
       ]} />
     </div>
@@ -71,5 +77,6 @@
   .money { display: flex; flex-wrap: wrap; gap: var(--gap); }
   section { flex: 1 1 17rem; break-inside: avoid; }
   section:first-child { flex-basis: 24rem; }
+  footer > :global(dl) { flex: 1; }
   .list-table .n:not(:last-child) { padding-inline: var(--s2); }
 </style>
