@@ -24,7 +24,8 @@ const TERMS: [language: string, term: string, synonyms: RegExp][] = [
 
 /** The labels of figures, grouped by how they are calculated. */
 const FIGURES = {
-  'sales less refunds': ['reports.column.takings', 'till.takings', 'nav.takings'],
+  'sales less refunds': ['reports.column.takings', 'month.step.sales', 'nav.takings'],
+  'a till’s sales less the refunds that it paid out': ['till.takings'],
   'sales less refunds, today': ['programme.today.takings', 'sales.glance.today.takings'],
   'money received less paid back': ['month.takings', 'reports.money.receipts'],
   'money received less paid back, before chargebacks': ['reports.money.received'],
@@ -56,8 +57,9 @@ test.each([
   ['en', /takings/i],
   ['de', /Einnahmen/],
   ['tr', /hasılat/i],
-])('the month end in %s does not call its figures takings', (language, takings) => {
-  expect(textsIn(language).filter(([key, text]) => key.startsWith('month.') && takings.test(text))).toEqual([]);
+])('the month end in %s speaks of takings only in the steps that start from them', (language, takings) => {
+  const others = textsIn(language).filter(([key]) => key.startsWith('month.') && !key.startsWith('month.step'));
+  expect(others.filter(([, text]) => takings.test(text))).toEqual([]);
 });
 
 test.each(TERMS)('the texts in %s have no other word for “%s”', (language, _term, synonyms) => {

@@ -1,4 +1,4 @@
-<!-- A month's sales and VAT by rate, and the steps from its sales to its net receipts. -->
+<!-- A month's sales and VAT by rate, and the steps from its takings to its net receipts. -->
 <script lang="ts">
   import { amountIn, signedIn, taxRate } from '../books/format';
   import Sums from '../books/Sums.svelte';
@@ -13,11 +13,11 @@
   const labels = $derived([word('month.net'), word('month.vat'), word('month.gross')]);
   const rows = $derived(KINDS.flatMap((kind) => section[kind].map((row) => ({ kind, ...row }))));
   const gross = $derived(sum(rows.map((row) => row.gross)));
-  const sales = $derived(sum([...section.tickets, ...section.fees].map((row) => row.gross)));
+  // Takings include levies, as in the reports.
+  const sales = $derived(sum([...section.tickets, ...section.fees].map((row) => row.gross)) + (section.levies ?? 0));
   const change = ({ opening, closing }: Section['refunds_due']) => closing - opening;
   const steps = $derived.by(() => {
     const known = [
-      { name: word('month.levies'), by: section.levies ?? 0 },
       { name: word('month.step.gifts'), by: change(section.gift_vouchers) },
       { name: word('month.step.refunds'), by: change(section.refunds_due) },
       { name: word('month.step.invoices'), by: -change(section.unpaid_invoices) },
@@ -41,7 +41,7 @@
       <summary>{word('month.steps')}</summary>
       <Sums
         lines={[
-          { name: word('month.step.sales'), value: amountIn(currency)(sales) },
+          { name: word(section.imported ? 'month.step.sales.own' : 'month.step.sales'), value: amountIn(currency)(sales) },
           ...steps.map(({ name, by }) => ({ name, value: signedIn(currency)(by) })),
           { name: word('month.takings'), value: amountIn(currency)(section.takings), total: true },
         ]}

@@ -46,6 +46,7 @@
   <section class="card" aria-labelledby="till-methods">
     <header><h2 id="till-methods">{word('till.methods')}</h2><span class="small dim push">{word('till.methods.net')}</span></header>
     <div class="in">{#if till.methods.length}<Sums lines={methodLines(till)} />{:else}<span class="dim">{word('till.methods.none')}</span>{/if}</div>
+    {#if till.methods.length}<footer class="small dim">{word('till.takings.note')}</footer>{/if}
   </section>
 </div>
 {#if moving}<Movement {till} direction={moving} ondone={(changed) => { moving = undefined; if (changed) onchange(changed); }} />{/if}

@@ -39,7 +39,7 @@
         <p>{word('till.opened.at', { when: dateTime(till.opened_at) })}</p>
         {#if final}<p>{word('till.closed.at', { when: dateTime(final.at), name: final.by })}</p>{/if}
       </div>
-      {#each reportBlocks(till, closing) as lines, i (i)}<div><Sums {lines} /></div>{/each}
+      {#each reportBlocks(till, closing) as lines, i (i)}<div><Sums {lines} />{#if lines.some(({ name }) => name === word('till.takings'))}<p class="remark">{word('till.takings.note')}</p>{/if}</div>{/each}
       {#if closing.reason}<div><p>{word('till.reason')}: {closing.reason}</p></div>{/if}
       {#if closing.card_reason}<div><p>{word('till.card_reason')}: {closing.card_reason}</p></div>{/if}
       <div>
@@ -55,6 +55,7 @@
   article > div { padding-block: 0.8em; break-inside: avoid; }
   article > div + div { border-block-start: 1px dashed #777; }
   p { margin: 0; }
+  .remark { margin-block-start: 0.4em; font-size: 0.9em; }
   h3 { font: inherit; font-size: 1.15em; font-weight: 700; }
   .roll { font: 0.75rem/1.4 ui-monospace, monospace; }
   .signature { margin-block-start: 3.5em; border-block-start: 1px solid; }
