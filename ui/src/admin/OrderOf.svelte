@@ -21,6 +21,7 @@
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
   import Admitted from './orders/Admitted.svelte';
+  import { chargebackOwed } from './orders/balance';
   import Balance from './orders/Balance.svelte';
   import CalledOffNote from './orders/CalledOffNote.svelte';
   import { dueAt } from './orders/due';
@@ -196,7 +197,7 @@
     {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each order ? currentPerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
     {#if toPrint.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: toPrint.length })}</button>{/if}
   </Head>
-  {#if order.test || order.disputes}{#await import('./payments/OrderNotes.svelte') then { default: OrderNotes }}<OrderNotes {order} onchange={(now) => settled(now, '')} />{/await}{/if}
+  {#if order.test || order.disputes}{#await import('./payments/OrderNotes.svelte') then { default: OrderNotes }}<OrderNotes {order} onchange={(now) => settled(now, '')} onpay={() => (asks = 'payment')} />{/await}{/if}
   {#each currentPerformances(order).flatMap((one) => showtimes[one.showtime] ?? []) as showtime (showtime.id)}
     <CalledOffNote {showtime} name={performanceOf(showtime.id)} hasTickets={valid.some((ticket) => ticket.showtime === showtime.id)} />
   {/each}
@@ -293,8 +294,8 @@
   {/if}
   {#if payingOut}
     <PayOut {order} refund={payingOut} ondone={(now) => settled(now, word('owed.payout.done'))} onno={() => (payingOut = undefined)} />
-  {:else if asks === 'payment' && order.unpaid}
-    <RecordPayment order={id} unpaid={order.unpaid} hasBank={!!due} ondone={(now) => settled(now, word('owed.record.done'))} onno={() => (asks = undefined)} />
+  {:else if asks === 'payment'}
+    <RecordPayment order={id} unpaid={order.unpaid?.amount ? order.unpaid : chargebackOwed(order)} hasBank={!!due} ondone={(now) => settled(now, word('owed.record.done'))} onno={() => (asks = undefined)} />
   {:else if asks === 'transfer' && due}
     <RecordTransfer {order} {due} ondone={({ state }) => { [asks, done] = [undefined, word(state === 'uncertain' ? 'owed.transfer.record.uncertain' : 'owed.transfer.record.done')]; void load(); }} onno={() => (asks = undefined)} />
   {:else if asks === 'holder' && picked[0]}

@@ -5,11 +5,12 @@
   import Exact from '../../parts/Exact.svelte';
   import { amountIn } from '../books/format';
   import { methodName } from '../books/words';
-  import { needsBreakdown, waysBack } from './balance';
+  import { chargebackOwed, needsBreakdown, waysBack } from './balance';
   import { word } from './words';
 
   let { order }: { order: Schemas['Order'] } = $props();
   const { balance, credit, credit_withheld: withheld } = $derived(order);
+  const writtenOff = $derived(balance?.written_off ? chargebackOwed(order) : undefined);
 </script>
 
 {#snippet line(name: string, amount: Money, href?: string)}
@@ -29,6 +30,7 @@
     {#each waysBack(balance) as way (way)}
       {@render line(word(`order.balance.${way}`), { ...balance[way], amount: -balance[way].amount })}
     {/each}
+    {#if writtenOff?.amount}{@render line(word('order.balance.written_off'), writtenOff)}{/if}
   </dl>
   {#if balance.disputed.amount || withheld?.amount || credit?.length}
     <dl>

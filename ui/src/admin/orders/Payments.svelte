@@ -13,6 +13,7 @@
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { type StaffKey, tell } from '../words';
+  import { overpaid } from './balance';
   import { reversedTransfer, toPayOut } from './owed';
   import { word } from './words';
 
@@ -50,7 +51,7 @@
   {/each}
   {#if reversedTransfer(order) > 0}<li data-reversed><span>{way('transfer')} <span class="tag warn">{word('owed.reversed')}</span></span><span class="num"><Exact text={show(-reversedTransfer(order))} /></span></li>{/if}
 </ul>
-<Postings {postings} balance={(order.unpaid?.amount ?? 0) - toPayOut(order).amount} {oncorrected} />
+<Postings {postings} balance={(order.unpaid?.amount ?? 0) - toPayOut(order).amount - overpaid(order).amount} {oncorrected} />
 <ul class="plain">
   {#if order.rounding?.amount}<li class="dim"><span>{word('owed.rounding')}</span><span class="num"><Exact text={money(order.rounding)} /></span></li>{/if}
   {#each fromBank(order.invoice_payments ?? [], postings) as tender, n (n)}

@@ -1,4 +1,4 @@
-<!-- Records that an invoice was paid, in whole or in part. -->
+<!-- Records that an invoice or a chargeback was paid, in whole or in part. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';

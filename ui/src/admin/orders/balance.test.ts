@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
-import { needsBreakdown, openAmounts } from './balance';
+import { chargebackOwed, needsBreakdown, openAmounts, overpaid } from './balance';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const balance = (more: object = {}): Schemas['OrderBalance'] => ({
@@ -41,4 +41,20 @@ test('a chargeback that was written off is no longer to pay, but an invoice is',
   const writtenOff = balance({ owed_by_buyer: eur(5_000), written_off: true });
   expect(open({ balance: writtenOff })).toEqual(['none 0']);
   expect(open({ balance: writtenOff, unpaid: eur(300) })).toEqual(['due 300']);
+});
+
+const disputed = (more: object) => ({ total: eur(5_000), refunds: [], disputes: [{}], ...more }) as unknown as Schemas['Order'];
+
+test('the chargeback is what the customer owes besides an invoice', () => {
+  const owing = balance({ owed_by_buyer: eur(5_000) });
+  expect(chargebackOwed(disputed({ balance: owing }))).toEqual(eur(5_000));
+  expect(chargebackOwed(disputed({ balance: owing, unpaid: eur(300) }))).toEqual(eur(4_700));
+  expect(chargebackOwed(disputed({ unpaid: eur(300) }))).toEqual(eur(0));
+});
+
+test('a customer has overpaid only by what no refund stands for', () => {
+  const paid = { balance: balance({ owed_to_buyer: eur(900) }), invoice_payments: [{ method: 'cash', amount: 400 }] };
+  expect(overpaid(disputed({ ...paid, refunds: [{ amount: eur(500), to_pay_out: true }] }))).toEqual(eur(400));
+  expect(overpaid(disputed({ ...paid, refunds: [{ amount: eur(900), state: 'pending' }] }))).toEqual(eur(0));
+  expect(overpaid(disputed({ ...paid, invoice_payments: [] }))).toEqual(eur(0));
 });

@@ -1,6 +1,7 @@
 // What the order page shows of the server's balance of an order.
 import type { Schemas } from '../../api/client';
 import type { Money } from '../../i18n/format';
+import { inMoney } from './owed';
 
 type Order = Schemas['Order'];
 type Balance = NonNullable<Order['balance']>;
@@ -23,6 +24,21 @@ export function openAmounts({ state, total, transfer, unpaid, to_return, balance
   ] as const;
   const open = all.flatMap(([kind, amount]) => (amount?.amount ? { kind, amount } : []));
   return open.length ? open : [{ kind: 'none', amount: { ...total, amount: 0 } }];
+}
+
+/** The part of a chargeback that no refund or payment covers, even if it was written off. */
+export const chargebackOwed = ({ total, unpaid, balance }: Order): Money => ({
+  ...total,
+  amount: Math.max(0, (balance?.owed_by_buyer.amount ?? 0) - (unpaid?.amount ?? 0)),
+});
+
+/** What the customer paid for a chargeback that was then won on appeal. No refund stands for it. */
+export function overpaid(order: Order): Money {
+  const hasPaid = order.disputes?.length && order.invoice_payments?.length;
+  const open = order.refunds.filter(({ state }) => state !== 'done');
+  const inRefunds = open.reduce((total, refund) => total + inMoney(refund).amount, 0);
+  const amount = hasPaid ? (order.balance?.owed_to_buyer.amount ?? 0) - inRefunds : 0;
+  return { ...order.total, amount: Math.max(0, amount) };
 }
 
 export const waysBack = (balance: Balance): (typeof WAYS_BACK)[number][] =>

@@ -1,26 +1,32 @@
 <!-- What staff must know about an order's payment at Stripe: that it was a test, or that it is disputed. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import { chargebackOwed, overpaid } from '../orders/balance';
   import { may } from '../session.svelte';
   import Dispute from './Dispute.svelte';
   import VoidTickets from './VoidTickets.svelte';
   import WriteOff from './WriteOff.svelte';
   import { word } from './words';
 
-  let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
+  let { order, onchange, onpay }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void; onpay: () => void } = $props();
   const disputes = $derived(order.disputes ?? []);
   const isOpen = $derived(disputes.some(({ state }) => state === 'needs_response' || state === 'under_review'));
   const isLost = $derived(disputes.some(({ state }) => state === 'lost'));
+  const isOwed = $derived(chargebackOwed(order).amount > 0 && !order.balance?.written_off);
+  const toGiveBack = $derived(overpaid(order));
 </script>
 
 {#if order.test}<div class="note warn" data-test-order><p>{word('stripe.order.test')}</p></div>{/if}
 {#if disputes.length}
-  <section class="note" class:bad={isOpen || (isLost && !order.balance?.written_off)} aria-labelledby="order-disputes">
+  <section class="note" class:bad={isOpen || isOwed} aria-labelledby="order-disputes">
     <h2 id="order-disputes">{word('dispute')}</h2>
     {#each disputes as dispute (dispute.reference)}<p><Dispute {dispute} /></p>{/each}
     {#if isOpen || isLost}<p>{word(isOpen ? 'dispute.more' : 'dispute.lost.more')}</p>{/if}
     {#if order.balance?.disputed.amount}<p>{word('dispute.withheld')}</p>{/if}
     {#if isLost && may('sell')}<VoidTickets {order} {onchange} />{/if}
-    {#if isLost}<WriteOff {order} {onchange} />{/if}
+    {#if isLost}<WriteOff {order} {onchange} {onpay} />{/if}
+    {#if toGiveBack.amount}<p data-overpaid><Filled text={word('dispute.overpaid')} amount={money(toGiveBack)} /></p>{/if}
   </section>
 {/if}

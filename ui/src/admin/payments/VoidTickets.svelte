@@ -5,6 +5,7 @@
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import Confirm from '../Confirm.svelte';
+  import { chargebackOwed } from '../orders/balance';
   import { previewRefund } from '../orders/refund-preview.svelte';
   import Returned from '../orders/Returned.svelte';
   import Refusal from '../Refusal.svelte';
@@ -12,9 +13,6 @@
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
   const valid = $derived(order.tickets.filter((ticket) => ticket.state === 'valid'));
-  const lost = $derived(
-    (order.disputes ?? []).reduce((sum, { state, amount }) => sum + (state === 'lost' ? amount.amount : 0), 0),
-  );
   const setOff = $derived(order.refunds.reduce((sum, refund) => sum + (refund.charged_back?.amount ?? 0), 0));
   let rest: Schemas['RefundPreview'] | undefined = $state.raw();
   const isCovered = $derived(rest?.returned.deducted.amount === rest?.amount.amount);
@@ -45,7 +43,7 @@
   }
 </script>
 
-{#if valid.length && lost > setOff}
+{#if valid.length && chargebackOwed(order).amount}
   <p class="row">
     {word('dispute.void.more')}
     <button class="button" type="button" onclick={preview}>{word('dispute.void')}</button>
