@@ -21,7 +21,7 @@
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
   import Admitted from './orders/Admitted.svelte';
-  import { chargebackOwed } from './orders/balance';
+  import { chargebackOwed, giftToSetOff } from './orders/balance';
   import Balance from './orders/Balance.svelte';
   import CalledOffNote from './orders/CalledOffNote.svelte';
   import { dueAt } from './orders/due';
@@ -87,6 +87,7 @@
   const isOnlyPayment = $derived(!!order && !order.items.length && !order.gift);
   const due = $derived(order && transferDue(order));
   const isUnspentGift = $derived(order?.state === 'paid' && !!order.gift && order.gift.balance?.amount === order.gift.value.amount);
+  const giftRest = $derived(order && giftToSetOff(order));
   /** What would go back for the chosen tickets, and for all. */
   const preview = new RefundPreview(() => (asks === 'refund' ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees, to_gift_voucher: toVoucher } } : undefined));
   const sum = $derived(preview.answer?.amount);
@@ -132,7 +133,7 @@
     try {
       if (asks === 'cancel') await given(client.POST('/api/v1/orders/{order}/cancel', { params: { path }, body: { reason: reason.trim() } }));
       else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, keep_fees: keepFees, to_gift_voucher: toVoucher, reason: reason.trim() } }));
-      done = order?.state === 'pending' ? word('order.cancel.done') : order?.unpaid ? word('owed.cancel.done') : tell('refund.done');
+      done = order?.state === 'pending' || giftRest ? word('order.cancel.done') : order?.unpaid ? word('owed.cancel.done') : tell('refund.done');
       chosen = [];
       reason = '';
     } catch (error) {
@@ -251,13 +252,13 @@
           {#if order.gift}
             <OrderedGift gift={order.gift} />
             {#if may('sell')}<RecordWithdrawal {order} ondone={(now) => settled(now, word('order.withdrawal.done'))} />{/if}
-            {#if order.state === 'paid' && !isUnspentGift}<p class="dim">{word('order.gift.used')}</p>{/if}
+            {#if order.state === 'paid' && !isUnspentGift && !giftRest}<p class="dim">{word('order.gift.used')}</p>{/if}
           {:else}
             <h2>{tell('order.tickets')}</h2>
             <p class="dim">{isOnlyPayment ? word('order.lost') : tell('refund.none')}</p>
             {#each order.items as { hold, places, areas = [] } (hold)}<p><Exact text={[...inWords(places.map(({ label }) => label)), ...areas.map(({ quantity, label }) => `${quantity} × ${label}`)].join(' · ')} /></p>{/each}
           {/if}
-          {#if may('sell') && (order.state === 'pending' || isUnspentGift)}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
+          {#if may('sell') && (order.state === 'pending' || isUnspentGift || giftRest)}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
         </section>
       {/if}
       {#if order.asked?.length && order.tickets.length}<fieldset class="slip" disabled={!may('sell')}><Answered title={tell('order.answers')} {order} onsaved={(now) => (order = now)} /></fieldset>{/if}
@@ -317,7 +318,12 @@
   {:else if asks === 'cancel'}
     <Confirm title={tell('cancel.sure')} does={tell('cancel')} {busy} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={valid} />
-      {#if order.gift}<p><Filled text={word(order.state === 'pending' ? 'order.gift.cancel.unpaid' : 'order.gift.cancel')} price={money(order.total)} /></p>
+      {#if giftRest}
+        {@const owed = chargebackOwed(order).amount - giftRest.amount}
+        <p><Filled text={word('order.gift.cancel.charged_back')} left={money(giftRest)} /></p>
+        {#if owed && !order.balance?.written_off}<p><Filled text={word('order.gift.cancel.owed')} amount={money({ ...giftRest, amount: owed })} /></p>{/if}
+      {:else if order.gift}<p><Filled text={word(order.state === 'pending' ? 'order.gift.cancel.unpaid' : 'order.gift.cancel')} price={money(order.total)} /></p>
+        {#if chargebackOwed(order).amount}<p>{word('owed.goes.charged_back')}</p>{/if}
       {:else if whole && order.unpaid}<p>{word('owed.cancel.all')}</p><InvoiceEffect amount={whole.amount} unpaid={order.unpaid} />
       {:else}<p><Filled text={tell(order.state === 'pending' || !whole ? 'cancel.unpaid' : 'cancel.paid')} price={whole ? money(whole.amount) : ''} /></p>{/if}
       {@render destinations(whole, false)}

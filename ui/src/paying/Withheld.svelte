@@ -1,4 +1,4 @@
-<!-- Credit that cannot be spent while the order's payment is disputed. -->
+<!-- Credit, or the gift voucher that the order bought, that cannot be spent while the order's payment is disputed. -->
 <script lang="ts">
   import type { Schemas } from '../api/client';
   import { money } from '../i18n/format';
@@ -10,7 +10,7 @@
 
 {#if order.credit_withheld}
   <div class="note warn no-print" data-withheld>
-    <h2><Filled text={tell('withheld')} sum={money(order.credit_withheld)} /></h2>
-    <p>{tell('withheld.more')}</p>
+    <h2><Filled text={tell(order.gift ? 'withheld.gift' : 'withheld')} sum={money(order.credit_withheld)} /></h2>
+    <p>{tell(order.gift ? 'withheld.gift.more' : 'withheld.more')}</p>
   </div>
 {/if}

@@ -47,7 +47,10 @@
     {#if gift.state !== 'active'}<p><span class="tag warn" data-state={gift.state}>{word(`gifts.state.${gift.state}`)}</span></p>{/if}
     <p><span class="dim">{word('gifts.balance')}</span><br /><b class="num" data-balance><Exact text={money({ amount: gift.balance, currency })} /></b></p>
     {#if gift.reserved && gift.state === 'active'}<p data-reserved><Filled text={word('gifts.reserved.more')} amount={money({ amount: gift.reserved, currency })} left={money({ amount: spendable(gift), currency })} /></p>{/if}
-    {#if gift.withheld}<p data-withheld><Filled text={word('gifts.withheld.more')} amount={money({ amount: gift.withheld, currency })} /></p>{/if}
+    {#if gift.withheld}
+      {@const boughtBy = gift.customer ? undefined : (gift.voiding?.order ?? gift.uses?.find(({ kind }) => kind === 'issued')?.order)}
+      <p data-withheld><Filled text={word(boughtBy ? 'gifts.withheld.bought' : 'gifts.withheld.more')} amount={money({ amount: gift.withheld, currency })} /> {#if boughtBy}<a href="/admin/order/{boughtBy}">{word('gifts.withheld.order')}</a>{/if}</p>
+    {/if}
     {#if gift.customer}<p>{word('gifts.credit')} {#if may('sell')}<a href="/admin/customer/{gift.customer}">{word('gifts.customer')}</a>{/if}</p>{/if}
     {#if gift.note}<p>{gift.note}</p>{/if}
     {#if gift.reserved}<p>{#each gift.reserved_by ?? [] as order, n (order)}<a href="/admin/order/{order}">{word('gifts.reserved.order', { n: n + 1 })}</a><br />{/each}<span class="dim small">{word('gifts.reserved.locked')}</span></p>{/if}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
-import { chargebackOwed, needsBreakdown, openAmounts, overpaid } from './balance';
+import { chargebackOwed, giftToSetOff, needsBreakdown, openAmounts, overpaid } from './balance';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const balance = (more: object = {}): Schemas['OrderBalance'] => ({
@@ -57,4 +57,11 @@ test('a customer has overpaid only by what no refund stands for', () => {
   expect(overpaid(disputed({ ...paid, refunds: [{ amount: eur(500), to_pay_out: true }] }))).toEqual(eur(400));
   expect(overpaid(disputed({ ...paid, refunds: [{ amount: eur(900), state: 'pending' }] }))).toEqual(eur(0));
   expect(overpaid(disputed({ ...paid, invoice_payments: [] }))).toEqual(eur(0));
+});
+
+test('the rest of a gift voucher is set off only if the chargeback covers it', () => {
+  const setOff = (left: number, owed: number) =>
+    giftToSetOff(disputed({ state: 'paid', gift: { balance: eur(left) }, balance: balance({ owed_by_buyer: eur(owed) }) }));
+  expect([setOff(1_600, 5_000), setOff(1_600, 1_600)]).toEqual([eur(1_600), eur(1_600)]);
+  expect([setOff(1_600, 1_599), setOff(0, 5_000)]).toEqual([undefined, undefined]);
 });

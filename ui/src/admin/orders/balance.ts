@@ -32,6 +32,12 @@ export const chargebackOwed = ({ total, unpaid, balance }: Order): Money => ({
   amount: Math.max(0, (balance?.owed_by_buyer.amount ?? 0) - (unpaid?.amount ?? 0)),
 });
 
+/** What is left on the gift voucher that an order bought, if cancelling would set all of it off against a chargeback. */
+export function giftToSetOff(order: Order): Money | undefined {
+  const left = order.state === 'paid' ? order.gift?.balance : undefined;
+  return left?.amount && left.amount <= chargebackOwed(order).amount ? left : undefined;
+}
+
 /** What the customer paid for a chargeback that was then won on appeal. No refund stands for it. */
 export function overpaid(order: Order): Money {
   const hasPaid = order.disputes?.length && order.invoice_payments?.length;

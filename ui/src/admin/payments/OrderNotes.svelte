@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { chargebackOwed, overpaid } from '../orders/balance';
+  import { chargebackOwed, giftToSetOff, overpaid } from '../orders/balance';
   import { may } from '../session.svelte';
   import Dispute from './Dispute.svelte';
   import VoidTickets from './VoidTickets.svelte';
@@ -24,7 +24,8 @@
     <h2 id="order-disputes">{word('dispute')}</h2>
     {#each disputes as dispute (dispute.reference)}<p><Dispute {dispute} /></p>{/each}
     {#if isOpen || isLost}<p>{word(isOpen ? 'dispute.more' : 'dispute.lost.more')}</p>{/if}
-    {#if order.balance?.disputed.amount}<p>{word('dispute.withheld')}</p>{/if}
+    {#if order.balance?.disputed.amount}<p>{word(order.gift ? 'dispute.withheld.gift' : 'dispute.withheld')}</p>
+    {:else if order.gift && order.credit_withheld}<p data-withheld><Filled text={word(giftToSetOff(order) ? 'dispute.withheld.gift.lost' : 'dispute.withheld.gift.part')} amount={money(order.credit_withheld)} /></p>{/if}
     {#if isLost && may('sell')}<VoidTickets {order} {onchange} />{/if}
     {#if isLost}<WriteOff {order} {onchange} {onpay} />{/if}
     {#if toGiveBack.amount}<p data-overpaid><Filled text={word('dispute.overpaid')} amount={money(toGiveBack)} /></p>{/if}
