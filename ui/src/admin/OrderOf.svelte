@@ -185,7 +185,7 @@
 
 {#snippet reasonField()}<label class="field"><span>{tell('refund.reason')} <span class="dim">{say('optional')}</span></span><input maxlength="500" bind:value={reason} /></label>{/snippet}
 {#snippet destinations(refund: Schemas['RefundPreview'] | undefined, isStale: boolean)}
-  <Returned returned={refund?.returned} hidesDeducted {isStale} />
+  <Returned returned={refund?.returned} hidesDeducted {isStale} {isDisputed} />
   {#if refund?.amount.amount && isDisputed}<p>{word('owed.goes.disputed')}</p>
   {:else if refund?.returned.deducted.amount && order?.balance?.charged_back.amount}<p>{word('owed.goes.charged_back')}</p>{/if}
 {/snippet}

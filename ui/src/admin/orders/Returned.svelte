@@ -5,13 +5,14 @@
   import Filled from '../../parts/Filled.svelte';
   import { word } from './words';
 
-  type Props = { returned: Schemas['ExchangeReturn'] | null | undefined; hidesDeducted?: boolean; isStale?: boolean };
-  let { returned, hidesDeducted, isStale }: Props = $props();
+  type Props = { returned: Schemas['ExchangeReturn'] | null | undefined; hidesDeducted?: boolean; isStale?: boolean; isDisputed?: boolean };
+  let { returned, hidesDeducted, isStale, isDisputed }: Props = $props();
   const WAYS = ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
 </script>
 
 {#each WAYS.filter((way) => way !== 'deducted' || !hidesDeducted) as way (way)}
   {#if returned?.[way].amount}
-    <p data-returned={way}><Filled text={word(`owed.goes.${way}`)} amount={isStale ? '–' : money(returned[way])} /></p>
+    {@const text = word(way === 'to_card' && isDisputed ? 'owed.goes.to_card.disputed' : `owed.goes.${way}`)}
+    <p data-returned={way}><Filled {text} amount={isStale ? '–' : money(returned[way])} /></p>
   {/if}
 {/each}
