@@ -353,7 +353,7 @@
           {#if changes && (refund.exchange || refund.resale)}<div class="small dim">{changes.tell(refund.resale ? 'resale.refund' : 'change.refund')}</div>{/if}
           {#if more && refund.deducted}<more.Deducted {refund} deducted={refund.deducted} />
           {:else if paidBack.amount || !refund.amount.amount}<div class="row"><strong class="num"><Exact text={money(paidBack)} /></strong><span class="tag {refund.state === 'done' ? 'ok' : 'warn'}">{more && refund.to_pay_out && payment?.method === 'transfer' ? more.tell('refund.bank') : say(`refund.${refund.to_pay_out ? 'desk' : refund.state}` as 'refund.done')}</span></div>{/if}
-          {#if more}<more.Credited {refund} />{/if}
+          {#if more}<more.Credited {order} {refund} />{/if}
         </li>
       {/each}
     </ul>

@@ -4,12 +4,17 @@
   import { money } from '../i18n/format';
   import Filled from '../parts/Filled.svelte';
   import Copy from './Copy.svelte';
+  import CreditLeft from './CreditLeft.svelte';
   import { tell } from './words';
 
-  let { refund }: { refund: Schemas['Refund'] } = $props();
+  let { order, refund }: { order: Schemas['Order']; refund: Schemas['Refund'] } = $props();
+  const isLatestFor = (code: string): boolean => order.refunds.filter(({ credited }) => credited?.some((one) => one.code === code)).at(-1)?.id === refund.id;
 </script>
 
-{#each refund.credited ?? [] as { code, amount } (code)}
-  <p class="row note" data-credited><span><Filled text={tell('credited')} sum={money(amount)} {code} /></span><Copy what={tell('gift.code')} value={code} /></p>
+{#each refund.credited ?? [] as { code, amount, hidden }, n (n)}
+  {#if hidden}<p data-credited="hidden"><Filled text={tell('credited.hidden')} sum={money(amount)} ending={code.slice(-4)} /></p>
+  {:else}
+    <div class="row note" data-credited><div><span><Filled text={tell('credited')} sum={money(amount)} {code} /></span>{#if isLatestFor(code)}<CreditLeft {order} {code} />{/if}</div><Copy what={tell('gift.code')} value={code} /></div>
+  {/if}
 {/each}
 {#if refund.charged_back}<p class="note"><Filled text={tell('charged_back')} sum={money(refund.charged_back)} /></p>{/if}

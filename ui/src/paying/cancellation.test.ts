@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../api/client';
-import { cancelledState, isOnlyDeducted, splitRefund } from './cancellation';
+import { cancelledState, isOnlyCredited, isOnlyDeducted, splitRefund } from './cancellation';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const order = (state: string, refund: object, more = {}) =>
@@ -24,4 +24,9 @@ test('a list is headed "Refunds" if any of them gave something back', () => {
 test('a refund first reduces what is unpaid', () => {
   expect(splitRefund(9_250, 37_000)).toEqual({ deducted: 9_250, paidBack: 0, left: 27_750 });
   expect(splitRefund(27_750, 7_750)).toEqual({ deducted: 7_750, paidBack: 20_000, left: 0 });
+});
+
+test('a voucher whose code is hidden is not the buyer’s credit', () => {
+  const isCredit = (hidden: boolean) => isOnlyCredited(order('refunded', { credited: [{ amount: eur(500), hidden }] }).refunds);
+  expect([isCredit(false), isCredit(true)]).toEqual([true, false]);
 });

@@ -16,10 +16,10 @@ export const isOnlyDeducted = ({ refunds }: Pick<Order, 'refunds'>): boolean =>
   refunds.some(({ deducted }) => deducted) &&
   refunds.every(({ amount, deducted }) => amount.amount === (deducted?.amount ?? 0));
 
-/** Whether all that came back went to gift vouchers. */
+/** Whether all that came back went to gift vouchers that the buyer can spend. */
 export const isOnlyCredited = (refunds: Order['refunds']): boolean =>
   refunds.some(({ credited }) => credited?.length) &&
-  refunds.every((one) => !paidBack(one).amount && !one.charged_back);
+  refunds.every((one) => !paidBack(one).amount && !one.charged_back && !one.credited?.some(({ hidden }) => hidden));
 
 /** How a refund of `amount` would be divided, and what would be left to pay. All in minor units. */
 export function splitRefund(amount: number, unpaid: number): { deducted: number; paidBack: number; left: number } {

@@ -1,0 +1,28 @@
+<!-- What can still be spent of a gift voucher that an order's refund went to. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../api/client';
+  import { type Money, money } from '../i18n/format';
+  import Filled from '../parts/Filled.svelte';
+  import { tell } from './words';
+
+  let { order, code }: { order: Schemas['Order']; code: string } = $props();
+  const { organization } = $derived(order);
+  const listed = $derived(order.credit?.find((credit) => credit.code === code)?.balance);
+
+  /** The order lists only its own spendable credit, so it does not tell a spent voucher from a blocked or withheld one. */
+  async function lookUp(): Promise<Money | undefined> {
+    const request = client.POST('/api/v1/gift-balance', { body: { organization, code } });
+    const found = await given(request).catch(() => undefined);
+    return found?.state === 'active' && (found.balance.amount || !found.withheld) ? found.balance : undefined;
+  }
+</script>
+
+{#await listed ?? lookUp() then left}
+  {#if left}
+    <div data-credit-left>
+      <strong>
+        {#if left.amount}<Filled text={tell('credited.left')} sum={money(left)} />{:else}{tell('credited.spent')}{/if}
+      </strong>
+    </div>
+  {/if}
+{/await}
