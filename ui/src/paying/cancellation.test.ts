@@ -27,6 +27,7 @@ test('a refund first reduces what is unpaid', () => {
 });
 
 test('a voucher whose code is hidden is not the buyer’s credit', () => {
-  const isCredit = (hidden: boolean) => isOnlyCredited(order('refunded', { credited: [{ amount: eur(500), hidden }] }).refunds);
+  const isCredit = (hidden: boolean) =>
+    isOnlyCredited(order('refunded', { credited: [{ amount: eur(500), hidden }] }).refunds);
   expect([isCredit(false), isCredit(true)]).toEqual([true, false]);
 });

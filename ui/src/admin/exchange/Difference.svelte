@@ -66,7 +66,11 @@
       </select>
     </label>
   {/if}
-  {#if !settlement.isOnInvoice}<Returned returned={preview.returned} isStale={!isCurrent} isDisputed={!!settlement.order.balance?.disputed.amount} />{/if}
+  {#if !settlement.isOnInvoice}<Returned
+      returned={preview.returned}
+      isStale={!isCurrent}
+      isDisputed={!!settlement.order.balance?.disputed.amount}
+    />{/if}
   {#if preview.returned?.to_pay_out.amount}
     <label class="check"><input type="checkbox" bind:checked={settlement.paysOutLater} />{word('swap.later')}</label>
   {/if}

@@ -41,7 +41,10 @@
       <summary>{word('month.steps')}</summary>
       <Sums
         lines={[
-          { name: word(section.imported ? 'month.step.sales.own' : 'month.step.sales'), value: amountIn(currency)(sales) },
+          {
+            name: word(section.imported ? 'month.step.sales.own' : 'month.step.sales'),
+            value: amountIn(currency)(sales),
+          },
           ...steps.map(({ name, by }) => ({ name, value: signedIn(currency)(by) })),
           { name: word('month.takings'), value: amountIn(currency)(section.takings), total: true },
         ]}

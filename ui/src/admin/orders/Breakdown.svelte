@@ -35,7 +35,10 @@
   {#if balance.disputed.amount || withheld?.amount || credit?.length}
     <dl>
       {#if balance.disputed.amount}{@render line(word('order.balance.disputed'), balance.disputed)}{/if}
-      {#if withheld?.amount}{@render line(word(order.gift ? 'order.balance.withheld.gift' : 'order.balance.withheld'), withheld)}{/if}
+      {#if withheld?.amount}{@render line(
+          word(order.gift ? 'order.balance.withheld.gift' : 'order.balance.withheld'),
+          withheld,
+        )}{/if}
       {#each credit ?? [] as { id, balance: left } (id)}
         {@render line(word('order.balance.credit'), left, `/admin/gifts/${id}`)}
       {/each}

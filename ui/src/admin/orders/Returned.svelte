@@ -5,7 +5,12 @@
   import Filled from '../../parts/Filled.svelte';
   import { word } from './words';
 
-  type Props = { returned: Schemas['ExchangeReturn'] | null | undefined; hidesDeducted?: boolean; isStale?: boolean; isDisputed?: boolean };
+  type Props = {
+    returned: Schemas['ExchangeReturn'] | null | undefined;
+    hidesDeducted?: boolean;
+    isStale?: boolean;
+    isDisputed?: boolean;
+  };
   let { returned, hidesDeducted, isStale, isDisputed }: Props = $props();
   const WAYS = ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
 </script>

@@ -43,7 +43,8 @@ test('a chargeback that was written off is no longer to pay, but an invoice is',
   expect(open({ balance: writtenOff, unpaid: eur(300) })).toEqual(['due 300']);
 });
 
-const disputed = (more: object) => ({ total: eur(5_000), refunds: [], disputes: [{}], ...more }) as unknown as Schemas['Order'];
+const disputed = (more: object) =>
+  ({ total: eur(5_000), refunds: [], disputes: [{}], ...more }) as unknown as Schemas['Order'];
 
 test('the chargeback is what the customer owes besides an invoice', () => {
   const owing = balance({ owed_by_buyer: eur(5_000) });
@@ -61,7 +62,9 @@ test('a customer has overpaid only by what no refund stands for', () => {
 
 test('the rest of a gift voucher is set off only if the chargeback covers it', () => {
   const setOff = (left: number, owed: number) =>
-    giftToSetOff(disputed({ state: 'paid', gift: { balance: eur(left) }, balance: balance({ owed_by_buyer: eur(owed) }) }));
+    giftToSetOff(
+      disputed({ state: 'paid', gift: { balance: eur(left) }, balance: balance({ owed_by_buyer: eur(owed) }) }),
+    );
   expect([setOff(1_600, 5_000), setOff(1_600, 1_600)]).toEqual([eur(1_600), eur(1_600)]);
   expect([setOff(1_600, 1_599), setOff(0, 5_000)]).toEqual([undefined, undefined]);
 });
