@@ -77,6 +77,7 @@ export const gifts = (demo) => ({
     await page.getByRole('button', { name: 'Refund 2 tickets' }).tap();
     await page.getByText(`€20.00 credited to gift voucher ${code}`).waitFor();
     const [, credit] = (await page.getByText('€6.00 credited to gift voucher').textContent()).match(/voucher (\w+)/);
+    for (const left of ['€20.00', '€6.00']) await page.getByText(`Left to spend: ${left}`).waitFor();
     assert.notEqual(credit, code, 'what the card paid becomes the customer’s own credit');
     assert.equal(await page.locator('main li .tag', { hasText: /refund/i }).count(), 0, 'nothing else is paid back');
     await isSound(page, 'gift-refunded');

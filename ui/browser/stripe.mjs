@@ -39,6 +39,52 @@ async function buy(house, showtime, isTest) {
   return (await api(house, 'GET', '/api/v1/orders?sort=newest&limit=1')).items[0];
 }
 
+async function payChargeback(page, amount) {
+  await page.getByRole('button', { name: 'Record a payment' }).click();
+  await page.getByLabel('Amount received').fill(amount);
+  await page.getByRole('button', { name: `Record €${amount}` }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+/** A chargeback of €4 is still owed, and the report has the net receipts of the month end. */
+async function checkNetReceipts(page, house) {
+  await page.goto(`${house.url}/admin/reports`);
+  const lines = page.getByRole('region', { name: 'Reconciliation' }).locator('dl > div');
+  await lines.filter({ hasText: /^Chargebacks.*€4.00/ }).waitFor();
+  const receipts = await lines.filter({ hasText: 'Net receipts' }).locator('dd').innerText();
+  await good(page, 'report');
+  await page.goto(`${house.url}/admin/month/${new Date().toISOString().slice(0, 7)}`);
+  await page.getByRole('region', { name: 'Net receipts' }).locator('tfoot').getByText(receipts, { exact: true }).last().waitFor();
+}
+
+/** A gift voucher of €50 is bought by card, €4 of it is spent, and the payment is charged back. */
+async function cancelDisputedGift(page, { house, organization, showtime, stripe, dispute }) {
+  await api(house, 'PUT', '/api/v1/gift-shop', { offered: true, currency: 'EUR', amounts: [5_000], min: 1_000, max: 20_000 });
+  const { order: { id } } = await api(house, 'POST', '/api/v1/gift-orders', { organization, amount: 5_000, buyer: { name: 'Gus', email: 'gus@example.org' }, payment: { method: 'stripe' } });
+  const session = () => [...stripe.objects.values()].find(({ url, metadata }) => url && metadata.order === id);
+  await until('the payment page is there', session);
+  await fetch(session().url, { method: 'POST', redirect: 'manual' });
+  const code = async () => (await api(house, 'GET', `/api/v1/orders/${id}`)).gift.code;
+  await until('the gift voucher is issued', code);
+  const hold = await api(house, 'POST', `/api/v1/showtimes/${showtime}/holds`, { best_available: { quantity: 1 } });
+  await api(house, 'POST', '/api/v1/orders', { holds: [hold.id], payment: { method: 'box_office', tenders: [{ method: 'gift', amount: 400, reference: await code() }, { method: 'card' }] } });
+
+  const disputed = { ...dispute, id: 'du_3', amount: 5_000, payment_intent: session().payment_intent.id };
+  assert.equal(await stripe.send('charge.dispute.created', disputed), 200);
+  await page.goto(`${house.url}/admin/order/${id}`);
+  await page.getByText('the gift voucher can’t be spent').waitFor();
+  assert.equal(await stripe.send('charge.dispute.closed', { ...disputed, status: 'lost' }), 200);
+  await page.getByRole('link', { name: await code() }).click();
+  await page.getByRole('link', { name: 'Open the order' }).click();
+  await page.getByText(/€46.00 on the gift voucher is withheld/).waitFor();
+  await good(page, 'gift-lost');
+  await page.getByRole('button', { name: 'Cancel order' }).click();
+  await page.getByText('The customer still owes €4.00').waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel order' }).click();
+  await page.locator('[data-balance=due]').getByText('€4.00').waitFor();
+  await good(page, 'gift-cancelled');
+}
+
 export const stripeAccounts = () => ({
   'stripe: an owner connects an account, tries it, goes live and sees a dispute': () => withNode(async (cluster, stripe) => {
     const { house, owner } = await newOperator(cluster, 'Neuhof');
@@ -127,8 +173,22 @@ export const stripeAccounts = () => ({
     await good(page, 'twice');
     await button('Write off').click();
     await page.locator('[data-balance=none]').waitFor();
+    await page.locator('[data-breakdown] div', { hasText: /Written off\s*€4.00/ }).waitFor();
     await button('Undo write-off').click();
     await page.locator('[data-balance=due]').waitFor();
+    await checkNetReceipts(page, house);
+    await page.goto(`${house.url}/admin/order/${repaid.id}`);
+    await payChargeback(page, '1.50');
+    await page.locator('[data-balance=due]').getByText('€2.50').waitFor();
+    await payChargeback(page, '2.50');
+    await page.locator('[data-balance=none]').waitFor();
+    await good(page, 'repaid');
+    assert.equal(await stripe.send('charge.dispute.closed', { ...second, status: 'won' }), 200);
+    await page.reload();
+    await page.locator('[data-overpaid]').getByText('€4.00').waitFor();
+    await good(page, 'appeal');
+
+    await cancelDisputedGift(page, { house, organization: real.organization, showtime, stripe, dispute });
 
     const unfunded = await buy(house, showtime, false);
     [stripe.isEmpty, stripe.refusing] = [true, 'No valid payment method types for this Checkout Session.'];
