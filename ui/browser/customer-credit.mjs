@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { button, clerk, look, nav, shows } from './clerk.mjs';
 import { smallHouse } from './small-house.mjs';
+import { PHONE, visitor } from './visitor.mjs';
 
 const BEA = { name: 'Bea Lark', email: 'bea@lark.example' };
 
@@ -76,6 +77,25 @@ export const customerCredit = (demo) => ({
 
     const { customer, buyer, unpaid } = await call('GET', `/orders/${order.id}`);
     assert.deepEqual([customer, buyer.email || '', unpaid.amount], [alan, '', 2_000]);
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'customers: a refund to somebody else’s credit shows the buyer only the end of its code': async () => {
+    const house = await smallHouse(demo, 'Other Orchard');
+    const { call, showtime } = house;
+    const [{ code }] = (await call('GET', `/orders/${(await withCredit(house)).id}`)).credit;
+    const hold = await call('POST', `/showtimes/${showtime}/holds`, { places: [{ id: 'r1s0', ticket_type: 'child' }] });
+    const order = await call('POST', '/orders', {
+      holds: [hold.id],
+      buyer: { name: 'Alan Reed', email: 'alan@reed.example' },
+      payment: { method: 'box_office', tenders: [{ method: 'gift', reference: code }] },
+    });
+    await call('POST', `/orders/${order.id}/refunds`, {});
+
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/o/${order.id}#${hold.token}`);
+    await shows(page.locator('[data-credited]'), `€20.00 went back to the gift voucher ending ${code.slice(-4)}.`);
+    assert.doesNotMatch(await page.locator('main').innerText(), new RegExp(`${code}|Your credit`));
     assert.deepEqual(page.complaints, []);
   },
 });

@@ -187,6 +187,7 @@ export const exchanges = (demo) => ({
     await button(page, 'Pay with credit and change tickets').click();
     await heading(page, 'All changed!');
     assert.equal((await call('GET', `/orders/${id}`)).credit[0].balance.amount, 1_200);
+    await page.getByText('Left to spend: €12.00').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

@@ -12,7 +12,7 @@
 </script>
 
 {#each refund.credited ?? [] as { code, amount, hidden }, n (n)}
-  {#if hidden}<p data-credited="hidden"><Filled text={tell('credited.hidden')} sum={money(amount)} ending={code.slice(-4)} /></p>
+  {#if hidden}<p data-credited="hidden"><Filled text={tell('credited.hidden')} sum={money(amount)} ending={code.replace('…', '')} /></p>
   {:else}
     <div class="row note" data-credited><div><span><Filled text={tell('credited')} sum={money(amount)} {code} /></span>{#if isLatestFor(code)}<CreditLeft {order} {code} />{/if}</div><Copy what={tell('gift.code')} value={code} /></div>
   {/if}
