@@ -188,7 +188,7 @@ export const stripeAccounts = () => ({
     await page.locator('[data-overpaid]').getByText('€4.00').waitFor();
     await good(page, 'appeal');
     await button('Correct…').last().click();
-    await page.getByRole('dialog').getByLabel('Never received').check();
+    await button('Never received').click();
     await page.getByRole('dialog').getByLabel('Reason').fill('Given back');
     await button('Reverse entry').click();
     await page.locator('[data-balance=owed]').getByText('€1.50').waitFor();
