@@ -26,7 +26,7 @@ export function headingOf(order: Schemas['Order']): string | undefined {
   if (cancelled) return tell(`heading.${cancelled}`);
   const isRefunded = order.state === 'refunded' || order.state === 'partly_refunded';
   if (isRefunded && isOnlyCredited(order.refunds.filter(({ exchange }) => !exchange))) return tell(order.credit_withheld ? 'heading.credit' : 'heading.credited');
-  return order.state === 'paid' && order.gift ? tell('gift.paid') : undefined;
+  return order.state === 'paid' && order.gift ? tell(order.credit_withheld ? 'heading.gift' : 'gift.paid') : undefined;
 }
 
 /** The same for what is said of an order that failed or was cancelled. */
