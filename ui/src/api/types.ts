@@ -9810,7 +9810,7 @@ export interface components {
         };
         OrderedGift: {
             balance?: components["schemas"]["Money"] | null;
-            /** @description The gift voucher's code; absent until the order is paid. */
+            /** @description The gift voucher's code; absent until the order is paid. Staff get that of its replacement, if it has one. */
             code?: string | null;
             message: string;
             value: components["schemas"]["Money"];

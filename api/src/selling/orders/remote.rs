@@ -18,7 +18,7 @@ use crate::json::money::MoneyJson;
 pub(super) struct GiftJson<'a> {
     value: MoneyJson,
     message: &'a str,
-    /// The gift voucher's code; absent until the order is paid.
+    /// The gift voucher's code; absent until the order is paid. Staff get that of its replacement, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -26,9 +26,11 @@ pub(super) struct GiftJson<'a> {
     withdrawal: WithdrawalJson,
 }
 
-pub(super) fn gift<'a>(state: &State, order: &'a Order) -> Option<GiftJson<'a>> {
+pub(super) fn gift<'a>(state: &State, order: &'a Order, viewer: OrderViewer) -> Option<GiftJson<'a>> {
     let ordered = order.gift_purchase()?;
-    let gift = state.gift(ordered.gift.id);
+    // The order's link may have been stolen together with the code, so the buyer does not see a replacement.
+    let gift =
+        state.gift(if viewer == OrderViewer::Staff { state.current_gift(ordered.gift.id) } else { ordered.gift.id });
     Some(GiftJson {
         value: order.total.into(),
         message: &ordered.message,

@@ -374,7 +374,7 @@ pub(crate) fn view<'a>(
             .filter(|state| !order.awaits_transfer() && (staff || !state.has_unconfirmed_credit(order.id)))
             .and_then(|state| unless_zero(state.unused_credit_amount(order.id))),
         payer_iban: for_staff.and_then(|state| remote::payer_iban(state, order)),
-        gift: state.as_ref().and_then(|state| remote::gift(state, order)),
+        gift: state.as_ref().and_then(|state| remote::gift(state, order, viewer)),
         test: matches!(account, Some((Mode::Test, _))).then_some(true),
         stripe_account: account.filter(|_| staff).map(|(_, reference)| reference.into()),
         disputes: for_staff.map(|state| disputes(state, order)).unwrap_or_default(),
