@@ -122,3 +122,7 @@ pub const EARLY_TRANSFERS: u32 = 11;
 pub const REDUCED_ORDERS: u32 = 11;
 /// A transfer can be refused if the ticket has a holder already.
 pub const UNLESS_TRANSFERRED: u32 = 11;
+/// A lost order that has one seat twice is not restored.
+pub const LOST_SEATS_ONCE: u32 = 11;
+/// Joining a waitlist just after sales have opened does not pass over those who were waiting.
+pub const OPENING_ALLOCATION: u32 = 11;

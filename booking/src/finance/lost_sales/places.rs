@@ -4,12 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use itertools::Itertools;
+
 use super::LostSale;
 use crate::catalogue::blocks::{self, Block};
 use crate::command::change::Change;
 use crate::command::{Actor, AreaQuantity, BlockPlaces, UnblockPlaces};
 use crate::finance::payments::{PaymentInput, reports};
 use crate::ids::{BlockId, HoldId, ShowtimeId};
+use crate::rules_version;
 use crate::selling::holds::{self, FromBlock, HoldState};
 use crate::selling::inventory::{Inventory, PlaceState, Transition};
 use crate::selling::orders::{Order, OrderPart, TicketPlace};
@@ -193,10 +196,14 @@ impl State {
     /// The sale's places that are neither free nor blocked for it. An area is named once.
     pub fn lost_places_taken(&self, sale: &LostSale) -> Vec<(ShowtimeId, TicketPlace)> {
         let (mut taken, mut wanted) = (Vec::new(), BTreeMap::<_, u32>::new());
+        // A ticket can have moved onto the seat of another whose refund cannot be booked.
+        let mut seen = BTreeSet::new();
+        let checks_repeats = self.follows(rules_version::LOST_SEATS_ONCE);
         for claim in sale.claims() {
             let (Some(inventory), showtime) = (claim.inventory(self), claim.part.showtime) else { continue };
             let (seats, areas) = claim.unblocked(self);
-            let seats = seats.into_iter().filter(|seat| !inventory.is_free(*seat));
+            let repeated = claim.seats.iter().copied().filter(|seat| checks_repeats && !seen.insert((showtime, *seat)));
+            let seats = seats.into_iter().filter(|seat| !inventory.is_free(*seat)).chain(repeated).unique();
             taken.extend(seats.map(|seat| (showtime, TicketPlace::Seat(seat))));
             for (area, quantity) in areas {
                 *wanted.entry((showtime, area)).or_default() += quantity;

@@ -27,7 +27,7 @@ use crate::selling::waitlist::{Entry, EntryState, Party, Preferences, Waitlist, 
 use crate::selling::{best_available, holds};
 use crate::state::{Context, State};
 use crate::store::table::Stored;
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 /// For each price tier, whether it matches the preferences and its default ticket type is sold in the wanted quantity.
 pub(crate) fn acceptable_tiers(showtime: &Showtime, preferences: &Preferences, now_ms: u64) -> Vec<bool> {
@@ -172,7 +172,10 @@ pub(crate) struct FreedPlaces {
 
 /// Schedules an allocation for the end of this command, starting at rank `from`.
 pub(crate) fn schedule(state: &mut State, cx: &mut Context, showtime: ShowtimeId, from: u64) {
+    let keeps_opening = state.follows(rules_version::OPENING_ALLOCATION);
     state.waitlists.change_list(&mut cx.journal, showtime, |list| {
+        // This pass takes the place of the one that is due when sales open, so it must cover the whole line too.
+        let from = if keeps_opening && list.begins_at_ms.is_some() { 0 } else { from };
         list.resume_rank = Some(list.resume_rank.map_or(from, |next| next.min(from)));
     });
     cx.to_allocate.entry(showtime).or_default();

@@ -537,7 +537,8 @@ fn the_books_balance_and_no_report_ever_changes() {
 #[test]
 fn the_books_balance_when_an_evening_is_lost_and_booked_again() {
     let (mut restored, mut refunded) = (0, 0);
-    for seed in 1..=env_number("BOOKING_SEEDS").unwrap_or(16) {
+    // In seed 149, a lost order has one seat twice.
+    for seed in (1..=env_number("BOOKING_SEEDS").unwrap_or(16)).chain([149]) {
         println!("seed {seed}");
         let mut old =
             Evening { office: BoxOffice { is_strict: false, ..BoxOffice::new() }, rng: Rng(seed), closed: Vec::new() };

@@ -73,7 +73,8 @@ impl Tally {
 #[test]
 fn exchanges_and_resales_keep_every_invariant() {
     let mut total = [0; 4];
-    for seed in 1..=env_number("BOOKING_SEEDS").unwrap_or(12) {
+    // In seed 33, somebody joins a waitlist between the opening of sales and the next tick.
+    for seed in (1..=env_number("BOOKING_SEEDS").unwrap_or(12)).chain([33]) {
         let _seed = SeedGuard(seed);
         for (sum, count) in total.iter_mut().zip(run(seed, Some(Generator::exchange_command)).exchanges) {
             *sum += count;
