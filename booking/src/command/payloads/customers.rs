@@ -62,11 +62,11 @@ pub struct UndoMerge {
     pub id: CustomerId,
     /// The customer that was merged into `id`.
     pub other: CustomerId,
-    /// These go to the one of the two who would not get them otherwise.
+    /// These go to the other person instead of their default owner.
     pub moved_orders: Vec<OrderId>,
     pub moved_reservations: Vec<HoldId>,
-    /// Whether bookings lose the name, e-mail address and phone number of the one whose they are not.
+    /// Whether to replace the other person's name, e-mail address and phone number on each booking.
     pub corrects_contacts: bool,
-    /// Whether credit goes back that an order of the other person has spent.
+    /// Whether to give back credit that the other person's orders have spent.
     pub restores_credit: bool,
 }

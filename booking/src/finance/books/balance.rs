@@ -69,7 +69,7 @@ impl State {
     pub fn balance(&self, order: &Order) -> Balance {
         let uncovered = self.uncovered_chargeback(order.id);
         let mut balance = Balance {
-            // Older rules left what an appeal had won back without a refund.
+            // An appeal leaves money owed without a refund under older rules, or if the buyer had repaid it.
             owed_to_buyer: self.owed_to_buyer(order) + (-uncovered).max(0),
             unpaid: self.unpaid(order.organization, order.id),
             open_chargeback: uncovered.max(0),

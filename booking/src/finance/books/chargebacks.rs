@@ -3,7 +3,7 @@
 //!
 //! - while a dispute is open, the order's credit is withheld and nothing is paid out;
 //! - when it is lost, unpaid refunds and unspent credit are set off, and so are later refunds;
-//! - what is left, the customer can repay;
+//! - the customer can repay the rest;
 //! - when it is won on appeal, what was set off goes back after all.
 
 use std::collections::BTreeSet;
@@ -91,7 +91,7 @@ pub(crate) fn bill(state: &mut State, cx: &mut Context, by: Actor, order: &Order
     );
 }
 
-/// Makes a repayment that has been reversed a chargeback again, which can be written off or won on appeal.
+/// Reopens the chargeback after its repayment is reversed, so that it can be written off or won on appeal.
 pub(crate) fn withdraw_unpaid_bill(state: &mut State, cx: &mut Context, by: Actor, order: &Order) {
     let unpaid = state.unpaid(order.organization, order.id);
     if unpaid > 0 {

@@ -58,8 +58,8 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
 }
 
 impl State {
-    /// What is still to be paid on invoice for the valid tickets of each of an organization's showtimes, in minor
-    /// units. The debt of an order for several showtimes is attributed to them in the order of its parts.
+    /// The unpaid invoice amounts for valid tickets, by showtime, in minor units. If an order has several showtimes,
+    /// its debt is attributed to them in the order of its parts.
     pub fn unpaid_by_showtime(&self, organization: OrganizationId) -> BTreeMap<ShowtimeId, i64> {
         let mut sums = BTreeMap::new();
         for order in self.unpaid_orders(organization, OrderId(0)).filter_map(|id| self.order(id)) {

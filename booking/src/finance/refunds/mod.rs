@@ -239,7 +239,7 @@ fn validate(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, 
         c.organization.ok_or(Violation::NotRefundable)?;
         let gift = state.gift(state.current_gift(purchase.gift.id));
         let unreserved = gift.map_or(0, |gift| gift.balance - state.reserved_gift_amount(gift.id));
-        // What is left of a voucher that is partly spent never turns into money, but it can cover a chargeback.
+        // The balance of a partly spent voucher is not refunded as money, but it can be set off against a chargeback.
         let is_charged_back = state.follows(rules_version::BALANCES)
             && unreserved == state.unspent_purchase(&order)
             && (1..=state.open_chargeback(order.id)).contains(&unreserved);

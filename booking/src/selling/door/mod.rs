@@ -234,8 +234,11 @@ pub(crate) fn transfer(
     actor: Actor,
     c: &TransferTicket,
 ) -> Result<Arc<Order>, Rejection> {
-    let order = state.order_of_ticket(c.ticket).and_then(|order| find(state, order.id, c.organization).ok());
-    if c.unless_transferred.is_some() && order.is_some_and(|o| o.ticket(c.ticket).is_some_and(|t| t.holder.is_some())) {
+    if c.unless_transferred.is_some()
+        && let Some(order) = state.order_of_ticket(c.ticket)
+        && find(state, order.id, c.organization).is_ok()
+        && order.ticket(c.ticket).is_some_and(|ticket| ticket.holder.is_some())
+    {
         return Err(Conflict::TicketTransferred.into());
     }
     transfer_to(state, cx, actor, c.ticket, c.organization, None, &c.holder)
