@@ -77,6 +77,7 @@ pub use operations::conditions::kinds::{ConditionKind, Description, Topic};
 pub use operations::conditions::observation::Observation;
 pub use operations::conditions::source::HealthSource;
 pub use operations::conditions::{Condition, ConditionKey, pause_remedy};
+pub use operations::continuous_backup::loss_report::describe_loss;
 pub use operations::continuous_backup::secrets::{backup_keys, is_secret_of};
 pub use operations::continuous_backup::settings::BackupTargetJson;
 pub use operations::continuous_backup::status::BEHIND_MAX_MS as BACKUP_BEHIND_MAX_MS;

@@ -233,6 +233,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="UsherArchiveIncomplete", instance="a"}', value: 1}
 
+  - name: no node has a file of the archive
+    interval: 1m
+    input_series:
+      - {series: 'usher_health_condition{job="usher", instance="a", kind="archive_lost"}', values: 0x2 1x15}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 4m, exp_samples: []}
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="UsherArchiveLost"}', value: 1}
+
   - name: a disk fills up
     interval: 1m
     input_series:

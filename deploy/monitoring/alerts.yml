@@ -234,6 +234,14 @@ groups:
           summary: The continuous backup is not keeping up
           description: If the cluster were lost now, the latest sales would be lost with it. `usher backup status` says why.
 
+      - alert: UsherArchiveLost
+        expr: max by (job) (usher_health_condition{kind="archive_lost"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }}: no node has a file of the archive, so order lists, exports and erasures fail"
+          description: "`usher cluster archive` names its orders and dates, and says what to do."
+
       - alert: UsherBackupUnusable
         expr: max by (job) (usher_health_condition{kind="backup_unusable"}) > 0
         for: 5m

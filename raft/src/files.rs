@@ -33,6 +33,29 @@ const INDEX_RETRY_DELAY: Duration = Duration::from_secs(15);
 const UNREFERENCED_GRACE: Duration = Duration::from_hours(1);
 /// The pause after each file that is read only to check it.
 const SCRUB_PAUSE: Duration = Duration::from_millis(50);
+/// Files may have been damaged while the node was stopped, but reading them must not slow its start.
+const FIRST_SCRUB_AFTER: Duration = Duration::from_secs(5);
+
+pub(crate) enum Fetched {
+    File {
+        bytes: Bytes,
+        is_stored: bool,
+    },
+    /// Every other node has said that it has no sound copy.
+    Nowhere,
+    Unknown,
+}
+
+/// How far a node has come with reading all its files. Checks are numbered from its start.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct FileCheck {
+    pub begun: u64,
+    pub finished: u64,
+    /// Somebody waits for the checks up to this one, so they do not pause.
+    pub(crate) wanted: u64,
+    pub files_read: usize,
+    pub files: usize,
+}
 
 impl Node {
     pub(crate) fn files(&self) -> Result<Files, Error> {
@@ -45,6 +68,7 @@ impl Node {
         let hash = stored.ok_or_else(|| Error::Io("cannot start a thread to store a file".to_owned()))?;
         let hash = hash.map_err(|error| Error::Io(error.to_string()))?;
         lock(&self.recent_files).insert(hash, Instant::now());
+        self.lacks_file.fetch_or(lock(&self.lost_files).remove(&hash), Ordering::Relaxed);
         Ok(hash)
     }
 
@@ -126,16 +150,17 @@ impl Node {
         if let Ok(Some(_)) = local {
             return local;
         }
-        let fetched = self.fetch(hash).await?;
-        self.lacks_file.fetch_or(fetched.as_ref().is_none_or(|(_, stored)| !stored), Ordering::Relaxed);
-        fetched.map_or(local, |(bytes, _)| Ok(Some(bytes)))
+        let fetched = self.fetch(hash).await;
+        self.lacks_file.fetch_or(!matches!(fetched, Fetched::File { is_stored: true, .. }), Ordering::Relaxed);
+        if let Fetched::File { bytes, .. } = fetched { Ok(Some(bytes)) } else { local }
     }
 
-    /// Fetches a file from any node that has it, and tries to store it locally. Returns the bytes and whether they were
-    /// stored, or `None` if no node sent the file.
-    async fn fetch(self: &Arc<Self>, hash: FileHash) -> Result<Option<(Bytes, bool)>, Error> {
+    /// Fetches a file from any node that has it, and tries to store it locally.
+    pub(crate) async fn fetch(self: &Arc<Self>, hash: FileHash) -> Fetched {
         let me = self.own_ids().node_id;
-        let mut others: Vec<_> = self.members().into_iter().filter(|member| member.id != me).collect();
+        let mut others = self.members();
+        let mut have_all_answered = others.iter().any(|member| member.id == me);
+        others.retain(|member| member.id != me);
         // A dead node costs a timeout, which must not be paid again for each of thousands of files.
         let last_source = self.file_source.load(Ordering::Relaxed);
         others.sort_by_key(|member| member.id != last_source);
@@ -148,14 +173,20 @@ impl Node {
                     if let Err(error) = &stored {
                         tracing::warn!(%error, "cannot store a file from another node");
                     }
-                    return Ok(Some((bytes, stored.is_ok())));
+                    return Fetched::File { bytes, is_stored: stored.is_ok() };
                 }
-                Ok(Ok(None)) => {}
+                Ok(Ok(None)) => continue,
                 Ok(Err(error)) => tracing::debug!(node = member.id, %error, "cannot fetch a file from a node"),
                 Err(_) => tracing::debug!(node = member.id, "a node did not send a file in time"),
             }
+            have_all_answered = false;
         }
-        Ok(None)
+        if have_all_answered {
+            lock(&self.lost_files).insert(hash);
+            Fetched::Nowhere
+        } else {
+            Fetched::Unknown
+        }
     }
 }
 
@@ -212,15 +243,29 @@ pub(crate) async fn run_file_sync(node: Arc<Node>) {
 
 /// The background task that reads every file, which repairs the damaged ones.
 pub(crate) async fn run_scrub(node: Arc<Node>) {
+    let mut wait = node.options.scrub_every.min(FIRST_SCRUB_AFTER);
     loop {
-        tokio::time::sleep(node.options.scrub_every).await;
+        drop(tokio::time::timeout(wait, node.file_check_wanted.notified()).await);
+        wait = node.options.scrub_every;
         let referenced: Vec<FileHash> = node.replica.read().files().collect();
+        {
+            let mut check = lock(&node.file_check);
+            *check = FileCheck { begun: check.begun + 1, files_read: 0, files: referenced.len(), ..*check };
+        }
         for hash in referenced {
             if let Err(error) = node.file(hash).await {
                 tracing::warn!(%error, "cannot check a stored file");
             }
-            tokio::time::sleep(SCRUB_PAUSE).await;
+            let is_awaited = {
+                let mut check = lock(&node.file_check);
+                check.files_read += 1;
+                check.wanted >= check.begun
+            };
+            if !is_awaited {
+                tokio::time::sleep(SCRUB_PAUSE).await;
+            }
         }
+        lock(&node.file_check).finished += 1;
     }
 }
 
@@ -248,11 +293,13 @@ async fn reconcile(
     let local = node.local_files().await?;
     let (mut missing, mut segments_missing) = (Vec::new(), 0);
     for hash in referenced.difference(&local) {
-        if node.fetch(*hash).await?.is_none_or(|(_, stored)| !stored) {
+        if !matches!(node.fetch(*hash).await, Fetched::File { is_stored: true, .. }) {
             missing.push(*hash);
             segments_missing += u64::from(node.replica.read().archive_files().contains(hash));
         }
     }
+    // An operator may have put a file back.
+    lock(&node.lost_files).retain(|hash| referenced.contains(hash) && !local.contains(hash));
     node.counters.segments_missing.store(segments_missing, Ordering::Relaxed);
     node.refresh_archive_index().await;
     let unreferenced: Vec<FileHash> = {

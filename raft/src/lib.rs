@@ -46,6 +46,7 @@ pub use cluster::{Cluster, recover, restore};
 pub use command_result::CommandResult;
 pub use encoding::codec::{DecodeError, decode, encode};
 pub use error::{Error, is_disk_full};
+pub use files::FileCheck;
 pub use network::{Network, TcpNetwork};
 pub use node::start::Restored;
 pub use options::{Dependencies, FormerSecret, OnFatal, Options, SECRET_BYTES_MIN, Secret, Timings, TlsFiles};

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 use std::io;
+use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -35,6 +36,31 @@ pub fn file_name(hash: &FileHash) -> String {
 /// Parses a file name as a hash. Only lower case is accepted, because the store writes no other names.
 fn parse(name: &str) -> Option<FileHash> {
     hex::FromHex::from_hex(name).ok().filter(|_| !name.contains(char::is_uppercase))
+}
+
+/// Reads the files of a data folder without locking it, which a running node may have done.
+fn is_sound(data_dir: &Path, hash: &FileHash) -> io::Result<bool> {
+    Ok(file_hash(&std::fs::read(data_dir.join(path(hash)))?) == *hash)
+}
+
+pub fn has_sound_file(data_dir: &Path, hash: &FileHash) -> bool {
+    is_sound(data_dir, hash).unwrap_or(false)
+}
+
+/// Returns how many files a data folder has, and those that do not match their hash.
+pub fn check_files(data_dir: &Path) -> io::Result<(usize, Vec<FileHash>)> {
+    let (mut count, mut damaged) = (0, Vec::new());
+    for entry in std::fs::read_dir(data_dir.join(FOLDER))? {
+        let Some(hash) = entry?.file_name().to_str().and_then(parse) else { continue };
+        match is_sound(data_dir, &hash) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => continue,
+            Err(error) if error.kind() == io::ErrorKind::PermissionDenied => return Err(error),
+            Err(_) | Ok(false) => damaged.push(hash),
+            Ok(true) => {}
+        }
+        count += 1;
+    }
+    Ok((count, damaged))
 }
 
 /// The file store. Cheap to clone; every call blocks.

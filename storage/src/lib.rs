@@ -46,7 +46,7 @@ pub mod state;
 
 pub use disk::{Disk, DiskFile, OsDisk, read_all};
 pub use error::Error;
-pub use files::{FILE_BYTES_MAX, FREE_BYTES_MIN, FileHash, Files, file_hash, file_name};
+pub use files::{FILE_BYTES_MAX, FREE_BYTES_MIN, FileHash, Files, check_files, file_hash, file_name, has_sound_file};
 pub use identity::Identity;
 pub use log::{BatchCounts, DoneCallback, Entry, Log, LogId, LogOptions, LogWriter, ReplayReport, UnsyncedBatch};
 pub use memory_disk::{Keep, MemDisk};

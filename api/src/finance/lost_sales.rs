@@ -3,6 +3,7 @@
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::command::{ChangeLostSalesSearch, DecideLostSale, LostSaleDecision, SearchChange};
+use booking::finance::books::tenders::DeskPayment;
 use booking::finance::lost_sales::search::Source;
 use booking::finance::lost_sales::{LostChange, LostOrder, LostSale, Obstacle};
 use booking::finance::money::Money;
@@ -22,6 +23,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
+use crate::operations::continuous_backup::loss_report::ReportJson;
 
 /// An order, or refunds of one, from after the backup.
 #[derive(Debug, Serialize, ToSchema)]
@@ -30,8 +32,8 @@ use crate::json::time::Time;
 struct LostSaleJson {
     /// The order's id.
     id: String,
-    /// `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `transfer_paid`,
-    /// `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`.
+    /// `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `invoice_payment`,
+    /// `transfer_paid`, `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`.
     kind: &'static str,
     /// Null for a gift voucher that was sold at the desk.
     booking_reference: Option<String>,
@@ -45,6 +47,14 @@ struct LostSaleJson {
     paid: bool,
     /// The money that has gone back and is not booked yet.
     refunded: MoneyJson,
+    /// The refunds of which nothing had been paid. Restoring makes them; otherwise their tickets stay valid.
+    refunds_promised: MoneyJson,
+    /// What the desk had taken for the invoice, and is not booked yet.
+    invoice_paid: MoneyJson,
+    /// Whether the payment has a dispute that is not booked yet.
+    disputed: bool,
+    /// Present if the tickets are those of an exchange. `total` is then the difference that was paid.
+    exchange: Option<LostExchangeJson>,
     showtimes: Vec<LostShowtimeJson>,
     /// The places in words, if `showtimes` cannot list them all.
     places_text: Option<String>,
@@ -56,9 +66,21 @@ struct LostSaleJson {
     /// Whether the buyer's codes work again once the order is restored. Otherwise they get new ones.
     keeps_codes: bool,
     /// Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`,
-    /// `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken` or `exchange` (make it again).
+    /// `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken`, or for an exchange `order_missing`,
+    /// `earlier_exchange` (decide about those first) or `exchange` (the order has other tickets, so make it again).
     obstacle: Option<&'static str>,
     can_refund: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LostExchange)]
+struct LostExchangeJson {
+    /// The exchanged order, whose booking reference the sale has.
+    order: String,
+    /// How many tickets were given up.
+    old_tickets: usize,
+    /// Negative if money went back.
+    difference: MoneyJson,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -90,6 +112,8 @@ const fn obstacle_name(obstacle: Obstacle) -> &'static str {
         Obstacle::ShowtimeChanged => "showtime_changed",
         Obstacle::GiftUnavailable => "gift_voucher_unavailable",
         Obstacle::ShowtimeCancelled => "showtime_cancelled",
+        Obstacle::OrderMissing => "order_missing",
+        Obstacle::EarlierExchange => "earlier_exchange",
         Obstacle::Exchange => "exchange",
         Obstacle::PlacesTaken => "places_taken",
     }
@@ -148,6 +172,10 @@ fn view_gift_change(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
         payment: "none",
         paid: true,
         refunded: money(0),
+        refunds_promised: money(0),
+        invoice_paid: money(0),
+        disputed: false,
+        exchange: None,
         showtimes: Vec::new(),
         places_text: None,
         blocked: false,
@@ -174,22 +202,38 @@ fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
             amount: money(tender.amount),
         }
     });
+    let exchange = sale.exchange();
+    // The provider's refund of a lower price does not name the buyer.
+    let listed = |id| Some(&state.lost_sale(id)?.order.as_ref()?.order);
+    let exchanged = exchange.and_then(|one| state.order(one.order).map(|order| &**order).or_else(|| listed(one.order)));
+    let buyer = &exchanged.filter(|other| other.organization == sale.organization).unwrap_or(order).buyer;
+    let promised = sale.refunds.iter().filter(|refund| sale.is_only_promised(refund)).map(|refund| refund.amount);
+    let payments = sale.invoice_payments.iter().flatten().skip(state.invoice_payments_at_desk(sale.id).len());
+    let missing = if sale.refunds.is_empty() && sale.invoice_payments.is_some() { "invoice_payment" } else { "refund" };
     let is_listed = sold.is_some() || (!showtimes.is_empty() && showtimes.len() == order.parts.len());
     Some(LostSaleJson {
         id: sale.id.to_string(),
-        kind: lost.map_or(sale.change.map_or("refund", change_name), |_| sold.map_or("tickets", |_| "gift_voucher")),
+        kind: lost.map_or(sale.change.map_or(missing, change_name), |_| sold.map_or("tickets", |_| "gift_voucher")),
         booking_reference: lost
             .is_none_or(|lost| lost.desk_gift.is_none())
-            .then(|| order.booking_reference().to_string()),
+            .then(|| exchange.map_or_else(|| order.booking_reference(), |one| one.reference).to_string()),
         sold_at: Time(order.placed_at_ms),
-        name: order.buyer.name.to_string(),
-        email: order.buyer.email.to_string(),
+        name: buyer.name.to_string(),
+        email: buyer.email.to_string(),
         total: order.total.into(),
         payment: payment_name(order),
         paid: !order.awaits_transfer() || sale.change.is_some(),
         refunded: money(sale.refunded_amount()),
+        refunds_promised: money(promised.sum()),
+        invoice_paid: money(payments.map(DeskPayment::amount).sum()),
+        disputed: !sale.disputes().is_empty(),
+        exchange: exchange.map(|one| LostExchangeJson {
+            order: one.order.to_string(),
+            old_tickets: one.tickets.len(),
+            difference: money(one.exchange.amounts.difference()),
+        }),
         places_text: lost.filter(|_| !is_listed).map(|lost| lost.places.to_string()),
-        blocked: !showtimes.is_empty() && state.are_lost_places_blocked(sale),
+        blocked: (!showtimes.is_empty() || exchange.is_some()) && state.are_lost_places_blocked(sale),
         showtimes,
         gift_vouchers_spent: spent.collect(),
         gift_voucher_sold: sold.map(|gift| gift.code.to_string()).filter(|code| !code.is_empty()),
@@ -227,6 +271,10 @@ struct SearchJson {
     dismissed: usize,
     /// Where Usher looks. Other sales cannot be known.
     sources: Vec<SourceJson>,
+    /// Whether the old cluster's log has been read beyond the backup. Otherwise only the provider has told anything.
+    log_read: bool,
+    /// What else that log has. It counts for all organizations, so with several only operators get it.
+    report: Option<ReportJson>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -266,11 +314,15 @@ pub(crate) async fn read_search(AxumState(app): AxumState<App>, request: ReadReq
     let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
     let own = || state.lost_sales().filter(|sale| sale.organization == organization);
     let dismissed = own().filter(|sale| sale.is_dismissed).count();
+    let is_operator = request.caller.must_have_scope(&[Scope::Cluster]).is_ok();
+    let report = state.lost_sales_search().and_then(|search| search.report.as_ref());
     let json = SearchJson {
+        log_read: report.is_some(),
+        report: report.filter(|_| is_operator || state.organizations().nth(1).is_none()).map(ReportJson::new),
         since: state.lost_sales_search().map(|search| Time(search.since_ms)),
         open: own().count() - dismissed,
         dismissed,
-        sources: sources(&app, &state, organization, request.caller.must_have_scope(&[Scope::Cluster]).is_ok()),
+        sources: sources(&app, &state, organization, is_operator),
     };
     Ok(state.ok(&json)?.with_body_etag())
 }
@@ -303,7 +355,8 @@ pub(crate) struct LostSaleBody {
 }
 
 #[utoipa::path(post, path = "/api/v1/lost-sales/{order}/decision", tag = "Holds and orders", summary = "Decide about a lost sale",
-    description = "`restore` books the order against its payment and sends the tickets. `refund` books and refunds it. \
+    description = "`restore` books the order against its payment and sends the tickets; for an order that the cluster has, it makes the promised \
+        refunds. `refund` books and refunds it. \
         `dismiss` frees its places and books nothing, and `reopen` undoes that.", request_body = LostSaleBody,
     responses((status = 204, description = "Done")))]
 pub(crate) async fn decide(
@@ -345,8 +398,10 @@ pub(crate) fn explain_missing(state: &State, id: OrderId) -> Option<Problem> {
 /// The same for the link to a single ticket.
 pub(crate) fn explain_missing_ticket(state: &State, id: TicketId) -> Option<Problem> {
     state.last_restore().filter(|_| state.order_of_ticket(id).is_none())?;
-    let listed =
-        state.lost_sales().find(|sale| sale.order.as_ref().is_some_and(|lost| lost.order.ticket(id).is_some()));
+    let listed = state.lost_sales().find(|sale| {
+        let issued = sale.exchange().into_iter().flat_map(|exchange| &exchange.issued);
+        sale.order.iter().flat_map(|lost| &lost.order.tickets).chain(issued).any(|ticket| ticket.id == id)
+    });
     // Without its order, only the time in the ticket's id can be used.
     explain_missing(state, listed.map_or(OrderId(id.0), |sale| sale.id))
 }

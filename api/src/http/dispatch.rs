@@ -4,13 +4,14 @@
 //! This module replaces axum's router, whose second lookup and boxed services took 4 % of the CPU time of a hold
 //! request.
 
+use std::ops::RangeInclusive;
 use std::pin::Pin;
 
 use axum::body::{Body, HttpBody};
 use axum::extract::Request;
 
 use axum::http::request::Parts;
-use axum::http::{Method, StatusCode, header};
+use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use booking::ids;
 use futures_util::TryFutureExt as _;
@@ -18,6 +19,7 @@ use futures_util::TryFutureExt as _;
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
 use crate::http::router::{Route, RouteMatch};
+use crate::json::time::Time;
 
 /// The maximum delay between minting an id, when a request arrives, and the creation of its resource on the leader.
 const CREATED_WITHIN_MS: u64 = 10_000;
@@ -37,6 +39,7 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         // Needs no authentication, because the response is the same for every caller.
         None => return not_allowed(target.routes),
     };
+    let gap = archive_gap(app, &parts);
     let retry_parts = may_not_be_applied(app, &parts).then(|| Box::new(parts.clone()));
     let mut response = run(handler, Request::from_parts(parts, body), app).await;
     if let Some(parts) = retry_parts.filter(|_| response.status() == StatusCode::NOT_FOUND) {
@@ -47,6 +50,9 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
             Err(_) => {}
         }
     }
+    if let Some(gap) = gap.filter(|_| response.status().is_success()) {
+        response.headers_mut().insert("usher-archive-gap", gap);
+    }
     if let Some(bytes) = response.body().size_hint().exact() {
         response.headers_mut().entry(header::CONTENT_LENGTH).or_insert_with(|| bytes.into());
     }
@@ -54,6 +60,18 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         *response.body_mut() = Body::empty();
     }
     response
+}
+
+/// Says which orders have been given up, if the request lists, exports or erases orders.
+fn archive_gap(app: &App, parts: &Parts) -> Option<HeaderValue> {
+    let path = parts.uri.path().strip_prefix("/api/v1/")?;
+    let is_list = parts.method.is_safe() && ["orders", "orders.csv", "tickets.csv", "sales"].contains(&path);
+    let is_affected = ["reports", "ledger", "months/", "customers"].iter().any(|start| path.starts_with(start));
+    (is_list || is_affected || path.ends_with("/erasures")).then_some(())?;
+    let state = app.cluster.state();
+    let gaps = || state.archive_gaps().filter(|gap| gap.orders > 0).map(|gap| &gap.time_ms);
+    let (from, to) = (Time(*gaps().map(RangeInclusive::start).min()?), Time(*gaps().map(RangeInclusive::end).max()?));
+    format!("orders={}, from=\"{from}\", to=\"{to}\"", state.given_up_orders_len()).parse().ok()
 }
 
 /// Withholds the response if it may lack archived orders.

@@ -1,6 +1,7 @@
 //! Running a cluster: its status, members and time, backups, HTTPS, health checks, metrics, traces and replacing its
 //! secret.
 
+pub(crate) mod archive;
 pub(crate) mod backup;
 pub(crate) mod certificate;
 pub(crate) mod cluster;

@@ -310,6 +310,9 @@ pub(super) fn check_update(
     if migration.is_some() || messages::showtime::schedule_change(showtime, details, state.now_ms()).is_some() {
         state.require_in_memory([ArchiveKey::Showtime(showtime.id)])?;
     }
+    if migration.is_some() && state.archived_showtime(showtime.id).is_some_and(|summary| summary.given_up.is_some()) {
+        return Err(Conflict::OrdersGivenUp.into());
+    }
     Ok(CheckedUpdate { plan, tier_of_category, migration, used })
 }
 
@@ -375,6 +378,15 @@ fn report_schedule_changes(cx: &mut Context, old: &Showtime, new: &ShowtimeDetai
     let from_ms = old.details.starts_at_ms;
     if from_ms != new.starts_at_ms && (used || old.details.state == ShowtimeState::Postponed) {
         cx.changes.push(Change::ShowtimeMoved { showtime: old.id, from_ms });
+    }
+}
+
+impl Showtime {
+    /// Whether the showtime and its sale had ended by then.
+    pub(crate) fn was_over_at(&self, at_ms: u64) -> bool {
+        let details = &self.details;
+        details.state != ShowtimeState::Postponed
+            && details.ends_at_ms.unwrap_or(details.starts_at_ms).max(self.sales_end_ms()) <= at_ms
     }
 }
 

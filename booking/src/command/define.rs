@@ -18,6 +18,7 @@ macro_rules! commands {
                 rule: $rule:expr,
                 since: $since:expr, priority: $priority:expr, weight: $weight:expr,
                 audit: $audit:expr,
+                lost: $lost:expr,
             }
         )*
     ) => {
@@ -78,6 +79,13 @@ macro_rules! commands {
                 pub(crate) fn audit_draft(&self, $state: &State) -> Option<Draft> {
                     match self {
                         $(Self::$name $((with_payload!($payload, $c)))? => Option::from($audit),)*
+                    }
+                }
+
+                /// What happens if a restore loses the command. `state` is the one that the command was applied to.
+                pub fn loss(&self, $state: &State) -> Loss {
+                    match self {
+                        $(Self::$name $((with_payload!($payload, $c)))? => $lost,)*
                     }
                 }
 

@@ -35,10 +35,10 @@ pub use payloads::accounts::{
     AddPasskey, AskLink, BeginSession, DeleteUser, EndSessions, FollowLink, Invite, RemovePasskey, RemoveSecondFactor,
     ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole, SetSecondFactor, TransferOwnership, UpdateUser,
 };
-pub use payloads::archive::{ArchiveOrders, ArchiveRecords, RecallOrders};
+pub use payloads::archive::{ArchiveOrders, ArchiveRecords, GiveUpSegment, RecallOrders};
 pub use payloads::backups::{
     AddLostSale, BackupChange, ChangeBackup, ChangeLostSalesSearch, ChangeSuccession, DecideLostSale, LostSaleDecision,
-    MarkRestored, OpenSales, SearchChange, SendSetAside, SuccessionChange,
+    MarkRestored, OpenSales, RepeatLost, SearchChange, SendSetAside, SuccessionChange,
 };
 pub use payloads::balance::{BalanceEntry, BalanceEntryKind, ImportBalance};
 pub use payloads::bank::{
@@ -221,6 +221,8 @@ impl Command {
     pub fn may_take_long(&self, state: &crate::State) -> bool {
         if let Self::UpdateShowtime(update) = self {
             return state.showtime(update.id).is_some_and(|showtime| showtime.details.plan != update.details.plan);
+        } else if let Self::RepeatLost(lost) = self {
+            return lost.command.may_take_long(state) || matches!(lost.command, Self::EraseCustomer(_));
         }
         matches!(self, Self::ImportOrders(_) | Self::DeleteUser(_) | Self::EraseBuyer(_) | Self::ChangeShowtimes(_))
     }

@@ -58,6 +58,10 @@ pub(crate) fn set_archived_visit(
     });
 }
 
+pub(crate) fn forget_archived_visits(state: &mut State, journal: &mut Journal, id: CustomerId) {
+    state.customers.all.update(journal, id, |customer| customer.archived_visits = Box::default());
+}
+
 /// The seats that a customer has had most often, or else most recently.
 pub struct UsualSeats<'a> {
     pub venue: VenueId,

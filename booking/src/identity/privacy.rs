@@ -167,7 +167,8 @@ fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<()
 fn next_showtime(state: &State, retention: &Retention) -> Option<(u64, ShowtimeStart)> {
     let start = state.next_start(retention.organization, retention.last_showtime)?;
     // The leader recalls archived orders when they are due.
-    state.archived_showtime(start.1).is_none().then(|| (start.0.saturating_add(retention.period_ms()), start))
+    (!state.may_be_archived(ArchiveKey::Showtime(start.1)))
+        .then(|| (start.0.saturating_add(retention.period_ms()), start))
 }
 
 /// Whether the showtime's orders are waiting to be anonymized.
@@ -188,6 +189,21 @@ pub(crate) fn next_due(state: &State) -> impl Iterator<Item = ShowtimeId> {
             orders += state.count_orders(*id).max(1);
             has_room && state.showtime(*id).is_some_and(|showtime| is_due(state, showtime))
         })
+    })
+}
+
+pub(crate) fn is_gift_order_due(state: &State, order: &Order) -> bool {
+    let retention = state.privacy.retentions.get(&RetentionId(order.organization));
+    !order.buyer.email.is_empty()
+        && retention.is_some_and(|retention| order.placed_at_ms.saturating_add(retention.period_ms()) <= state.now_ms())
+}
+
+/// The archived orders for gift vouchers that are waiting to be anonymized.
+pub(crate) fn archived_gift_orders_due(state: &State) -> impl Iterator<Item = OrderId> {
+    state.privacy.retentions.iter().flat_map(move |(_, retention)| {
+        let is_due =
+            move |(placed_at_ms, _): &(u64, _)| placed_at_ms.saturating_add(retention.period_ms()) <= state.now_ms();
+        state.archived_gift_orders(retention.organization).take_while(is_due).map(|(_, id)| id)
     })
 }
 

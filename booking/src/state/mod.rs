@@ -1,7 +1,7 @@
 //! The state of the box office, and `apply`, the only way to change it. `apply` does no I/O, reads no clock and cannot
 //! fail. The rules themselves are in the modules that own the records.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +10,7 @@ use crate::command::change::{Applied, Change};
 use crate::command::idempotency::{IdempotencyRecord, IdempotencyRecords};
 use crate::command::rejection::Rejection;
 use crate::command::reply::Reply;
-use crate::command::{Actor, Command, Proposal};
+use crate::command::{Actor, Command, Proposal, Request};
 use crate::finance::bank_transfers::Bank;
 use crate::finance::books::{Books, chargebacks, order_postings};
 use crate::finance::merchants::Merchants;
@@ -18,7 +18,7 @@ use crate::finance::refunds::resale::{self, PlaceMove};
 use crate::finance::{gift_vouchers, lost_sales, tasks};
 use crate::identity::accounts::{self, links, sessions};
 use crate::identity::{api_keys, audit, openid, organizations, privacy};
-use crate::ids::{CustomerId, ShowtimeId};
+use crate::ids::{CustomerId, OrderId, ShowtimeId};
 use crate::integrations::change_feed::{self, ChangeFeed};
 use crate::integrations::webhooks::Webhooks;
 use crate::messages::{self, contacts, mailings, sale_alerts};
@@ -95,6 +95,8 @@ pub(crate) struct Context {
     /// proposal has freed.
     pub(crate) to_allocate: BTreeMap<ShowtimeId, FreedPlaces>,
     pub(crate) resale_moves: Vec<PlaceMove>,
+    /// The lost sales that want a place which this proposal has vacated.
+    pub(crate) lost_sales_to_block: BTreeSet<OrderId>,
 }
 
 /// All records, grouped by the module that owns them. Each module keeps its tables private and offers functions to
@@ -174,6 +176,7 @@ impl State {
             customers_left: Vec::new(),
             to_allocate: BTreeMap::new(),
             resale_moves: Vec::new(),
+            lost_sales_to_block: BTreeSet::new(),
         };
         self.idempotency_records.evict(&mut cx.journal, stamp_ms);
         self.purge(&mut cx);
@@ -188,12 +191,10 @@ impl State {
             .and_then(|()| request.command.run(self, &mut cx, request.actor))
             .map_err(|rejection| self.archive.reader.rejection().unwrap_or(rejection));
         let reply = self.for_rules_in_force(reply);
-        exchange_order::fail_outdated(self, &mut cx);
-        // A seller who wants a place back comes before the waitlist, which may itself free places.
-        resale::settle(self, &mut cx);
-        allocation::run_scheduled(self, &mut cx);
-        resale::settle(self, &mut cx);
-        order_postings::post_changes(self, &mut cx, request.actor, &request.command);
+        self.run_consequences(&mut cx, request);
+        while lost_sales::catching_up::follow_changes(self, &mut cx) {
+            self.run_consequences(&mut cx, request);
+        }
         if let Err(Rejection::Archived(_)) = reply {
             return self.finish_proposal(cx, reply, false);
         }
@@ -214,6 +215,18 @@ impl State {
             self.idempotency_records.record(&mut cx.journal, idempotency.key, record);
         }
         self.finish_proposal(cx, reply, false)
+    }
+
+    /// Does what follows from the places and orders that a command has changed.
+    fn run_consequences(&mut self, cx: &mut Context, request: &Request) {
+        exchange_order::fail_outdated(self, cx);
+        lost_sales::block_vacated(self, cx);
+        // A seller who wants a place back comes before the waitlist, which may itself free places.
+        resale::settle(self, cx);
+        allocation::run_scheduled(self, cx);
+        resale::settle(self, cx);
+        lost_sales::block_vacated(self, cx);
+        order_postings::post_changes(self, cx, request.actor, &request.command);
     }
 
     pub(crate) fn new_journal(&self) -> Journal {

@@ -299,4 +299,6 @@ records! {
     ArchivedDay(organization: OrganizationId, day: u64) => archive: archive::ArchivedDay,
     ArchivedUses(voucher: VoucherId, buyer: u128) => archive: archive::ArchivedUses,
     ArchivedReferences(bucket: u16) => archive: archive::ArchivedReferences,
+    ArchivedGift(id: GiftId) => archive: archive::ArchivedGift,
+    ArchiveGap(id: archive::SegmentId) => archive: archive::ArchiveGap,
 }

@@ -17,8 +17,10 @@
 
 mod blocking;
 mod error;
+mod files;
 mod histories;
 mod key;
+pub mod later;
 mod names;
 mod prune;
 mod replay;
@@ -31,6 +33,7 @@ mod takeovers;
 mod verify;
 
 pub use error::Error;
+pub use files::FileReader;
 pub use histories::History;
 pub use key::RecoveryKey;
 pub use prune::prune;

@@ -1,5 +1,6 @@
 //! Applies the repository's log to a state. Applying blocks, so this must not run on a node's own threads.
 
+use booking::operations::backups::lost_commands::LostCommands;
 use booking::{Applied, State};
 use client::timestamp;
 use futures_util::future::join_all;
@@ -55,11 +56,13 @@ impl Replay<'_> {
         batch
     }
 
-    /// Advances `state`, and calls `observe` after each command. After an error, `state` is as far as it got.
+    /// Advances `state`, adds its commands to `lost`, and calls `observe` after each. After an error, `state` is as far
+    /// as it got.
     pub(crate) async fn run(
         &self,
         state: &mut DetachedState,
         until: Until,
+        mut lost: Option<&mut LostCommands>,
         mut observe: impl FnMut(&State, &Applied),
     ) -> Result<Stop, Error> {
         // After cluster time was set back, entries with a later time can come before the wanted moment.
@@ -78,7 +81,7 @@ impl Replay<'_> {
                 };
             }
             for content in join_all(batch.iter().map(|segment| self.repository.segment(self.history, *segment))).await {
-                if let Some(stop) = apply(&content?, state, until, earlier, &mut observe)? {
+                if let Some(stop) = apply(&content?, state, until, earlier, lost.as_deref_mut(), &mut observe)? {
                     return Ok(stop);
                 }
             }
@@ -94,6 +97,7 @@ fn apply(
     state: &mut DetachedState,
     until: Until,
     earlier: u64,
+    mut lost: Option<&mut LostCommands>,
     observe: &mut impl FnMut(&State, &Applied),
 ) -> Result<Option<Stop>, Error> {
     let applied = state.index();
@@ -106,7 +110,7 @@ fn apply(
         {
             return Ok(Some(Stop::Time));
         }
-        state.apply(entry, &mut *observe)?;
+        state.apply(entry, lost.as_deref_mut(), &mut *observe)?;
     }
     if content.digest.is_some_and(|digest| digest != state.state().digest()) {
         return Err(Error::Damaged(format!(

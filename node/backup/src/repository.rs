@@ -265,14 +265,6 @@ impl Repository {
         Ok(names.iter().filter_map(|name| ShippedFile::parse(name)).map(|file| (file.tag.clone(), file)).collect())
     }
 
-    pub(crate) async fn put_file(&self, history: &str, file: &ShippedFile, bytes: Vec<u8>) -> Result<(), Error> {
-        self.put(&file.name(history), bytes).await
-    }
-
-    pub(crate) async fn file(&self, history: &str, file: &ShippedFile) -> Result<Vec<u8>, Error> {
-        self.get(&file.name(history)).await
-    }
-
     /// The cluster secrets at a log index; `None` if none have been shipped.
     pub(crate) async fn secrets(&self, history: &str, index: u64) -> Result<Option<ClusterSecrets>, Error> {
         let listed = self.store.list(names::all(names::SECRETS, history)).await?;

@@ -2,22 +2,25 @@
 //! segment that the result is the state that the cluster had; and at every snapshot and at the end all invariants of
 //! the rules, which include that the books balance.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
+use booking::operations::archive::describe_segments;
 use booking::state::invariants::{self, Ownership};
 use booking::{Change, State};
 use client::timestamp;
-use raft::DetachedState;
+use raft::{DetachedState, FileHash};
 
 use crate::names::Snapshot;
 use crate::replay::{Replay, Stop, Until};
 use crate::repository::digest_text;
-use crate::{Error, History, OnProgress, Repository};
+use crate::{Error, History, Intervals, OnProgress, Repository};
 
 /// One fault can show in every later check.
 const PROBLEMS_MAX: usize = 20;
 /// Pictures are shipped beside the log, so the newest may still be on their way.
 const PICTURE_DELAY_MAX_MS: u64 = 3_600_000;
+const IDLE_MS: u64 = Intervals::DEFAULT.ship_idle.as_secs() * 1_000;
 
 #[derive(Debug, Clone, Copy)]
 pub struct Period {
@@ -27,9 +30,9 @@ pub struct Period {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Depth {
-    /// Reads every snapshot and picture.
+    /// Reads every snapshot, with its pictures and its archive.
     Everything,
-    /// Reads the first and the newest snapshot, and only looks whether the pictures are there.
+    /// Reads the first and the newest snapshot, and the pictures and the archive that the end needs.
     Routine,
 }
 
@@ -91,6 +94,7 @@ pub async fn verify(
     let replay = Replay { repository, history: &history.id, segments: &segments, progress };
     let mut report = Report { from_ms: start.at_ms, to_ms: start.at_ms, ..Report::default() };
     let mut current: Option<DetachedState> = None;
+    let mut files = FileCheck { repository, history, is_sound: BTreeMap::new(), progress };
     for (nth, snapshot) in snapshots.iter().enumerate() {
         let next = snapshots.get(nth + 1);
         report.sound_from_ms.get_or_insert(snapshot.at_ms);
@@ -108,10 +112,15 @@ pub async fn verify(
         }
         let Some(state) = &mut current else { continue };
         report.snapshots += 1;
+        if depth == Depth::Everything && next.is_some() {
+            files.check(state.state(), &mut report).await?;
+        }
         let until = Until { index: next.map_or(u64::MAX, |next| next.index), at_ms: period.to_ms };
         let stop = replay_checking(&replay, state, until, &mut report).await;
         (report.to_ms, report.last_index) = (state.state().now_ms(), state.index());
         match (report.unless_damaged(stop)?, next) {
+            // Ticks are shipped only every few minutes, so the log often ends before a snapshot that was just taken.
+            (Some(Stop::End), Some(next)) if snapshots.last() == Some(next) && next.at_ms < report.to_ms + IDLE_MS => {}
             (Some(Stop::Gap | Stop::End), Some(next)) => report.gaps.push((report.to_ms, next.at_ms)),
             (Some(Stop::Gap), None) => report.gaps.push((report.to_ms, history.until_ms)),
             _ => {}
@@ -119,7 +128,7 @@ pub async fn verify(
     }
     if let Some(state) = current {
         report.unless_damaged(repository.cluster_secrets(history, state.index()).await)?;
-        check_files(repository, history, state.state(), depth, &mut report).await?;
+        files.check(state.state(), &mut report).await?;
     }
     Ok(report)
 }
@@ -133,7 +142,7 @@ async fn replay_checking(
     let (mut ownership, broken) = Ownership::of(state.state());
     report.add_problems(state.state(), &broken);
     let stop = replay
-        .run(state, until, |state, applied| {
+        .run(state, until, None, |state, applied| {
             report.commands += 1;
             let paid = applied.changes.iter().filter(|change| matches!(change, Change::OrderPaid(_)));
             report.orders_paid += paid.count() as u64;
@@ -145,32 +154,40 @@ async fn replay_checking(
     stop
 }
 
-async fn check_files(
-    repository: &Repository,
-    history: &History,
-    state: &State,
-    depth: Depth,
-    report: &mut Report,
-) -> Result<(), Error> {
-    let shipped = repository.files(&history.id).await?;
-    // Each file comes with the problem to report if it is missing.
-    let mut wanted: Vec<_> = state
-        .archive_files()
-        .hashes()
-        .map(|hash| (hash, Some("a file of the archive is missing".to_owned())))
-        .collect();
-    for image in state.images() {
-        let is_due = image.created_at_ms.max(history.from_ms) + PICTURE_DELAY_MAX_MS < history.until_ms;
-        let problem = is_due.then(|| format!("a file of the picture {} is missing", image.id));
-        wanted.extend(image.files.iter().map(|file| (file.hash, problem.clone())));
+/// Reads each file once, however many snapshots need it.
+struct FileCheck<'a> {
+    repository: &'a Repository,
+    history: &'a History,
+    is_sound: BTreeMap<FileHash, bool>,
+    progress: OnProgress<'a>,
+}
+
+impl FileCheck<'_> {
+    async fn check(&mut self, state: &State, report: &mut Report) -> Result<(), Error> {
+        let (history, shipped) = (self.history, self.repository.files_of(&self.history.id).await?);
+        let new: Vec<FileHash> = state.files().filter(|hash| !self.is_sound.contains_key(hash)).collect();
+        self.is_sound.extend(new.iter().map(|hash| (*hash, true)));
+        let (count, progress) = (new.len(), self.progress);
+        let unreadable = shipped.unreadable(new, |read| progress(&format!("read {read} of {count} files"))).await?;
+        self.is_sound.extend(unreadable.into_iter().map(|hash| (hash, false)));
+        let is_lacking = |hash: &FileHash| self.is_sound.get(hash) == Some(&false);
+        let segments = state.archive_segments().filter(|segment| is_lacking(&segment.file));
+        let mut problems =
+            Vec::from_iter(describe_segments(segments, timestamp).map(|what| format!("it lacks {what}")));
+        for image in state.images() {
+            let is_due = image.created_at_ms.max(history.from_ms) + PICTURE_DELAY_MAX_MS < history.until_ms;
+            if image
+                .files
+                .iter()
+                .any(|file| is_lacking(&file.hash) && (is_due || !shipped.names(&file.hash).is_empty()))
+            {
+                problems.push(format!("a file of the picture {} is missing or damaged", image.id));
+            }
+        }
+        for problem in problems {
+            report.problems.retain(|earlier| *earlier != problem);
+            report.add_problem(problem);
+        }
+        Ok(())
     }
-    for (hash, problem) in wanted {
-        let found = match (shipped.get(&repository.file_tag(&hash)), problem) {
-            (Some(file), _) if depth == Depth::Everything => repository.file(&history.id, file).await.map(drop),
-            (None, Some(problem)) => Err(Error::Damaged(problem)),
-            _ => Ok(()),
-        };
-        report.unless_damaged(found)?;
-    }
-    Ok(())
 }

@@ -1,17 +1,17 @@
-//! After a restore, asks the provider for the payments and refunds since the backup, and lists those that are missing.
+//! After a restore, asks the provider for the payments, refunds and disputes since the backup, and lists those that are missing.
 //! It keeps asking, because an old cluster that cannot reach the backup goes on selling.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use booking::command::{ChangeLostSalesSearch, SearchChange};
+use booking::command::{ChangeLostSalesSearch, ReportDispute, SearchChange};
 use booking::finance::lost_sales::search::{LostSalesSearch, Source};
 use booking::finance::lost_sales::{LostOrder, LostSale};
 use booking::finance::merchants::AccountId;
 use booking::finance::refunds::Refund;
 use booking::ids::OrderId;
 use booking::limits::{DAY_MS, PAYMENT_TIME_MAX_MS};
-use booking::{Request, State};
+use booking::{Request, State, rules_version};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -32,6 +32,10 @@ enum ReadError {
     Account(#[from] PayeeError),
     #[error("{0}")]
     Call(CallError),
+    #[error("its disputes cannot be read: {0}")]
+    Disputes(CallError),
+    #[error("it is read once all nodes have been upgraded")]
+    Upgrading,
     #[error(transparent)]
     Cluster(#[from] raft::Error),
 }
@@ -76,8 +80,18 @@ async fn read_account<P: Provider>(
     since_ms: u64,
 ) -> Result<(), ReadError> {
     let provider = payees.open(account)?;
+    if !cluster.state().follows(rules_version::LOST_CHANGES) {
+        return Err(ReadError::Upgrading);
+    }
     let mut activity = provider.activity_since(since_ms).await.map_err(ReadError::Call)?;
     let state = State::clone(&cluster.state());
+    // An older refund that the books lack was not lost by the restore.
+    let is_booked = |made: &MadeRefund| {
+        let order = made.order.and_then(|(_, id)| state.paid_order(id));
+        order.is_some_and(|order| order.refund_known_as(made.refund.id).is_some())
+    };
+    activity.refunds.retain(|made| !made.is_older || is_booked(made));
+    let dispute_error = activity.dispute_error.take();
     for made in &mut activity.refunds {
         if made.order.is_none() {
             find_order(&*provider, &state, made).await.map_err(ReadError::Call)?;
@@ -88,7 +102,7 @@ async fn read_account<P: Provider>(
     for command in state.lost_sales_to_add(sales(&state, activity, account).into_values().filter(is_own)) {
         cluster.propose(command.0.organization, Request::from_node(command)).await?;
     }
-    Ok(())
+    dispute_error.map_or(Ok(()), |error| Err(ReadError::Disputes(error)))
 }
 
 /// A refund from the provider's dashboard names no order, but its payment does.
@@ -113,10 +127,15 @@ fn sales(state: &State, activity: Activity, account: Option<AccountId>) -> BTree
             sales.insert(id, LostSale { order, ..LostSale::empty(organization, id) });
         }
     }
-    for made in activity.refunds {
+    for mut made in activity.refunds {
         if let Some((organization, id)) = made.order {
+            *made.refund.payment = Some(id);
             sales.entry(id).or_insert_with(|| LostSale::empty(organization, id)).refunds.push(made.refund);
         }
+    }
+    for ReportDispute { organization, order, dispute } in activity.disputes {
+        let sale = sales.entry(order).or_insert_with(|| LostSale::empty(organization, order));
+        sale.disputes.get_or_insert_default().push(dispute);
     }
     sales
 }

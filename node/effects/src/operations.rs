@@ -159,6 +159,7 @@ async fn refund(
     let (Some(refund), Some(intent)) = (refund, intent) else {
         return AttemptOutcome::Impossible("the refund's payment is unknown".to_owned());
     };
+    let contents = cluster.state().refund_contents(&owner, refund);
     let new = NewRefund {
         organization: order.organization,
         order: order.id,
@@ -168,6 +169,7 @@ async fn refund(
         amount: Money { amount: cluster.state().refund_money_amount(owner.id, refund), ..order.total },
         tickets: owner.positions_of(refund),
         keeps_fees: refund.keeps_fees,
+        contents: Some(contents),
     };
     let result = match &refund.reference {
         Some(known) => provider.read_refund(known).await,

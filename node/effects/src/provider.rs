@@ -7,8 +7,9 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use booking::command::PaymentEvent;
+use booking::command::{PaymentEvent, ReportDispute};
 use booking::finance::lost_sales::LostRefund;
+use booking::finance::lost_sales::contents::RefundContents;
 use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::finance::money::Money;
 use booking::finance::payments::PaymentReference;
@@ -53,17 +54,22 @@ pub struct NewRefund {
     /// The provider's id of the intent to refund.
     pub intent: Box<str>,
     pub amount: Money,
-    /// The positions of the tickets in their order. Like `keeps_fees`, they are stored to be read after a restore.
+    /// The positions of the tickets in their order. Like the rest, they are stored to be read after a restore.
     pub tickets: BTreeSet<u16>,
     pub keeps_fees: bool,
+    pub contents: Option<RefundContents>,
 }
 
 /// The money that has moved in an account.
 #[derive(Debug, Default)]
 pub struct Activity {
     pub payments: Vec<CapturedPayment>,
-    /// Oldest first, without those that have failed.
+    /// Oldest first.
     pub refunds: Vec<MadeRefund>,
+    /// Their present state, whenever they were opened.
+    pub disputes: Vec<ReportDispute>,
+    /// Why the disputes could not be read. That must not hide the rest.
+    pub dispute_error: Option<CallError>,
 }
 
 #[derive(Debug)]
@@ -72,6 +78,8 @@ pub struct MadeRefund {
     pub order: Option<(OrganizationId, OrderId)>,
     pub intent: Box<str>,
     pub refund: LostRefund,
+    /// Whether it was created before the time that was asked for. Since then it may have failed.
+    pub is_older: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -199,7 +207,8 @@ pub trait Provider: Send + Sync + 'static {
     /// Lists up to 100 intents that await payment or capture, oldest first, starting after the id `after`. It may
     /// also list intents that were captured after the provider had reported them as cancelled.
     fn open_intents(&self, after: Option<&str>) -> impl Future<Output = Result<Vec<Intent>, CallError>> + Send;
-    /// Lists the captured payments of orders, and all refunds, that were created since a time.
+    /// Lists the captured payments of orders, and all refunds, that were created since a time. It adds the disputes,
+    /// and the older refunds that may have changed.
     fn activity_since(&self, _since_ms: u64) -> impl Future<Output = Result<Activity, CallError>> + Send {
         std::future::ready(Err(CallError::Refused("this provider cannot list its payments".to_owned())))
     }

@@ -96,6 +96,12 @@ pub(crate) enum Command {
         #[arg(long, value_name = "YYYY-MM-DD")]
         set: Option<String>,
     },
+    /// Read all files of the archive on this node, repair them from the others, and list those that no node has.
+    Archive {
+        /// Give up the files that no node has, so that lists, exports and erasures work without their contents.
+        #[arg(long)]
+        give_up: bool,
+    },
     /// List the operators.
     Operators,
     /// Make a user an operator.
@@ -148,6 +154,7 @@ pub(super) async fn run(command: Command, globals: &Globals) -> anyhow::Result<(
             )
             .await
         }
+        Command::Archive { give_up } => super::archive::run(give_up, globals).await,
         Command::Join { config, learner } => join(&config, learner, globals).await,
         Command::Status { check } => nodes::status(check, globals).await,
         Command::Add { address } => {

@@ -2,6 +2,7 @@
 //! could make.
 
 mod accounts;
+mod archive;
 mod audit;
 mod backup;
 mod catalogue;
@@ -37,7 +38,7 @@ use crate::run;
 use crate::setup::{self, SetupArgs};
 use crate::top::{self, TopArgs};
 use crate::watch::{self, WatchArgs};
-pub(crate) use backup::{BEFORE_OPENING_SALES, Restoration, parse_time, progress_printer};
+pub(crate) use backup::{BEFORE_OPENING_SALES, Restoration, RestoreOptions, parse_time, progress_printer};
 pub(crate) use cluster::local_address;
 pub(crate) use nodes::{condition_line, is_urgent, node_state, problems as node_problems};
 pub(crate) use time::describe_offset;

@@ -7,10 +7,11 @@ use std::sync::Arc;
 use anyhow::Context;
 use backup::restore::WaitingMessages;
 use booking::command::MarkRestored;
+use booking::operations::archive::describe_segments;
 use booking::{Command, State};
 use clap::Args;
 use client::{NegativeResult, timestamp};
-use raft::DetachedState;
+use raft::{DetachedState, FileHash};
 use rustix::fs::Mode;
 use serde_json::json;
 use storage::{Disk, Files, Identity, OsDisk};
@@ -52,6 +53,9 @@ pub(crate) struct RestoreArgs {
     /// Restore although the backup's cluster secret is lost. No ticket, API key or session of it will work.
     #[arg(long)]
     other_secret: bool,
+    /// Restore although files of the archive are missing.
+    #[arg(long)]
+    incomplete: bool,
 }
 
 /// Fails if the state shows that it was used with another cluster secret. A secret that is not in place yet is not
@@ -80,9 +84,13 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
         check_secret(&config, backup.state())?;
     }
     raft::unpack_archive(&args.from, &disk)?;
-    let stored: BTreeSet<_> = Files::open(disk.clone())?.list()?.into_iter().collect();
-    let missing_files = backup.state().files().filter(|hash| !stored.contains(hash)).count();
-    let segments_missing = backup.state().archive_files().hashes().filter(|hash| !stored.contains(hash)).count();
+    let files = Files::open(disk.clone())?;
+    let missing: BTreeSet<_> = backup.state().files().filter(|hash| !matches!(files.get(hash), Ok(Some(_)))).collect();
+    let (missing_files, lacking) = (missing.len(), lacking_segments(backup.state(), &missing));
+    let segments_missing = backup.state().archive_files().hashes().filter(|hash| missing.contains(hash)).count();
+    if let Some(lacking) = lacking.as_ref().filter(|_| !args.incomplete) {
+        return Err(refuse_incomplete(lacking, config.node.data_dir.as_path()));
+    }
     let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: args.closed };
     let waiting = if args.send_waiting { WaitingMessages::Unsent } else { WaitingMessages::Unknown };
     let commands = backup::restore::commands(backup.state(), mark, waiting);
@@ -96,11 +104,12 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
         "messages_set_aside": set_aside, "missing_files": missing_files, "segments_missing": segments_missing,
     });
     globals.output().result(&value, || {
+        let what = if lacking.is_some() { "the" } else { "all" };
         let mut lines = vec![format!(
-            "{data} now holds a one-node cluster, {cluster}, with all data up to index {index} (epoch {epoch}).\nStart \
+            "{data} now holds a one-node cluster, {cluster}, with {what} data up to index {index} (epoch {epoch}).\nStart \
              the node, then let the others join with empty data folders."
         )];
-        lines.extend(missing_segments_warning(segments_missing).map(|warning| format!("WARNING: {warning}")));
+        lines.extend(lacking.map(|warning| format!("WARNING: {warning}")));
         if missing_files > 0 {
             lines.push(format!("Missing files: {missing_files}. Copy the old files/ folder into {data}."));
         }
@@ -117,6 +126,21 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
         lines.join("\n")
     });
     Ok(())
+}
+
+/// Says what a restore would lack without these files.
+pub(super) fn lacking_segments(state: &State, missing: &BTreeSet<FileHash>) -> Option<String> {
+    let segments = state.archive_segments().filter(|segment| missing.contains(&segment.file));
+    describe_segments(segments, timestamp).map(|what| format!("The backup lacks {what}."))
+}
+
+pub(super) fn refuse_incomplete(lacking: &str, data: &Path) -> anyhow::Error {
+    NegativeResult(format!(
+        "{lacking} Nothing has been restored. If you have the files/ folder of an old node or another backup, copy it \
+         into {}. To restore without them, add --incomplete: sales do not need them, and they can be added later",
+        data.display()
+    ))
+    .into()
 }
 
 pub(super) fn missing_segments_warning(count: usize) -> Option<String> {

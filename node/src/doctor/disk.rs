@@ -148,6 +148,25 @@ fn check_sync_times(times: &[u128]) -> Finding {
     }
 }
 
+/// Reads the archive and the pictures. `None` if there are none.
+pub(super) fn examine_files(data_dir: &Path) -> Option<Finding> {
+    const FILES: &str = "files";
+    Some(match storage::check_files(data_dir) {
+        Ok((0, _)) => return None,
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return None,
+        Err(error) => Finding::warning(FILES, format!("they have not been checked: {error}"), "run this as root"),
+        Ok((count, damaged)) => match damaged.first().map(storage::file_name) {
+            None => Finding::ok(FILES, format!("none of the archive's files and pictures is damaged; read: {count}")),
+            Some(first) => Finding::error(
+                FILES,
+                format!("damaged: {} of {count}, such as files/{first}", damaged.len()),
+                "run `usher cluster archive` on the running node, which replaces them. It deletes one that has been \
+                 given up within two hours",
+            ),
+        },
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::super::Level;

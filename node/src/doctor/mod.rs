@@ -85,6 +85,7 @@ pub(crate) async fn run(args: DoctorArgs, globals: &Globals) -> anyhow::Result<(
             findings.extend(secrets::examine(&config, args.local).await);
             findings.extend(examine_machine(&config).await);
             if !args.local {
+                findings.extend(disk::examine_files(&config.node.data_dir));
                 findings.extend(Box::pin(examine_cluster(&config)).await);
             }
         }

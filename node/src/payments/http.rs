@@ -181,10 +181,8 @@ impl Provider for HttpProvider {
         .await?;
         // This API cannot filter refunds by their time.
         self.for_each_object("/v1/refunds?", |object| {
-            if object.get("created").and_then(Value::as_u64).is_none_or(|created_s| created_s >= first_second) {
-                let amount = object.get("amount").and_then(Value::as_i64).ok_or(ParseError::MissingField("amount"))?;
-                activity.refunds.extend(metadata::made_refund(object, amount)?);
-            }
+            let amount = object.get("amount").and_then(Value::as_i64).ok_or(ParseError::MissingField("amount"))?;
+            activity.refunds.extend(metadata::made_refund(object, amount, since_ms)?);
             Ok(())
         })
         .await?;

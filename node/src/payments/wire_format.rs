@@ -227,7 +227,10 @@ pub(super) fn new_intent(new: &NewIntent) -> Value {
         ("order", new.order.to_string()),
         ("payment", new.payment.to_string()),
     ];
-    let (ids, reference) = (ids.map(|(key, id)| (key.to_owned(), id)), metadata::of_payment(&new.reference));
+    let (ids, reference) = (
+        ids.map(|(key, id)| (key.to_owned(), id)),
+        metadata::of_payment(new.order, &new.reference, metadata::Room::PROTOCOL),
+    );
     let form = json!({
         "amount": new.amount.amount,
         "currency": new.amount.currency.to_string(),
@@ -248,7 +251,7 @@ pub(super) fn new_refund(new: &NewRefund) -> Value {
     json!({
         "payment_intent": new.intent,
         "amount": new.amount.amount,
-        "metadata": metadata::of_refund(new).into_iter().collect::<Value>(),
+        "metadata": metadata::of_refund(new, metadata::Room::PROTOCOL).into_iter().collect::<Value>(),
     })
 }
 

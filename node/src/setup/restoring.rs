@@ -10,7 +10,7 @@ use rustix::fs::Mode;
 use super::machine::Machine;
 use super::prompt::{Prompt, Question, say};
 use super::{SetupArgs, founding, local_key, questions, service};
-use crate::cli::{Restoration, parse_time};
+use crate::cli::{Restoration, RestoreOptions, parse_time};
 use crate::config::read_private_file;
 use crate::input_error::InputError;
 
@@ -50,6 +50,8 @@ pub(super) struct RestoreArgs {
     /// One of the histories that `usher backup list` shows. By default the one that was being written at the time.
     #[arg(long, value_name = "ID", requires = "restore")]
     history: Option<String>,
+    #[command(flatten)]
+    options: RestoreOptions,
 }
 
 pub(super) async fn restore(
@@ -70,6 +72,7 @@ pub(super) async fn restore(
         machine.apply(machine.plan(), prompt).await?;
     } else {
         let restoration = Box::pin(read_backup(machine, location, &args.backup, prompt)).await?;
+        restoration.check_complete(&machine.config.node.data_dir)?;
         let web = questions::web(args, &machine.config, prompt)?;
         let address = questions::address(args, &machine.config, None, prompt)?;
         let mut plan = machine.plan();
@@ -77,7 +80,7 @@ pub(super) async fn restore(
         plan.settings.set_address(&address)?;
         plan.settings.set("payments.own_accounts", true);
         plan.secrets = plan.settings.set_secrets(&restoration.secrets().await?)?;
-        plan.steps.push(format!("restore all data as it was at {}, with sales closed", restoration.as_of()));
+        plan.steps.push(format!("restore {}, with sales closed", restoration.summary()));
         plan.needs_stopped_node = true;
         restoration.caveats().into_iter().for_each(say);
         machine.prepare(plan, prompt).await?;
@@ -137,5 +140,5 @@ async fn read_backup(
     // The temporary folder may be in memory, and too small for a snapshot.
     let data = &machine.config.node.data_dir;
     let scratch = if data.is_dir() { data.clone() } else { std::env::temp_dir() };
-    Box::pin(Restoration::prepare(repository, history, args.to, &scratch)).await
+    Box::pin(Restoration::prepare(repository, history, args.to, args.options, &scratch)).await
 }

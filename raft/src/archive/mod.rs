@@ -4,9 +4,11 @@
 //! - `mod`: the leader's task, audit entries and change events
 //! - `orders`: archiving and recalling orders
 //! - `store`: reading them, and the index
+//! - `losses`: segments that no node has
 //! - `checked`: refusing the results of queries that could not read them
 
 pub(crate) mod checked;
+mod losses;
 pub(crate) mod orders;
 pub(crate) mod store;
 

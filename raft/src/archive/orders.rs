@@ -5,7 +5,7 @@ use std::sync::Arc;
 use booking::command::{ArchiveOrders, RecallOrders};
 use booking::ids::OrganizationId;
 use booking::operations::archive::{ArchiveKey, ArchivedOrder};
-use booking::{Payload, Rejection, Request, State};
+use booking::{Command, Payload, Rejection, Request, State};
 use storage::archive::{SegmentWriter, read_segment};
 use tokio::time::Instant;
 
@@ -38,7 +38,10 @@ fn encode(mut orders: Vec<ArchivedOrder>) -> (Vec<u8>, ArchiveOrders) {
 }
 
 impl Node {
-    async fn on_copy<T: Send + 'static>(&self, work: impl FnOnce(&State) -> T + Send + 'static) -> Result<T, Error> {
+    pub(super) async fn on_copy<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&State) -> T + Send + 'static,
+    ) -> Result<T, Error> {
         let state = State::clone(&self.replica.read());
         run_blocking(&self.deps.executor, "archive-orders", move || work(&state)).await.ok_or_else(no_thread)
     }
@@ -66,6 +69,19 @@ impl Node {
         }
     }
 
+    async fn recall_what_is_left(self: &Arc<Self>, keys: &[ArchiveKey]) -> Result<(), Error> {
+        for key in keys.chunks(1) {
+            match self.recall(key).await {
+                Err(Error::SegmentMissing) => {
+                    let nothing = self.replica.read().recall_of_nothing(key);
+                    self.commit(nothing).await?;
+                }
+                recalled => recalled?,
+            }
+        }
+        Ok(())
+    }
+
     /// Recalls the orders that a request has missed and proposes it again, until it misses none.
     pub(crate) async fn propose_with_recall(
         self: &Arc<Self>,
@@ -77,7 +93,13 @@ impl Node {
         while let Err(Rejection::Archived(keys)) = &result.outcome {
             let recalled = async {
                 self.replica.wait(result.index, self.options.request_deadline).await?;
-                self.recall(keys).await
+                match self.recall(keys).await {
+                    // Only the new rules can give up a lost segment, so they must not wait for it.
+                    Err(Error::SegmentMissing) if matches!(request.command, Command::RaiseRulesVersion(_)) => {
+                        self.recall_what_is_left(keys).await
+                    }
+                    recalled => recalled,
+                }
             };
             // Whatever became of the recall, the request itself has had no effect.
             match tokio::time::timeout_at(deadline, recalled).await {

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use booking::command::{ENTRY_WEIGHT_MAX, RecallOrders};
 use booking::operations::archive::ArchiveSegment;
+use booking::operations::backups::lost_commands::LostCommands;
 use booking::{Applied, Command, Position, Proposal, Rejection, Request, State};
 use storage::{Disk, Entry, Files};
 
@@ -52,8 +53,14 @@ impl DetachedState {
         self.0.index()
     }
 
-    /// Applies the next entry of the log, and calls `observe` after each of its commands.
-    pub fn apply(&mut self, entry: &Entry, mut observe: impl FnMut(&State, &Applied)) -> io::Result<()> {
+    /// Applies the next entry of the log, and calls `observe` after each of its commands. `lost` gets those that are
+    /// accepted.
+    pub fn apply(
+        &mut self,
+        entry: &Entry,
+        mut lost: Option<&mut LostCommands>,
+        mut observe: impl FnMut(&State, &Applied),
+    ) -> io::Result<()> {
         let id = from_storage(entry.id);
         if id.index != self.index() + 1 {
             return Err(io_error(format!("entry {} does not follow entry {}", id.index, self.index())));
@@ -67,8 +74,15 @@ impl DetachedState {
                     if let Command::RaiseRulesVersion(needed) = request.command {
                         check_rules(needed)?;
                     }
+                    let classified = lost.is_some().then(|| request.command.classify(&self.0.state));
                     let applied =
                         self.0.state.apply(Position { index: id.index, offset }, &Proposal { at_ms, request });
+                    if let (Some(lost), Some(classified)) = (&mut lost, classified)
+                        && applied.reply.is_ok()
+                        && !applied.replayed
+                    {
+                        lost.add(id.index, classified);
+                    }
                     observe(&self.0.state, &applied);
                 }
             }
@@ -78,7 +92,8 @@ impl DetachedState {
     }
 
     /// Creates a single-node cluster on a disk that does not belong to one. The state gets a new epoch, and `commands`
-    /// are applied to it first, as further log entries at the backup's time. Blocks.
+    /// are applied to it first, as further log entries at the backup's time. They go without the archived orders whose
+    /// files the disk lacks. Blocks.
     pub fn restore(
         self,
         commands: Vec<Command>,
@@ -100,7 +115,11 @@ impl DetachedState {
                 let proposal = Proposal { at_ms, request: Request::from_node(command) };
                 let mut applied = restored.state.apply(at, &proposal);
                 while let Err(Rejection::Archived(keys)) = &applied.reply {
-                    restored.state.recall_in_copy(keys).map_err(io_error)?;
+                    for key in keys.chunks(1) {
+                        if restored.state.recall_in_copy(key).is_err() {
+                            restored.state.apply_recall_to_copy(&restored.state.recall_of_nothing(key));
+                        }
+                    }
                     applied = restored.state.apply(at, &proposal);
                 }
                 applied.reply.map_err(|rejection| Error::Io(format!("cannot restore the backup: {rejection:?}")))?;

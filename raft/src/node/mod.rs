@@ -12,7 +12,7 @@ pub(crate) mod rollback;
 pub(crate) mod rules;
 pub(crate) mod start;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
@@ -26,6 +26,7 @@ use tokio::time::Instant;
 use crate::archive::store::OrderStore;
 use crate::encoding::types::{LogId, Peer, Raft, Vote, from_storage};
 use crate::error::Error;
+use crate::files::FileCheck;
 use crate::node::rollback::RollbackCheck;
 use crate::options::{Dependencies, Options};
 use crate::peers::file_stream::FileStream;
@@ -176,6 +177,10 @@ pub(crate) struct Node {
     pub(crate) recent_files: Mutex<BTreeMap<FileHash, Instant>>,
     /// Whether a file has been found missing or damaged since the files were last reconciled.
     pub(crate) lacks_file: AtomicBool,
+    /// The files that this node lacks, and that all others have said they lack too.
+    pub(crate) lost_files: Mutex<BTreeSet<FileHash>>,
+    pub(crate) file_check: Mutex<FileCheck>,
+    pub(crate) file_check_wanted: tokio::sync::Notify,
     pub(crate) order_store: OnceLock<Arc<OrderStore>>,
     /// The node that last sent a file when asked.
     pub(crate) file_source: AtomicU64,
@@ -226,6 +231,9 @@ impl Node {
             recent_files: Mutex::default(),
             file_source: AtomicU64::default(),
             lacks_file: AtomicBool::default(),
+            lost_files: Mutex::default(),
+            file_check: Mutex::default(),
+            file_check_wanted: tokio::sync::Notify::new(),
             order_store: OnceLock::new(),
             rollback_check: RollbackCheck::default(),
             refusals: Refusals::default(),

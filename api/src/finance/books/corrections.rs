@@ -222,7 +222,7 @@ pub(crate) async fn of_gift(
 ) -> Result<ApiResponse, Problem> {
     list(&app, &request, |state, organization| {
         state.gift(id).filter(|gift| gift.organization == organization)?;
-        let sale = state.postings_of_gift(id).find(|(_, posting)| posting.kind == PostingKind::GiftSold(id));
+        let sale = state.postings_in_memory_of_gift(id).find(|(_, posting)| posting.kind == PostingKind::GiftSold(id));
         Some(sale.and_then(|(sale, _)| state.manual_posting(sale)).into_iter().collect())
     })
     .await

@@ -106,6 +106,11 @@ conditions! {
         "A disk is nearly full"
         "The node stops when its disk is full, and the other nodes store just as much."
         "Free up space or enlarge the disk now."
+    ArchiveLost "archive_lost" URGENT Other UsherArchiveLost
+        "No node has a file of the archive"
+        "Sales continue. Order lists, exports and erasures fail until the file is back or has been given up."
+        "Usher fetches it from the continuous backup if that has it. Otherwise copy the files/ folder of another \
+         backup to a node, or give the file up with `usher cluster archive --give-up`."
     BackupUnusable "backup_unusable" URGENT Backup UsherBackupUnusable
         "The backup cannot be restored"
         "Sales continue. If all machines were lost now, some or all of your data would be lost with them."
@@ -138,8 +143,7 @@ conditions! {
     ArchiveIncomplete "archive_incomplete" WARNING Other UsherArchiveIncomplete
         "A node lacks part of the archive"
         "Sales continue. Old orders, reports and parts of the audit log or the change feed may be unreadable."
-        "Start any node that is down, and check for free disk space. If no node has the files, copy the files/ \
-         folder from a restored backup."
+        "Start any node that is down, and check for free disk space."
     DiskLow "disk_low" WARNING Other UsherDiskLow
         "A disk is filling up"
         "The node stops when its disk is full."

@@ -41,6 +41,8 @@ pub struct NodeFacts {
     pub disk_bytes: Option<(u64, u64)>,
     /// Archive segments that the node lacks and could not fetch.
     pub segments_missing: u64,
+    /// What those of them have that no node has.
+    pub segments_lost: Option<String>,
     /// The certificate that needs attention first: its purpose, and when it expires, in ms.
     pub certificate: Option<(String, u64)>,
     pub certificate_lifetime_s: Option<u64>,
@@ -138,6 +140,10 @@ impl Observation {
         self.nodes.iter().any(|node| node.id == self.observer && node.damage.is_some())
     }
 
+    fn lost_segments(&self) -> Option<&String> {
+        self.nodes.iter().find_map(|node| node.facts.as_ref()?.segments_lost.as_ref())
+    }
+
     fn time_condition(&self) -> TimeCondition {
         TimeCondition::of(self.voters().filter_map(|node| node.clock_offset_ms), self.voters().count())
     }
@@ -171,8 +177,14 @@ impl Observation {
             Kind::NodeDown => self.has_majority() && is_well_or(NodeState::Down),
             Kind::NodeNotReady => self.has_majority() && is_well_or(NodeState::NotReady),
             Kind::TwoNodes => self.has_majority() && self.voters().count() >= 2,
-            Kind::DiskNearlyFull | Kind::ArchiveIncomplete | Kind::CertificateExpires => {
-                member.is_none_or(|node| node.facts.is_some())
+            Kind::DiskNearlyFull | Kind::CertificateExpires => member.is_none_or(|node| node.facts.is_some()),
+            Kind::ArchiveIncomplete => member.is_none_or(|node| node.facts.is_some()) && self.lost_segments().is_none(),
+            Kind::ArchiveLost => {
+                self.lost_segments().is_some()
+                    || self
+                        .nodes
+                        .iter()
+                        .all(|node| node.facts.as_ref().is_some_and(|facts| facts.segments_missing == 0))
             }
             // A disk that has gone from low to nearly full has not recovered.
             Kind::DiskLow => member.is_none_or(|node| {
@@ -239,6 +251,7 @@ impl Observation {
         let (refused, failing) = (self.refused_organizations, self.failing_payment_tasks);
         add(Kind::PaymentsRefused, (refused > 0).then(|| format!("organisations that are affected: {refused}")));
         add(Kind::PaymentsFailing, (failing > 0).then(|| format!("payments and refunds that are waiting: {failing}")));
+        add(Kind::ArchiveLost, self.lost_segments().cloned());
         add(Kind::LostSales, (self.lost_sales > 0).then(|| format!("waiting for a decision: {}", self.lost_sales)));
         for (kind, detail) in self.backup.conditions(self.backup_progress()) {
             add(kind, Some(detail));

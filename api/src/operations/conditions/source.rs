@@ -14,7 +14,7 @@ use crate::operations::certificate::{self, CertificateState};
 use crate::operations::cluster::NodeQuery;
 use crate::operations::continuous_backup::status::own_progress;
 use crate::operations::health::why_not_ready;
-use crate::operations::metrics;
+use crate::operations::{archive, metrics};
 
 /// What the node's alerts have found a few seconds ago.
 #[derive(Default)]
@@ -78,6 +78,7 @@ pub(crate) fn own_facts(app: &App) -> NodeFacts {
         certificate: first_due.as_ref().map(|used| (used.purpose.to_owned(), used.expires_at_s.saturating_mul(1_000))),
         certificate_lifetime_s: first_due.and_then(|used| used.lifetime_s),
         segments_missing: app.cluster.metrics().segments_missing,
+        segments_lost: archive::describe_lost(app),
         backup: own_progress(app),
         alerts: published(app).alerts.clone(),
     }

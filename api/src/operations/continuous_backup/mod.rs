@@ -2,6 +2,7 @@
 //! `node` ships the backup, and implements [`BackupService`] for these routes.
 
 pub(crate) mod after_restore;
+pub(crate) mod loss_report;
 pub(crate) mod secrets;
 pub(crate) mod settings;
 pub(crate) mod snapshot;

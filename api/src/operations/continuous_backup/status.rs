@@ -110,6 +110,8 @@ pub(crate) struct StatusJson {
     pub(crate) replaced: Option<SuccessorJson>,
     /// How many lost sales of all organizations wait for a decision.
     pub(crate) lost_sales: u64,
+    /// Those of them whose places Usher cannot block, because it does not know them or their seating plan.
+    lost_sales_unblocked: usize,
 }
 
 /// This node's answer to [`NodeQuery::Backup`].
@@ -123,7 +125,7 @@ async fn leader_progress(app: &App) -> Option<BackupProgress> {
 
 /// Takes up to a second if the leader does not answer.
 pub(crate) async fn current(app: &App) -> StatusJson {
-    let (backup, restore, replaced, lost_sales) = {
+    let (backup, restore, replaced, lost_sales, lost_sales_unblocked) = {
         let state = app.cluster.state();
         let restore = state.last_restore().map(|restore| RestoreJson {
             at: Time(restore.restored_at_ms),
@@ -137,7 +139,8 @@ pub(crate) async fn current(app: &App) -> StatusJson {
             since: Time(by.since_ms),
             nodes: by.nodes.iter().map(ToString::to_string).collect(),
         });
-        (state.backup().cloned(), restore, replaced, state.open_lost_sales().count() as u64)
+        let unblocked = state.open_lost_sales().filter(|sale| state.has_unknown_places(sale)).count();
+        (state.backup().cloned(), restore, replaced, state.open_lost_sales().count() as u64, unblocked)
     };
     let (condition, progress) = match &backup {
         None => (BackupCondition::Off, None),
@@ -164,6 +167,7 @@ pub(crate) async fn current(app: &App) -> StatusJson {
         restore,
         replaced,
         lost_sales,
+        lost_sales_unblocked,
     }
 }
 

@@ -71,6 +71,8 @@ pub(crate) struct ReturnedJson {
     /// Set off against an unpaid invoice or a chargeback.
     deducted: MoneyJson,
     to_pay_out: MoneyJson,
+    /// What a refund that a restore has lost had already paid. It is not paid again.
+    already_paid: MoneyJson,
 }
 
 impl ReturnedJson {
@@ -81,6 +83,7 @@ impl ReturnedJson {
             to_gift_vouchers: money(split.to_gifts),
             deducted: money(split.set_off + split.charged_back),
             to_pay_out: money(split.to_pay_out),
+            already_paid: money(split.already_paid.total()),
         }
     }
 }

@@ -78,6 +78,7 @@ pub(super) fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: O
         OrderStep::MethodChanged => ("method_changed", None, None),
         OrderStep::Withdrawn => ("withdrawn", None, None),
         OrderStep::Restored => ("restored", None, None),
+        OrderStep::ExchangeRestored => ("exchange_restored", None, None),
         OrderStep::Exchanged(_) => ("exchanged", None, None),
         OrderStep::ExchangeFailed => ("exchange_failed", None, None),
         OrderStep::Returned(_) => ("returned", None, None),

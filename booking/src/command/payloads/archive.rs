@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ids::OrderId;
-use crate::operations::archive::{ArchiveKey, ArchivedOrder, Stream};
+use crate::operations::archive::{ArchiveKey, ArchivedOrder, SegmentId, Stream};
 
 /// Replaces the oldest records of a stream with a segment, whose file a majority has stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,4 +36,9 @@ pub struct RecallOrders {
     pub keys: Vec<ArchiveKey>,
     /// The segments up to this number have no other orders for the keys.
     pub complete_up_to: Option<u64>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GiveUpSegment {
+    pub id: SegmentId,
 }

@@ -1,14 +1,18 @@
 //! Commands about the cluster's continuous backup, and about what follows a restore.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
-use crate::command::NewGift;
+use crate::command::{Command, NewGift};
 use crate::finance::lost_sales::LostSale;
 use crate::finance::lost_sales::search::Source;
 use crate::finance::merchants::Sealed;
 use crate::ids::{OrderId, OrganizationId};
+use crate::operations::backups::lost_commands::LossTopic;
 use crate::operations::backups::succession::{Successor, Takeover};
 use crate::operations::backups::{BackupSettings, Verification};
+use crate::rules_version;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeBackup(pub BackupChange);
@@ -99,4 +103,32 @@ pub enum SearchChange {
         index: u64,
     },
     OtherClusterSeen,
+    /// As `HistoryRead`, with the lost commands since the last reading that are only counted.
+    HistoryCounted {
+        history: Box<str>,
+        index: u64,
+        counts: BTreeMap<LossTopic, u32>,
+        /// Whether a part of the log could not be read.
+        has_gap: bool,
+    },
+}
+
+impl SearchChange {
+    pub(crate) const fn since(&self) -> u32 {
+        if matches!(self, Self::HistoryCounted { .. }) {
+            rules_version::LOST_CHANGES
+        } else {
+            rules_version::LOST_SALES
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct RepeatLost {
+    pub history: Box<str>,
+    /// The log index, and the number of this command among those that are repeated for that entry.
+    pub position: (u64, u32),
+    /// `None` if it is a further step of a command that has been counted.
+    pub topic: Option<LossTopic>,
+    pub command: Command,
 }

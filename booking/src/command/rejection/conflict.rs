@@ -259,4 +259,5 @@ reasons! {
     ResalePrice => "a returned place is only sold at the full price: choose that without a code, or another place",
     NotBookedSinceMerge => "only what was booked since the merge can be moved to the other customer",
     GiftAlreadyRepaid => "the gift voucher that made this payment has already got it back",
+    OrdersGivenUp => "the seating plan cannot be changed, because orders of this showtime are lost from the archive",
 }

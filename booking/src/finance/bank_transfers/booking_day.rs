@@ -50,8 +50,8 @@ pub(super) fn invoice_payment_ms(state: &State, order: OrderId, now_ms: u64) -> 
 pub(crate) fn sale_ms(state: &State, order: &Order, paid_at_ms: u64) -> u64 {
     let used = state.credits_of(order.id).filter(|credit| credit.remainder < credit.amount.amount);
     let arrivals = used.map(|credit| last_posting_ms(state, credit.id).unwrap_or(paid_at_ms));
-    let gifts = order.gifts().iter().filter_map(|tender| state.postings_of_gift(tender.gift?).next_back());
-    latest(state, arrivals.chain(gifts.map(|(id, _)| id.at_ms)).chain([order.placed_at_ms]), paid_at_ms)
+    let gifts = order.gifts().iter().filter_map(|tender| state.gift_entries(tender.gift?).next_back());
+    latest(state, arrivals.chain(gifts.map(|entry| entry.id.at_ms)).chain([order.placed_at_ms]), paid_at_ms)
 }
 
 /// When a credit is taken back that entered the ledger with the posting `received`. No money moves, so the correction

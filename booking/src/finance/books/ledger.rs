@@ -50,7 +50,7 @@ impl PostingId {
 }
 
 /// The event that a posting records. Append-only.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum PostingKind {
     /// Tickets were issued in exchange for the tenders.
     Sale(OrderId),
@@ -330,13 +330,13 @@ pub(crate) fn post(state: &mut State, cx: &mut Context, organization: Organizati
 /// and a refund must not be dated before its sale, nor a voucher be spent before it was paid for.
 fn last_related_ms(state: &State, posting: &Posting) -> u64 {
     let of_order = posting.kind.order().and_then(|order| state.postings_of(order).last());
-    let gifts = posting.tenders.iter().filter_map(|tender| state.postings_of_gift(tender.gift?).next_back());
+    let gifts = posting.tenders.iter().filter_map(|tender| Some(state.gift_entries(tender.gift?).next_back()?.id));
     let of_credit = if let PostingKind::CreditReceived(id) | PostingKind::CreditReturned(id) = posting.kind {
         state.postings_of_credit(id).last()
     } else {
         None
     };
-    let related = of_order.into_iter().chain(gifts).chain(of_credit).map(|(id, _)| id);
+    let related = of_order.into_iter().chain(of_credit).map(|(id, _)| id).chain(gifts);
     related.chain(posting.correction.as_ref().map(|correction| correction.of)).map(|id| id.at_ms).max().unwrap_or(0)
 }
 
@@ -457,7 +457,7 @@ impl State {
     /// The postings of an order, oldest first.
     pub fn postings_of(&self, order: OrderId) -> impl Iterator<Item = (PostingId, &Posting)> {
         let is_elsewhere = self.archived_orders_len() > 0 && self.order_in_memory(order).is_none();
-        let archived = is_elsewhere.then(|| self.archived_order(order)).flatten();
+        let archived = is_elsewhere.then(|| self.archived_order(order)).flatten().filter(|one| one.order.id == order);
         let in_memory = self.postings_in_memory_of(order).map(|(id, posting)| (id, &**posting));
         in_memory.chain(archived.into_iter().flat_map(ArchivedOrder::postings))
     }
@@ -489,6 +489,14 @@ impl State {
 
     /// The postings that changed the balance of a gift voucher, oldest first.
     pub fn postings_of_gift(&self, gift: GiftId) -> impl DoubleEndedIterator<Item = (PostingId, &Posting)> {
+        self.gift_entries(gift).filter_map(|entry| {
+            let of_order = || self.postings_of(entry.kind.order()?).find(|(id, _)| *id == entry.id);
+            self.posting_in_memory(entry.id).map(|posting| (entry.id, posting)).or_else(of_order)
+        })
+    }
+
+    /// Includes all that belong to no order.
+    pub fn postings_in_memory_of_gift(&self, gift: GiftId) -> impl Iterator<Item = (PostingId, &Posting)> {
         let ids = self.books.ledger.index().by_gift.range((gift, PostingId::MIN)..=(gift, PostingId::MAX));
         ids.filter_map(|((_, id), ())| Some((*id, &**self.books.ledger.get(id)?)))
     }

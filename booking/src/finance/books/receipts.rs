@@ -77,7 +77,7 @@ impl State {
 
     /// The receipts for selling a gift voucher at the desk and for voiding it, oldest first.
     pub fn gift_receipts(&self, gift: GiftId) -> Vec<Receipt> {
-        let receipts = self.postings_of_gift(gift).filter_map(|(id, posting)| {
+        let receipts = self.postings_in_memory_of_gift(gift).filter_map(|(id, posting)| {
             let is_sold = matches!(posting.kind, PostingKind::GiftSold(_));
             if is_sold && posting.correction.is_none() {
                 self.receipt(ReceiptKind::GiftSale, &[id])

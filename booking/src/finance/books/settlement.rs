@@ -4,12 +4,12 @@ use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{Actor, PayInvoice, PayOut};
 use crate::finance::bank_transfers::questions;
 use crate::finance::books::ledger::{Posting, PostingKind, post};
-use crate::finance::books::tenders::{Desk, Method, Tender, TenderPurpose};
+use crate::finance::books::tenders::{Desk, DeskPayment, Method, Tender, TenderPurpose};
 use crate::finance::books::{chargebacks, order_postings};
 use crate::finance::money::Money;
 use crate::finance::refunds::{RefundState, find};
 use crate::finance::{gift_vouchers, tasks};
-use crate::ids::RefundId;
+use crate::ids::{OrderId, RefundId};
 use crate::selling::orders::{Order, OrderStep, add_step, change};
 use crate::state::{Context, State};
 use crate::{limits, rules_version};
@@ -80,9 +80,7 @@ pub(crate) fn pay_invoice(
     c: &PayInvoice,
 ) -> Result<Arc<Order>, Rejection> {
     let order = find(state, c.order, Some(c.organization))?;
-    let unpaid = state.unpaid(c.organization, c.order);
-    let is_for_chargeback = unpaid == 0 && state.follows(rules_version::BALANCES);
-    let due = Money { amount: if is_for_chargeback { state.open_chargeback(c.order) } else { unpaid }, ..order.total };
+    let due = Money { amount: payable(state, &order), ..order.total };
     if due.amount == 0 {
         return Err(Conflict::NothingUnpaid.into());
     }
@@ -95,13 +93,33 @@ pub(crate) fn pay_invoice(
     if paid.amount() < due.amount && earlier >= limits::INSTALMENTS_MAX {
         return Err(Conflict::TooManyInstalments.into());
     }
-    if is_for_chargeback {
-        chargebacks::bill(state, cx, actor, &order, paid.amount());
+    record_invoice_payment(state, cx, actor, &order, paid);
+    find(state, c.order, None)
+}
+
+/// What the buyer can pay at the desk now: the invoice, and once that is paid a chargeback.
+pub(crate) fn payable(state: &State, order: &Order) -> i64 {
+    let unpaid = state.unpaid(order.organization, order.id);
+    if unpaid == 0 && state.follows(rules_version::BALANCES) { state.open_chargeback(order.id) } else { unpaid }
+}
+
+pub(crate) fn record_invoice_payment(state: &mut State, cx: &mut Context, by: Actor, order: &Order, paid: DeskPayment) {
+    let (organization, currency) = (order.organization, order.total.currency);
+    if state.unpaid(organization, order.id) == 0 {
+        chargebacks::bill(state, cx, by, order, paid.amount());
     }
     let settled = Tender::only(Method::Invoice, -paid.amount());
-    let posting = Posting::new(PostingKind::InvoicePaid(c.order), actor, due.currency);
-    let posting = Posting { till: desk.till(state, due.currency), ..posting };
-    post(state, cx, c.organization, cx.now_ms, paid.into_posting(settled, posting));
-    change(state, cx, c.order, |order, now_ms| add_step(order, now_ms, actor, OrderStep::InvoicePaid));
-    find(state, c.order, None)
+    let posting = Posting::new(PostingKind::InvoicePaid(order.id), by, currency);
+    let posting = Posting { till: Desk { organization, clerk: by }.till(state, currency), ..posting };
+    post(state, cx, organization, cx.now_ms, paid.into_posting(settled, posting));
+    change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, by, OrderStep::InvoicePaid));
+}
+
+impl State {
+    /// What the desk has taken for an order's invoice or chargeback and not reversed, oldest first.
+    pub fn invoice_payments_at_desk(&self, order: OrderId) -> Vec<DeskPayment> {
+        let payments = self.postings_of(order).filter(|(_, posting)| posting.kind == PostingKind::InvoicePaid(order));
+        let by_hand = payments.filter_map(|(id, _)| self.manual_posting(id)).filter(|manual| !manual.is_reversed);
+        by_hand.map(|manual| manual.payment).collect()
+    }
 }

@@ -192,9 +192,11 @@ pub(crate) fn name_customers(state: &mut State, cx: &mut Context) {
     }
 }
 
-/// The orders that have refunded to a voucher, or to one that it replaces or is replaced by.
+/// The orders in memory that have refunded to a voucher, or to one that it replaces or is replaced by. An order whose
+/// credit a chargeback may take back is not archived.
 pub(crate) fn crediting_orders(state: &State, id: GiftId) -> BTreeSet<OrderId> {
-    let postings = state.gift_lineage(state.current_gift(id)).flat_map(|gift| state.postings_of_gift(gift.id));
+    let lineage = state.gift_lineage(state.current_gift(id));
+    let postings = lineage.flat_map(|gift| state.postings_in_memory_of_gift(gift.id));
     postings.filter_map(|(_, posting)| posting.kind.refund().and(posting.kind.order())).collect()
 }
 
@@ -260,7 +262,7 @@ impl State {
         let bought = if let Some(GiftOrigin::Online(order)) = self.gift_origin(id) { Some(order) } else { None };
         let mut orders = crediting_orders(self, id);
         orders.extend(bought.filter(|order| !self.disputes_of(gift.organization, *order).is_empty()));
-        let orders = orders.into_iter().filter_map(|order| self.order(order));
+        let orders = orders.into_iter().filter_map(|order| self.order_in_memory(order));
         let at_risk: i64 = orders.filter_map(|order| self.credit_at_risk(order).remove(&id)).sum();
         at_risk.min(self.unreserved_gift_balance(id)).max(0)
     }

@@ -14,6 +14,7 @@ use crate::finance::gift_vouchers::{self, Gift, shop};
 use crate::finance::lost_sales;
 use crate::finance::money::Money;
 use crate::ids::{GiftId, OrderId};
+use crate::operations::archive::ArchiveKey;
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 
@@ -227,10 +228,10 @@ impl State {
     }
 
     pub fn gift_origin(&self, id: GiftId) -> Option<GiftOrigin> {
-        let (first, posting) = self.postings_of_gift(self.gift_lineage(id).last()?.id).next()?;
-        Some(match posting.kind.order() {
-            None => GiftOrigin::Desk(first),
-            Some(order) if posting.kind == PostingKind::GiftOrdered(order) => GiftOrigin::Online(order),
+        let first = self.gift_entries(self.gift_lineage(id).last()?.id).next()?;
+        Some(match first.kind.order() {
+            None => GiftOrigin::Desk(first.id),
+            Some(order) if first.kind == PostingKind::GiftOrdered(order) => GiftOrigin::Online(order),
             Some(order) => GiftOrigin::Refund(order),
         })
     }
@@ -251,10 +252,11 @@ impl State {
             return Err(Conflict::GiftInUse.into());
         }
         // Paying it out by hand would leave a payment that can still be refunded or disputed.
-        if let Some(GiftOrigin::Online(order)) = self.gift_origin(gift.id)
-            && self.order(order).is_some_and(|order| order.refunds.is_empty())
-        {
-            return Err(Conflict::GiftBoughtOnline.into());
+        if let Some(GiftOrigin::Online(order)) = self.gift_origin(gift.id) {
+            self.require_in_memory([ArchiveKey::Order(order)])?;
+            if self.order(order).is_some_and(|order| order.refunds.is_empty()) {
+                return Err(Conflict::GiftBoughtOnline.into());
+            }
         }
         Ok(())
     }

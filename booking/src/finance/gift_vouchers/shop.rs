@@ -109,7 +109,8 @@ impl State {
     /// Looks through replacements.
     pub(crate) fn unreserved_gift_balance(&self, gift: GiftId) -> i64 {
         let current = self.current_gift(gift);
-        self.gift(current).map_or(0, |voucher| voucher.balance - self.reserved_gift_amount(current))
+        let unreserved = self.gift(current).map_or(0, |voucher| voucher.balance - self.reserved_gift_amount(current));
+        unreserved - self.lost_gift_amount(current).min(unreserved.max(0))
     }
 
     /// Checks that a voucher can pay an amount, in minor units.

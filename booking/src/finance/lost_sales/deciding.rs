@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use super::{LostOrder, LostSale, places, refunds as lost_refunds};
+use super::catching_up::{self, Promised};
+use super::{LostOrder, LostRefund, LostSale, exchanges, paid_parts, places, rules_10};
 use crate::catalogue::prices::Prices;
 use crate::catalogue::{ShowtimeState, showtimes};
 use crate::command::change::Change;
@@ -12,21 +13,25 @@ use crate::finance::bank_transfers::transfers;
 use crate::finance::books::ledger::{Posting, PostingKind, post};
 use crate::finance::books::order_postings;
 use crate::finance::books::tenders::Tender;
+use crate::finance::gift_vouchers::gift_changes::GiftState;
 use crate::finance::gift_vouchers::{self, shop};
 use crate::finance::merchants::AccountId;
 use crate::finance::money::Money;
 use crate::finance::payments::remote::Remainder;
 use crate::finance::refunds::{self, Fees, NewRefund};
 use crate::identity::audit::Action;
-use crate::ids::RefundId;
-use crate::limits;
+use crate::ids::{OrderId, RefundId};
 use crate::messages::{self, MessageKind};
+use crate::operations::archive::ArchiveKey;
 use crate::selling::holds;
 use crate::selling::inventory::{PlaceState, Transition};
-use crate::selling::orders::{self, Order, OrderPart, OrderState, OrderStep, Payment, add_step, change, tickets};
+use crate::selling::orders::{
+    self, Order, OrderPart, OrderState, OrderStep, Payment, Ticket, TicketPlace, add_step, change, tickets,
+};
 use crate::selling::promo_codes::redemption;
 use crate::state::{Context, State};
 use crate::store::shared::Shared;
+use crate::{limits, rules_version};
 
 /// Why a lost order cannot be restored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,7 +41,10 @@ pub enum Obstacle {
     /// It was paid to a Stripe account that was connected after the backup.
     AccountMissing,
     ContentsUnknown,
-    /// It is an exchange, which staff have to make again.
+    /// It is an exchange of an order that is lost too, or not paid yet.
+    OrderMissing,
+    EarlierExchange,
+    /// It is an exchange of tickets that the order does not have, so staff have to make it again.
     Exchange,
     /// A showtime is missing, or has another plan or other fees.
     ShowtimeChanged,
@@ -49,6 +57,8 @@ pub enum Obstacle {
 pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &DecideLostSale) -> Result<(), Rejection> {
     let sale = state.lost_sale(c.order).filter(|sale| sale.organization == c.organization);
     let mut sale = LostSale::clone(sale.ok_or(Rejection::NotFound(Resource::Order))?);
+    let exchanged = sale.exchange().map(|exchange| exchange.order);
+    state.require_in_memory(exchanged.map(ArchiveKey::Order))?;
     match c.decision {
         Decision::Restore if state.obstacle(&sale).is_some() => return Err(Conflict::LostSaleNotRestorable.into()),
         Decision::Refund if !state.can_refund_lost(&sale) => return Err(Conflict::LostSaleNotRefundable.into()),
@@ -62,7 +72,20 @@ pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &Deci
         Decision::Refund => refund(state, cx, actor, &mut sale),
         Decision::Dismiss | Decision::Reopen => {}
     }
+    if state.follows(rules_version::LOST_CHANGES) {
+        // The sale has already repaid a seller in its area, if there was one, and that refund is booked by itself.
+        cx.resale_moves.retain(|moved| !moved.is_sold || matches!(moved.place, TicketPlace::Seat(_)));
+    }
     super::store(state, cx, sale);
+    catching_up::book(
+        state,
+        cx,
+        c.order,
+        if c.decision == Decision::Restore { Promised::Book } else { Promised::Wait },
+    );
+    if let Some(id) = exchanged {
+        catching_up::book(state, cx, id, Promised::Wait);
+    }
     Ok(())
 }
 
@@ -80,15 +103,20 @@ pub(super) fn book_if_refunded(state: &mut State, cx: &mut Context, sale: &mut L
     let Some(lost) = sale.order.as_ref().filter(|_| !sale.refunds.is_empty()) else { return };
     let is_paid_back = sale.refunded_amount() > 0 && sale.refunded_amount() >= lost.order.due().amount;
     let has_no_tickets = state.can_book_tickets(sale) && sale.places().is_empty();
-    if (is_paid_back || has_no_tickets) && state.can_refund_lost(sale) {
+    let is_open_question = state.lost_exchanges_of(sale.id).next().is_some()
+        || sale.refunds.iter().any(|lost| sale.is_only_promised(lost) || sale.follows_exchange(lost));
+    if (is_paid_back || has_no_tickets) && !is_open_question && state.can_refund_lost(sale) {
         refund(state, cx, Actor::Node, sale);
     }
 }
 
 fn restore(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSale, spare: &NewGift) {
+    let expected = sale.refunded_tickets();
     let Some(mut lost) = sale.order.take() else { return };
     if let Some(gift) = &lost.desk_gift {
         return restore_desk_gift(state, cx, actor, &lost.order, gift);
+    } else if lost.exchange.is_some() {
+        return exchanges::restore(state, cx, actor, &lost, sale);
     }
     if let Some(purchase) = lost.order.remote_mut().and_then(|remote| remote.gift_purchase.as_mut()) {
         // The provider is not told a voucher's code. The id is kept, because other lost orders may have spent it.
@@ -101,7 +129,14 @@ fn restore(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSal
     if order.transfer().is_some() {
         return await_transfer(state, cx, actor, order, sale.change.is_some());
     }
-    let Some(order) = book_paid(state, cx, actor, order, sale) else { return };
+    let Some(mut order) = book_paid(state, cx, actor, order, sale) else { return };
+    if state.follows(rules_version::LOST_CHANGES) {
+        // Their places were not checked, so they are refunded even if that cannot be booked as it was.
+        let left = (0..).zip(&order.tickets).filter(|(nth, ticket)| ticket.is_valid() && expected.contains(nth));
+        refund_tickets(state, cx, actor, &order, &left.map(|(_, ticket)| ticket.clone()).collect::<Vec<_>>());
+        order = state.order(order.id).cloned().unwrap_or(order);
+        reload(state, sale);
+    }
     let serials: Vec<u64> = order.parts.iter().map(|_| state.next_serial()).collect();
     for ticket in order.tickets.iter().filter(|ticket| ticket.is_valid()) {
         let Some((part, serial)) = order.parts.iter().zip(&serials).nth(ticket.part.into()) else { continue };
@@ -118,11 +153,30 @@ fn refund(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSale
     let has_tickets = state.can_book_tickets(sale);
     let Some(lost) = sale.order.take() else { return };
     if !has_tickets {
+        if let Some(exchange) = lost.exchange.as_ref() {
+            let is_own = |refund: &mut LostRefund| *refund.payment == Some(lost.order.id);
+            let own = super::change(state, cx, exchange.order, |other| {
+                other.refunds.extract_if(.., is_own).collect::<Vec<_>>()
+            });
+            sale.refunds.extend(own.into_iter().flatten());
+        }
         return refund_payment(state, cx, actor, lost.order, sale);
     }
     let order = adapt(state, cx, &lost);
     let Some(order) = book_paid(state, cx, actor, order, sale) else { return };
     let tickets: Vec<_> = order.tickets.iter().filter(|ticket| ticket.is_valid()).cloned().collect();
+    refund_tickets(state, cx, actor, &order, &tickets);
+    if state.follows(rules_version::LOST_CHANGES) {
+        reload(state, sale);
+    }
+}
+
+/// Takes over what booking has left of a sale.
+fn reload(state: &State, sale: &mut LostSale) {
+    *sale = state.lost_sale(sale.id).map_or(LostSale::empty(sale.organization, sale.id), |left| LostSale::clone(left));
+}
+
+fn refund_tickets(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, tickets: &[Ticket]) {
     if !tickets.is_empty() {
         let id = RefundId(tickets::derive_id(cx.now_ms, cx.at, cx.refunds_created));
         cx.refunds_created += 1;
@@ -130,8 +184,8 @@ fn refund(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSale
             state,
             cx,
             actor,
-            &order,
-            &tickets,
+            order,
+            tickets,
             NewRefund { id, fees: Fees::Returned, reason: "" },
             None,
         );
@@ -147,11 +201,13 @@ fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: 
     let order = insert(state, cx, actor, Order { state: OrderState::Failed, total, payment, ..order });
     let mut left = order.received();
     for lost in std::mem::take(&mut sale.refunds) {
-        if (1..=left).contains(&lost.amount) {
+        if !lost.is_paid() {
+            // Whatever has not gone back is refunded below.
+        } else if (1..=left).contains(&lost.amount) && lost.payment.is_none_or(|id| id == order.id) {
             left -= lost.amount;
             let new = NewRefund { id: lost.id, fees: Fees::Returned, reason: "" };
             refunds::request_without_tickets(state, cx, Actor::Node, &order, new, lost.amount);
-            lost_refunds::mark_as_paid(state, cx, &order, &lost);
+            mark_as_paid(state, cx, order.id, &lost);
         } else {
             // It went to a gift voucher or to another payment, which staff have to look into.
             sale.refunds.push(lost);
@@ -160,22 +216,37 @@ fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: 
     refunds::refund_unfulfilled(state, cx, actor, order.id, "");
 }
 
+fn mark_as_paid(state: &mut State, cx: &mut Context, id: OrderId, lost: &LostRefund) {
+    order_postings::post_order(state, cx, id, None);
+    let Some(order) = state.order(id).cloned() else { return };
+    if !state.follows(rules_version::LOST_CHANGES) {
+        rules_10::mark_as_paid(state, cx, &order, lost);
+    } else if let Some(refund) = order.refund(lost.id).filter(|one| paid_parts::can_record(state, &order, one, lost)) {
+        paid_parts::record(state, cx, &order, refund, lost);
+    }
+}
+
+/// Makes a part refer only to prices and promo codes that this cluster has.
+pub(super) fn adapt_prices(state: &mut State, cx: &mut Context, lost: &LostOrder, nth: usize, part: &mut OrderPart) {
+    let stored = state.prices_of(part.showtime, part.places.prices);
+    if let Some(prices) = prices_for(state, lost, nth, part).filter(|prices| Some(prices) != stored.as_ref()) {
+        part.places.prices = showtimes::store_imported_prices(state, cx, part.showtime, Prices::clone(&prices)).0;
+    }
+    let exists = |id: &_| state.voucher(*id).is_some_and(|voucher| voucher.organization == lost.order.organization);
+    if let Some(per_order) = &mut part.places.per_order {
+        per_order.voucher = per_order.voucher.filter(exists);
+    }
+    for terms in part.places.terms.iter_mut().flatten() {
+        terms.code.take_if(|code| !exists(&code.voucher));
+    }
+}
+
 /// The order as this cluster can store it. Its parts own no places yet.
-fn adapt(state: &mut State, cx: &mut Context, lost: &LostOrder) -> Order {
+pub(super) fn adapt(state: &mut State, cx: &mut Context, lost: &LostOrder) -> Order {
     let mut order = lost.order.clone();
     for (nth, part) in order.parts.iter_mut().enumerate() {
         (part.serial, part.from_block) = (orders::NO_SERIAL, None);
-        let stored = state.prices_of(part.showtime, part.places.prices);
-        if let Some(prices) = prices_for(state, lost, nth, part).filter(|prices| Some(prices) != stored.as_ref()) {
-            part.places.prices = showtimes::store_imported_prices(state, cx, part.showtime, Prices::clone(&prices)).0;
-        }
-        let exists = |id: &_| state.voucher(*id).is_some_and(|voucher| voucher.organization == lost.order.organization);
-        if let Some(per_order) = &mut part.places.per_order {
-            per_order.voucher = per_order.voucher.filter(exists);
-        }
-        for terms in part.places.terms.iter_mut().flatten() {
-            terms.code.take_if(|code| !exists(&code.voucher));
-        }
+        adapt_prices(state, cx, lost, nth, part);
     }
     for tender in order.remote_mut().into_iter().flat_map(|remote| &mut remote.gifts) {
         if let Some(id) = tender.gift {
@@ -199,7 +270,7 @@ fn prices_for(state: &State, lost: &LostOrder, nth: usize, part: &OrderPart) -> 
     candidates.into_iter().flatten().chain([details.prices.clone()]).find(|prices| places.is_consistent(prices))
 }
 
-fn insert(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order) -> Arc<Order> {
+pub(super) fn insert(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order) -> Arc<Order> {
     (order.version, *order.updated_at_ms) = (cx.at.index, None);
     order.account = order.account.filter(|id| state.user(*id).is_some());
     order.history.iter_mut().for_each(|(at_ms, ..)| *at_ms = cx.now_ms.min(*at_ms));
@@ -226,7 +297,12 @@ fn book_paid(
     cx.changes.push(Change::OrderPaid(order.id));
     shop::deliver(state, cx, &order);
     order_postings::post_order(state, cx, order.id, None);
-    lost_refunds::take_over(state, cx, sale);
+    if state.follows(rules_version::LOST_CHANGES) {
+        super::store(state, cx, sale.clone());
+        catching_up::book(state, cx, order.id, Promised::Book);
+    } else {
+        rules_10::take_over(state, cx, sale);
+    }
     state.order(order.id).cloned()
 }
 
@@ -237,14 +313,18 @@ fn await_transfer(state: &mut State, cx: &mut Context, actor: Actor, mut order: 
     if let Some(Remainder::Transfer(transfer)) = order.remote_mut().map(|remote| &mut remote.remainder) {
         transfer.kept_until_ms = transfer.kept_until_ms.max(cx.now_ms + limits::RESTORED_TRANSFER_KEPT_MS);
     }
-    for part in &mut order.parts {
-        part.serial = state.next_serial();
-        let transition = Transition { from: PlaceState::Free, to: PlaceState::Held };
-        holds::move_places(state, cx, part.showtime, &part.places, part.serial, transition);
-    }
+    hold_places(state, cx, &mut order.parts);
     let order = insert(state, cx, actor, order);
     if let Some(transfer) = order.transfer().filter(|transfer| !was_paid && transfer.pay_by_ms > cx.now_ms) {
         transfers::begin(state, cx, order.id, *transfer);
+    }
+}
+
+pub(super) fn hold_places(state: &mut State, cx: &mut Context, parts: &mut [OrderPart]) {
+    for part in parts {
+        part.serial = state.next_serial();
+        let transition = Transition { from: PlaceState::Free, to: PlaceState::Held };
+        holds::move_places(state, cx, part.showtime, &part.places, part.serial, transition);
     }
 }
 
@@ -272,7 +352,7 @@ impl LostOrder {
 impl LostSale {
     /// The money that has gone back and is not booked yet, in minor units.
     pub fn refunded_amount(&self) -> i64 {
-        self.refunds.iter().fold(0, |sum, refund| sum.saturating_add(refund.amount))
+        self.refunds.iter().filter(|refund| refund.is_paid()).fold(0, |sum, refund| sum.saturating_add(refund.amount))
     }
 }
 
@@ -280,13 +360,19 @@ impl State {
     /// The first reason why a lost sale cannot be restored now.
     pub fn obstacle(&self, sale: &LostSale) -> Option<Obstacle> {
         let Some(lost) = sale.order.as_ref().filter(|lost| self.lacks(lost)) else {
-            return Some(Obstacle::AlreadyBooked);
+            return (!catching_up::can_book(self, sale)).then_some(Obstacle::AlreadyBooked);
         };
         let (order, organization) = (&lost.order, sale.organization);
         let can_pay = |tender: &Tender| {
             let gift = tender.gift.and_then(|id| self.gift(id));
             let own = gift.filter(|gift| (gift.organization, gift.currency) == (organization, order.total.currency));
-            own.is_some_and(|gift| self.available_gift_balance(gift.id) >= tender.amount)
+            // It may have been blocked or disputed only after it had paid.
+            let left = |gift: &Arc<gift_vouchers::Gift>| match gift.state() {
+                _ if !self.follows(rules_version::LOST_CHANGES) => self.available_gift_balance(gift.id),
+                GiftState::Active | GiftState::Blocked => gift.balance - self.reserved_gift_amount(gift.id),
+                GiftState::Voided | GiftState::Replaced => 0,
+            };
+            own.is_some_and(|gift| left(gift) >= tender.amount)
         };
         let is_code_taken =
             lost.desk_gift.as_ref().is_some_and(|gift| gift_vouchers::check_new(self, organization, gift).is_err());
@@ -295,9 +381,11 @@ impl State {
             Some(Obstacle::AccountMissing)
         } else if order.exchange_order.is_some() {
             Some(Obstacle::Exchange)
-        } else if order.parts.is_empty() && lost.gift_sold().is_none() {
+        } else if let Some(obstacle) = exchanges::obstacle(self, lost) {
+            Some(obstacle)
+        } else if lost.priced_parts().next().is_none() && lost.gift_sold().is_none() {
             Some(Obstacle::ContentsUnknown)
-        } else if order.parts.iter().enumerate().any(|(nth, part)| prices_for(self, lost, nth, part).is_none()) {
+        } else if lost.priced_parts().enumerate().any(|(nth, part)| prices_for(self, lost, nth, part).is_none()) {
             Some(Obstacle::ShowtimeChanged)
         } else if is_code_taken || !lost.gifts_spent().all(can_pay) {
             Some(Obstacle::GiftUnavailable)
@@ -319,7 +407,8 @@ impl State {
         let named = || sale.refunds.iter().map(|refund| refund.tickets.len());
         sale.order.as_ref().is_some_and(|lost| !lost.order.parts.is_empty() && lost.order.transfer().is_none())
             && matches!(self.obstacle(sale), None | Some(Obstacle::ShowtimeCancelled | Obstacle::PlacesTaken))
-            && named().all(|count| count > 0)
-            && named().sum::<usize>() == sale.refunded_tickets().len()
+            && sale.exchange().is_none()
+            && (self.follows(rules_version::LOST_CHANGES)
+                || (named().all(|count| count > 0) && named().sum::<usize>() == sale.refunded_tickets().len()))
     }
 }

@@ -1,19 +1,26 @@
-//! Lost sales: orders and refunds that happened after the backup from which the cluster was restored. A lost order
-//! waits with its places blocked until staff restore or refund it. A lost refund is taken over at once if its tickets
-//! are known.
+//! Lost sales: what happened to orders after the backup from which the cluster was restored. A lost sale or exchange
+//! waits with its places blocked until staff restore or refund it. Money that has already moved is booked by itself.
 //!
-//! - `mod`: the record, and adding to the list
-//! - `sources`: reading lost sales from a later state, or from the provider's payments
+//! - `mod`: the record, and its index
+//! - `contents`: what is needed to book something again
+//! - `sources`, `finding`: reading a later state or the provider's payments, and listing what is new in them
 //! - `search`: which sources have been read
 //! - `places`: blocking the places of a lost order
-//! - `deciding`: restoring, refunding and dismissing
-//! - `refunds`: booking refunds that were already paid
+//! - `deciding`, `exchanges`: restoring, refunding and dismissing
+//! - `catching_up`: booking refunds, disputes and payments of invoices
+//! - `paid_parts`: using the money that has already gone back, instead of paying it again
 //! - `changes`: transfers that were paid, and gift vouchers that were stopped
+//! - `rules_10`: how those rules booked refunds
 
+pub(crate) mod catching_up;
 pub(crate) mod changes;
+pub mod contents;
 pub(crate) mod deciding;
+mod exchanges;
+pub(crate) mod finding;
+pub(crate) mod paid_parts;
 mod places;
-pub(crate) mod refunds;
+pub(crate) mod rules_10;
 pub mod search;
 pub mod sources;
 
@@ -23,20 +30,20 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::prices::Prices;
-use crate::command::rejection::Rejection;
-use crate::command::{Actor, AddLostSale, NewGift, PaymentEvent, ReportPayment, text};
-use crate::finance::books::require_organization;
+use crate::command::{NewGift, text};
 use crate::finance::books::tenders::DeskPayment;
-use crate::finance::payments::{OnlinePayment, OnlineState, reports};
-use crate::ids::{OrderId, OrganizationId, RefundId};
-use crate::limits;
-use crate::operations::archive::ArchiveKey;
-use crate::selling::orders::{Order, editing};
+use crate::finance::merchants::disputes::Dispute;
+use crate::ids::{GiftId, OrderId, OrganizationId, RefundId, ShowtimeId};
+use crate::selling::orders::{Order, OrderPart, TicketPlace, editing};
 use crate::state::{Context, State};
-use crate::store::table::{Table, owner};
+use crate::store::chunks::ChunkMap;
+use crate::store::table::{Index, Table, owner};
+use crate::{Added, rules_version};
 
 pub use changes::LostChange;
+use contents::{ExchangeContents, RefundContents};
 pub use deciding::Obstacle;
+pub(crate) use places::block_vacated;
 
 /// The part of an order's history that the cluster lacks. The record is removed once all of it is booked.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -49,12 +56,42 @@ pub struct LostSale {
     pub change: Option<LostChange>,
     /// Whether staff have dealt with it outside Usher. It is kept so that it is not found again.
     pub is_dismissed: bool,
+    /// About the payment that has this id.
+    pub disputes: Added<Vec<Dispute>, 11>,
+    /// All that the desk has taken for the order's invoice or chargeback, including those that the cluster has.
+    pub invoice_payments: Added<Vec<DeskPayment>, 11>,
 }
 
 impl LostSale {
     /// A record of an order of which nothing is lost.
     pub const fn empty(organization: OrganizationId, id: OrderId) -> Self {
-        Self { id, organization, order: None, refunds: Vec::new(), change: None, is_dismissed: false }
+        let (disputes, invoice_payments) = (Added(None), Added(None));
+        Self {
+            id,
+            organization,
+            order: None,
+            refunds: Vec::new(),
+            change: None,
+            is_dismissed: false,
+            disputes,
+            invoice_payments,
+        }
+    }
+
+    fn is_booked(&self) -> bool {
+        self.order.is_none()
+            && self.refunds.is_empty()
+            && self.change.is_none()
+            && self.disputes().is_empty()
+            && self.invoice_payments.is_none()
+    }
+
+    pub fn disputes(&self) -> &[Dispute] {
+        self.disputes.as_deref().unwrap_or_default()
+    }
+
+    pub fn exchange(&self) -> Option<&ExchangeContents> {
+        self.order.as_ref()?.exchange.as_deref()
     }
 }
 
@@ -70,6 +107,15 @@ pub struct LostOrder {
     pub places: Box<str>,
     /// A gift voucher that was sold at the desk. Such a sale has no order, so `order` only carries its payment.
     pub desk_gift: Option<NewGift>,
+    /// Present if `order` only has the new places of an exchange, and the payment of its difference.
+    pub exchange: Added<Box<ExchangeContents>, 11>,
+}
+
+impl LostOrder {
+    /// The parts in the order of `prices`.
+    fn priced_parts(&self) -> impl Iterator<Item = &OrderPart> {
+        self.order.parts.iter().chain(self.exchange.iter().flat_map(|exchange| &exchange.retyped))
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -81,6 +127,38 @@ pub struct LostRefund {
     pub tickets: BTreeSet<u16>,
     pub keeps_fees: bool,
     pub paid: RefundPaid,
+    /// The order or exchange order whose payment the provider was asked to refund.
+    pub payment: Added<OrderId, 11>,
+    pub attempt: Added<u16, 11>,
+    /// Missing if the refund was made in the provider's dashboard, or under older rules.
+    pub contents: Added<Box<RefundContents>, 11>,
+}
+
+impl LostRefund {
+    /// The refund that this one is a part of, or else itself.
+    pub fn whole(&self) -> RefundId {
+        self.contents.as_ref().map_or(self.id, |contents| contents.id)
+    }
+
+    /// Whether the buyer has got the money, or it is on its way.
+    pub const fn is_paid(&self) -> bool {
+        !matches!(self.paid, RefundPaid::Promised | RefundPaid::Failed { .. })
+    }
+
+    fn credit(&self) -> &[(NewGift, i64)] {
+        self.contents.as_ref().map_or(&[], |contents| &contents.credit)
+    }
+
+    /// Sorts reports about one refund by time.
+    fn progress(&self) -> (u16, u8) {
+        let step = match self.paid {
+            RefundPaid::Promised => 0,
+            RefundPaid::Provider { is_done, .. } => 1 + u8::from(is_done),
+            RefundPaid::Failed { .. } => 3,
+            RefundPaid::Desk(_) | RefundPaid::WithoutMoney(_) => 4,
+        };
+        (self.attempt.unwrap_or(0), step)
+    }
 }
 
 /// How a lost refund reached the buyer. Append-only.
@@ -94,45 +172,70 @@ pub enum RefundPaid {
     Desk(DeskPayment),
     /// It went to this gift voucher or came off an invoice, or the tickets were free.
     WithoutMoney(Option<NewGift>),
+    /// Nothing had been paid yet.
+    Promised,
+    Failed {
+        reference: Option<Box<str>>,
+    },
 }
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct LostSales {
-    sales: Table<LostSale>,
+    sales: Table<LostSale, OpenIndex>,
     search: Table<search::LostSalesSearch>,
 }
 
 owner!(LostSales { sales: LostSale, search: search::LostSalesSearch });
 
-pub(crate) fn add(state: &mut State, cx: &mut Context, AddLostSale(found): &AddLostSale) -> Result<(), Rejection> {
-    require_organization(state, found.organization)?;
-    state.require_in_memory([ArchiveKey::Order(found.id)])?;
-    let Some(mut found) = state.unknown_part(found.clone()) else { return Ok(()) };
-    if let Some(report) = found.order.as_ref().and_then(|lost| state.capture_report(&lost.order)) {
-        reports::report(state, cx, Actor::Node, &report)?;
-        found.order = None;
+/// What the sales that wait for a decision lay claim to.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct OpenIndex {
+    places: ChunkMap<(ShowtimeId, TicketPlace, OrderId), ()>,
+    /// What they have spent of each gift voucher.
+    gifts: ChunkMap<GiftId, i64>,
+    /// By the exchanged order, and the position of the first new ticket.
+    exchanges: ChunkMap<(OrderId, u16, OrderId), ()>,
+}
+
+impl Index<LostSale> for OpenIndex {
+    type Entry = Arc<LostSale>;
+
+    fn entry(_: OrderId, sale: &Arc<LostSale>) -> Self::Entry {
+        sale.clone()
     }
-    let mut sale = match state.lost_sale(found.id).cloned() {
-        Some(listed) => {
-            places::unblock(state, cx, &listed);
-            let is_dismissed = listed.is_dismissed && found.refunds.is_empty() && found.change.is_none();
-            let refunds = [listed.refunds.clone(), found.refunds].concat();
-            let (order, change) = (found.order.or_else(|| listed.order.clone()), found.change.or(listed.change));
-            LostSale { order, refunds, change, is_dismissed, ..found }
+
+    fn set(&mut self, sale: &Self::Entry, is_present: bool) {
+        let Some(lost) = sale.order.as_ref().filter(|_| !sale.is_dismissed) else { return };
+        for (part, place) in sale.places() {
+            if let Some(part) = lost.order.parts.get(usize::from(part)) {
+                self.places.set((part.showtime, place, sale.id), (), is_present);
+            }
         }
-        None => found,
-    };
-    // The last of an order's refunds is kept for the tickets that remain.
-    sale.refunds.truncate(limits::REFUNDS_PER_ORDER_MAX - 1);
-    refunds::take_over(state, cx, &mut sale);
-    deciding::book_if_refunded(state, cx, &mut sale);
-    store(state, cx, sale);
-    Ok(())
+        for (id, amount) in lost.gifts_spent().filter_map(|tender| Some((tender.gift?, tender.amount))) {
+            let sum = self.gifts.get(&id).copied().unwrap_or(0) + if is_present { amount } else { -amount };
+            self.gifts.set(id, sum, sum != 0);
+        }
+        if let Some(contents) = sale.exchange() {
+            self.exchanges.set((contents.order, contents.exchange.first_ticket, sale.id), (), is_present);
+        }
+    }
+}
+
+impl LostSales {
+    /// The open sales that want a place, oldest first.
+    pub(crate) fn claiming(&self, showtime: ShowtimeId, place: TicketPlace) -> impl Iterator<Item = OrderId> {
+        let keys = (showtime, place, OrderId(0))..=(showtime, place, OrderId(u128::MAX));
+        self.sales.index().places.range(keys).map(|((.., id), ())| *id)
+    }
+
+    pub(crate) fn has_claims(&self) -> bool {
+        !self.sales.index().places.is_empty()
+    }
 }
 
 /// Lists a sale with its places blocked, or removes it if all of it is booked.
 fn store(state: &mut State, cx: &mut Context, sale: LostSale) {
-    if sale.order.is_none() && sale.refunds.is_empty() && sale.change.is_none() {
+    if sale.is_booked() {
         state.lost_sales.sales.remove(&mut cx.journal, sale.id);
         return;
     }
@@ -141,6 +244,15 @@ fn store(state: &mut State, cx: &mut Context, sale: LostSale) {
         places::block(state, cx, &sale);
     }
     state.lost_sales.sales.insert(&mut cx.journal, sale.id, Arc::new(sale));
+}
+
+/// Edits a sale without touching its places, and returns what `edit` does.
+fn change<T>(state: &mut State, cx: &mut Context, id: OrderId, edit: impl FnOnce(&mut LostSale) -> T) -> Option<T> {
+    let result = state.lost_sales.sales.update(&mut cx.journal, id, edit);
+    if state.lost_sale(id).is_some_and(|sale| sale.is_booked()) {
+        state.lost_sales.sales.remove(&mut cx.journal, id);
+    }
+    result
 }
 
 /// Blocks the places that were taken when their sale was found, and have become free since.
@@ -167,7 +279,8 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, organization: Organizat
         if text::is_same_address(&lost.order.buyer.email, email) {
             editing::anonymize(&mut lost.order);
         }
-        let holders = lost.order.tickets.iter_mut().filter_map(|ticket| ticket.holder.as_mut());
+        let issued = lost.exchange.iter_mut().flat_map(|exchange| &mut exchange.issued);
+        let holders = lost.order.tickets.iter_mut().chain(issued).filter_map(|ticket| ticket.holder.as_mut());
         for holder in holders.filter(|holder| holder.has_email(email)) {
             (holder.name, holder.email) = Default::default();
         }
@@ -189,56 +302,23 @@ impl State {
         self.lost_sales().filter(|sale| !sale.is_dismissed)
     }
 
-    /// The commands that add whatever is new in `found`. Refunds come first, because their seats may have been sold
-    /// again.
-    pub fn lost_sales_to_add(&self, found: impl Iterator<Item = LostSale>) -> Vec<AddLostSale> {
-        let mut new: Vec<_> = found.filter_map(|sale| self.unknown_part(sale)).map(AddLostSale).collect();
-        new.sort_by_key(|AddLostSale(sale)| (sale.order.is_some(), sale.id));
-        new
+    /// The open lost exchanges of an order, oldest first, each with the position of its first new ticket.
+    pub(crate) fn lost_exchanges_of(&self, order: OrderId) -> impl Iterator<Item = (u16, OrderId)> {
+        let keys = (order, 0, OrderId(0))..=(order, u16::MAX, OrderId(u128::MAX));
+        self.lost_sales.sales.index().exchanges.range(keys).map(|((_, first_ticket, id), ())| (*first_ticket, *id))
     }
 
-    /// The part of a sale that is neither booked nor listed.
-    fn unknown_part(&self, mut sale: LostSale) -> Option<LostSale> {
-        let (known, listed) = (self.order(sale.id), self.lost_sale(sale.id));
-        let owner = known.map(|order| order.organization).or(listed.map(|listed| listed.organization));
-        self.organization(sale.organization).filter(|_| owner.is_none_or(|owner| owner == sale.organization))?;
-        let listed_order = listed.and_then(|listed| listed.order.as_ref());
-        sale.order = sale.order.filter(|lost| {
-            let is_fuller = listed_order.is_none_or(|listed| lost.is_from_log && !listed.is_from_log);
-            (is_fuller && self.lacks(lost)) || self.capture_report(&lost.order).is_some()
-        });
-        let is_known = |refund: &LostRefund| {
-            self.paid_order(sale.id)
-                .is_some_and(|order| order.refunds.iter().any(|booked| refunds::stands_for(booked, refund)))
-                || listed.is_some_and(|listed| listed.refunds.iter().any(|other| other.id == refund.id))
-        };
-        sale.refunds.retain(|refund| !is_known(refund));
-        let has_order = sale.order.is_some() || listed_order.is_some();
-        sale.change = sale.change.filter(|change| {
-            listed.is_none_or(|listed| listed.change != sale.change)
-                && (has_order || changes::is_missing(self, &sale, *change))
-        });
-        (sale.order.is_some() || sale.change.is_some() || (owner.is_some() && !sale.refunds.is_empty())).then_some(sale)
+    /// Whether an exchange is not booked yet that came before the order had been issued so many tickets.
+    fn awaits_exchange(&self, order: OrderId, tickets_issued: u16) -> bool {
+        let unpaid = self.pending_exchange_order(order).and_then(|paid| paid.exchange_order.as_ref());
+        let mut all =
+            self.lost_exchanges_of(order).map(|(first, _)| first).chain(unpaid.map(|one| one.exchange.first_ticket));
+        all.any(|first_ticket| first_ticket < tickets_issued)
     }
 
-    /// Whether the cluster does not have a sale, or has given up on its payment.
-    fn lacks(&self, lost: &LostOrder) -> bool {
-        if let Some(gift) = &lost.desk_gift {
-            return self.gift(gift.id).is_none();
-        }
-        self.order(lost.order.id)
-            .is_none_or(|known| known.online().map(OnlinePayment::state) == Some(OnlineState::Voided))
-    }
-
-    /// The report that completes an order whose payment was under way when the backup ended.
-    fn capture_report(&self, paid: &Order) -> Option<ReportPayment> {
-        let (known, online) = (self.order(paid.id)?.online()?, paid.online()?);
-        let is_open = !matches!(known.state(), OnlineState::Captured | OnlineState::Voided);
-        (is_open && known.intent().is_none_or(|intent| Some(intent) == online.intent())).then(|| ReportPayment {
-            organization: paid.organization,
-            order: paid.id,
-            intent: online.intent().map(Box::from),
-            event: PaymentEvent::Captured { amount: paid.due() },
-        })
+    /// What the open lost sales have spent of a gift voucher, in minor units. Nobody else may spend it.
+    pub(crate) fn lost_gift_amount(&self, gift: GiftId) -> i64 {
+        let spent = self.lost_sales.sales.index().gifts.get(&gift).copied();
+        spent.filter(|_| self.follows(rules_version::LOST_CHANGES)).unwrap_or(0)
     }
 }

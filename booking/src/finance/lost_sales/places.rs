@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use itertools::Itertools;
 
-use super::LostSale;
+use super::{LostOrder, LostRefund, LostSale};
 use crate::catalogue::blocks::{self, Block};
 use crate::command::change::Change;
 use crate::command::{Actor, AreaQuantity, BlockPlaces, UnblockPlaces};
@@ -71,13 +71,20 @@ impl Claim<'_> {
 }
 
 impl LostSale {
+    /// Whether a refund of a lost order has to wait for one of its exchanges.
+    pub(super) fn follows_exchange(&self, refund: &LostRefund) -> bool {
+        let sold: u32 = self.order.iter().flat_map(|lost| &lost.order.parts).map(|part| part.places.count()).sum();
+        refund.contents.as_ref().is_some_and(|contents| u32::from(contents.tickets_issued) > sold)
+    }
+
     /// The positions of the tickets that the refunds will void when the order is booked.
     pub fn refunded_tickets(&self) -> BTreeSet<u16> {
         // An order by transfer is booked as unpaid, so its refunds have to wait.
         let paid = self.order.iter().filter(|lost| lost.order.transfer().is_none());
         let count: u32 = paid.flat_map(|lost| &lost.order.parts).map(|part| part.places.count()).sum();
         let mut refunded = BTreeSet::new();
-        for tickets in self.refunds.iter().map(|refund| &refund.tickets) {
+        for tickets in self.refunds.iter().filter(|refund| !self.follows_exchange(refund)).map(|refund| &refund.tickets)
+        {
             if tickets.is_disjoint(&refunded) && tickets.iter().all(|nth| u32::from(*nth) < count) {
                 refunded.extend(tickets);
             }
@@ -142,6 +149,20 @@ pub(super) fn block(state: &mut State, cx: &mut Context, sale: &LostSale) {
     }
 }
 
+/// Blocks the places that the command has vacated, if a lost sale wants them. It runs before anybody else can get them.
+pub(crate) fn block_vacated(state: &mut State, cx: &mut Context) {
+    for id in std::mem::take(&mut cx.lost_sales_to_block) {
+        if let Some(sale) =
+            state.lost_sale(id).filter(|sale| !sale.is_dismissed && !state.are_lost_places_blocked(sale))
+        {
+            let sale = sale.clone();
+            unblock(state, cx, &sale);
+            block(state, cx, &sale);
+        }
+    }
+    cx.lost_sales_to_block.clear();
+}
+
 pub(super) fn unblock(state: &mut State, cx: &mut Context, sale: &LostSale) {
     for claim in sale.claims() {
         if let Some(&Block { id, organization, showtime, .. }) = claim.block(state).map(|block| &**block) {
@@ -189,6 +210,14 @@ fn take_from_block(state: &mut State, cx: &mut Context, showtime: ShowtimeId, se
 }
 
 impl State {
+    /// Whether a lost sale has places that cannot be blocked, and so are on sale unless staff block them.
+    pub fn has_unknown_places(&self, sale: &LostSale) -> bool {
+        let is_unknown = |lost: &LostOrder| lost.priced_parts().next().is_none() && lost.gift_sold().is_none();
+        let has_other_plan =
+            |claim: &Claim<'_>| self.showtime(claim.part.showtime).is_some() && claim.inventory(self).is_none();
+        sale.order.as_deref().is_some_and(is_unknown) || sale.claims().iter().any(has_other_plan)
+    }
+
     pub fn are_lost_places_blocked(&self, sale: &LostSale) -> bool {
         sale.claims().iter().all(|claim| claim.unblocked(self) == Default::default())
     }

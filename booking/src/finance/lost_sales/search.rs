@@ -8,8 +8,9 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{ChangeLostSalesSearch, SearchChange};
 use crate::finance::merchants::AccountId;
-use crate::limits;
+use crate::operations::backups::lost_commands::LossReport;
 use crate::state::{Context, State};
+use crate::{Added, limits};
 
 /// Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -40,6 +41,8 @@ pub struct LostSalesSearch {
     pub histories: BTreeMap<Box<str>, u64>,
     /// Whether another cluster has written to the backup since the restore.
     pub has_seen_other_cluster: bool,
+    /// Empty until another cluster's log has been read beyond the backup.
+    pub report: Added<LossReport, 11>,
 }
 
 pub(crate) fn begin(state: &mut State, cx: &mut Context, since_ms: u64, requested_at_ms: u64) {
@@ -66,9 +69,20 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeLostSalesSea
         SearchChange::HistoryRead { history, index } => {
             search.histories.insert(history.clone(), *index);
         }
+        SearchChange::HistoryCounted { history, index, counts, has_gap } => {
+            // A deposed leader may have read the same entries.
+            if search.histories.get(history).is_none_or(|read| read < index) {
+                search.histories.insert(history.clone(), *index);
+                search.report.get_or_insert_default().add(counts, *has_gap);
+            }
+        }
         SearchChange::OtherClusterSeen => search.has_seen_other_cluster = true,
     });
     changed.ok_or_else(|| Conflict::NotRestored.into())
+}
+
+pub(crate) fn change_report(state: &mut State, cx: &mut Context, edit: impl FnOnce(&mut LossReport)) {
+    state.lost_sales.search.update(&mut cx.journal, (), |search| edit(search.report.get_or_insert_default()));
 }
 
 impl State {

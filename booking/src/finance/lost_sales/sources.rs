@@ -1,105 +1,28 @@
 //! Reads lost sales from a later state of the old cluster, or from what the provider has stored with a payment.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
+use itertools::Itertools;
 
+use super::contents::{ExchangeContents, OrderContents, RefundContents};
 use super::{LostChange, LostOrder, LostRefund, LostSale, RefundPaid};
-use crate::catalogue::prices::places::PricedPlaces;
+use crate::Added;
 use crate::command::{Actor, AddLostSale, NewGift};
 use crate::finance::books::ledger::PostingKind;
-use crate::finance::books::tenders::{DeskPayment, Method, Tender};
+use crate::finance::books::tenders::DeskPayment;
 use crate::finance::gift_vouchers::Gift;
 use crate::finance::gift_vouchers::gift_changes::GiftState;
 use crate::finance::money::Money;
-use crate::finance::payments::remote::{GiftPurchase, Remainder, RemotePayment};
 use crate::finance::payments::{OnlinePayment, PaymentReference};
 use crate::finance::refunds::{Refund, RefundState};
-use crate::ids::{GiftId, OrderId, OrganizationId, PaymentId};
-use crate::selling::exchanges::{Exchange, ExchangeOrder};
+use crate::ids::{OrderId, OrganizationId, PaymentId, RefundId};
+use crate::selling::exchanges::Exchange;
 use crate::selling::orders::draft::OrderDraft;
-use crate::selling::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Payment, TicketState, placing};
+use crate::selling::orders::{
+    Buyer, Order, OrderPart, OrderState, OrderStep, Payment, TicketPlace, TicketState, placing,
+};
 use crate::state::State;
 use crate::store::table::Stored;
-use crate::{Added, limits};
-
-/// Everything besides its payment that is needed to book an order again. The provider stores these bytes, so they
-/// contain no code that could be spent.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct OrderContents {
-    pub parts: Box<[OrderPart]>,
-    /// The gift vouchers that pay, each with its amount in minor units.
-    pub gifts: Vec<(GiftId, i64)>,
-    pub bought_gift: Option<GiftId>,
-    pub language: Option<Box<str>>,
-}
-
-impl OrderContents {
-    pub(crate) fn of(order: &Order) -> Self {
-        Self {
-            parts: order.parts.iter().map(|part| OrderPart { from_block: None, ..part.clone() }).collect(),
-            gifts: order.gifts().iter().filter_map(|tender| Some((tender.gift?, tender.amount))).collect(),
-            bought_gift: order.gift_purchase().map(|purchase| purchase.gift.id),
-            language: order.buyer.language.clone(),
-        }
-    }
-
-    /// A shorter form, for a provider that cannot store all. A promo code's terms then follow from the amounts.
-    #[must_use]
-    pub fn without_terms(mut self) -> Self {
-        self.parts.iter_mut().for_each(|part| *part.places.terms = None);
-        self
-    }
-
-    /// Whether an order with these contents could have cost `paid`. An account's owner can change what the provider has
-    /// stored, so nothing in them is taken on trust.
-    fn fits(&self, paid: Money) -> bool {
-        if self.bought_gift.is_some() {
-            return self.parts.is_empty() && self.gifts.is_empty() && paid.amount <= limits::AMOUNT_MAX;
-        }
-        let (mut holds, mut seats, mut gifts) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-        let is_sound = |part: &OrderPart| {
-            holds.insert(part.hold)
-                && part.places.currency == paid.currency
-                && is_within_limits(&part.places)
-                && part.places.seats.iter().all(|seat| seats.insert((part.showtime, seat.seat)))
-        };
-        (1..=limits::HOLDS_PER_ORDER_MAX).contains(&self.parts.len())
-            && self.parts.iter().all(is_sound)
-            && self.gifts.iter().all(|(id, amount)| gifts.insert(*id) && (1..=limits::TENDER_MAX).contains(amount))
-            && self.parts.iter().map(|part| part.places.total()).sum::<i64>() - self.gift_amount() == paid.amount
-    }
-
-    fn gift_amount(&self) -> i64 {
-        self.gifts.iter().map(|(_, amount)| amount).sum()
-    }
-
-    fn payment(&self, online: OnlinePayment) -> Payment {
-        if self.gifts.is_empty() && self.bought_gift.is_none() {
-            return Payment::Online(Box::new(online));
-        }
-        let tender = |&(id, amount)| Tender { method: Method::Gift, amount, reference: "".into(), gift: Some(id) };
-        let purchase = |id| GiftPurchase { gift: NewGift { id, code: "".into() }, message: "".into() };
-        Payment::Remote(Box::new(RemotePayment {
-            gifts: self.gifts.iter().map(tender).collect(),
-            remainder: Remainder::Online(online),
-            gift_purchase: self.bought_gift.map(purchase),
-        }))
-    }
-}
-
-fn is_within_limits(places: &PricedPlaces) -> bool {
-    let amounts = places.lines().flat_map(|line| [line.price, line.discount, line.fees, line.tax]);
-    let mut amounts = amounts.chain(places.per_order.iter().flat_map(|per_order| [per_order.fees, per_order.tax]));
-    let mut quantities = places.lines().map(|line| line.quantity).chain(places.areas.iter().map(|area| area.quantity));
-    let mut lines = places.seats.iter().map(|seat| seat.line).chain(places.areas.iter().map(|area| area.line));
-    !places.complimentary
-        && amounts.all(|amount| (0..=limits::AMOUNT_MAX).contains(&amount))
-        && quantities.all(|quantity| (1..=limits::GROUP_PLACES_MAX).contains(&quantity))
-        && lines.all(|line| places.line(line).is_some())
-        && places.units().count() == places.count() as usize
-        && places.count() <= limits::GROUP_PLACES_MAX
-}
 
 /// A payment that the provider has captured for an order.
 #[derive(Debug, Clone)]
@@ -117,7 +40,10 @@ impl LostOrder {
     /// `payee` is the number of the organization's own account that has the payment.
     pub fn from_payment(paid: CapturedPayment, payee: Option<u8>) -> Self {
         let CapturedPayment { organization, order: id, amount, created_at_ms: at_ms, reference, .. } = paid;
-        let contents = reference.contents.0.filter(|contents| contents.fits(amount)).unwrap_or_default();
+        let is_own = |exchange: &ExchangeContents| exchange.exchange.id.0 == id.0;
+        let is_sound =
+            |contents: &OrderContents| contents.fits(amount) && contents.exchange.as_deref().is_none_or(is_own);
+        let contents = reference.contents.0.filter(is_sound).unwrap_or_default();
         let named =
             reference.buyer.strip_suffix('>').and_then(|text| text.rsplit_once('<')).map(|(name, email)| Buyer {
                 name: name.trim_ascii().into(),
@@ -131,19 +57,31 @@ impl LostOrder {
         let mut order =
             paid_order(OrderDraft { id, organization, buyer, total, parts: contents.parts }, at_ms, payment);
         *order.payee = payee;
-        Self { order, is_from_log: false, prices: Vec::new(), places: reference.places, desk_gift: None }
+        Self { places: reference.places, exchange: contents.exchange, ..Self::new(order) }
     }
 
-    fn from_log(later: &State, order: &Order) -> Self {
-        let prices = order.parts.iter().filter_map(|part| later.prices_of(part.showtime, part.places.prices)).collect();
-        let mut order = Order { refunds: Vec::new(), ..order.before_exchanges() };
-        let kept = order.history.iter().filter(|(.., step)| matches!(step, OrderStep::Placed | OrderStep::Paid));
-        order.history = kept.cloned().collect();
-        order.tickets.iter_mut().for_each(|ticket| (ticket.state, *ticket.resale) = (TicketState::Valid, None));
-        if order.was_paid() {
-            order.state = OrderState::Paid;
-        }
-        Self { places: later.describe_places(&order.parts).into(), order, is_from_log: true, prices, desk_gift: None }
+    /// An exchange that the provider knows of because it has refunded its lower price.
+    pub(super) fn from_refund(organization: OrganizationId, refund: &RefundContents) -> Option<Self> {
+        let contents = refund.exchange.clone()?;
+        let ExchangeContents { order, exchange, retyped, .. } = contents.exchange.as_deref()?;
+        let total = Money { amount: 0, currency: retyped.iter().chain(&contents.parts).next()?.places.currency };
+        let is_own = (*order, exchange.id.0) == (refund.order, refund.id.0);
+        (is_own && contents.gifts.is_empty() && contents.fits(total)).then_some(())?;
+        let (id, at_ms, buyer) = (OrderId(exchange.id.0), exchange.at_ms, &Buyer::default());
+        let draft = OrderDraft { id, organization, buyer, total, parts: contents.parts };
+        Some(Self { exchange: contents.exchange, ..Self::new(paid_order(draft, at_ms, Payment::Free)) })
+    }
+
+    fn new(order: Order) -> Self {
+        let (prices, places, exchange) = Default::default();
+        Self { order, is_from_log: false, prices, places, desk_gift: None, exchange }
+    }
+
+    fn from_log(later: &State, order: Order, exchange: Option<Box<ExchangeContents>>) -> Self {
+        let lost = Self { is_from_log: true, exchange: Added(exchange), ..Self::new(order) };
+        let parts: Vec<OrderPart> = lost.priced_parts().cloned().collect();
+        let prices = parts.iter().filter_map(|part| later.prices_of(part.showtime, part.places.prices)).collect();
+        Self { prices, places: later.describe_places(&parts).into(), ..lost }
     }
 }
 
@@ -153,46 +91,83 @@ fn paid_order(draft: OrderDraft<'_>, at_ms: u64, payment: Payment) -> Order {
     order
 }
 
-/// `None` unless the refund has been paid. One that was only promised is undone by the restore.
-fn paid_refund(later: &State, order: &Order, refund: &Refund) -> Option<LostRefund> {
-    matches!(refund.state, RefundState::Sent | RefundState::Done).then_some(())?;
-    let amount = later.refund_money_amount(order.id, refund);
-    let paid = if amount == 0 {
-        let credit = later.credit_tenders(order.id, refund.id).last();
-        RefundPaid::WithoutMoney(
-            credit.and_then(|tender| Some(NewGift { id: tender.gift?, code: tender.reference.clone() })),
-        )
-    } else if order.refunded_payment(refund).is_some() {
-        RefundPaid::Provider { reference: refund.reference.clone(), is_done: refund.state == RefundState::Done }
-    } else {
-        let postings = later.postings_of(order.id).map(|(_, posting)| posting);
-        let payout = postings.filter(|posting| posting.kind == PostingKind::Payout(order.id, refund.id)).last()?;
-        RefundPaid::Desk(DeskPayment { tenders: payout.tenders.clone(), rounding: payout.rounding })
-    };
-    Some(LostRefund { id: refund.id, amount, tickets: order.positions_of(refund), keeps_fees: refund.keeps_fees, paid })
+fn how_paid(later: &State, order: &Order, refund: &Refund, amount: i64) -> RefundPaid {
+    let mut by_hand = later.manual_postings_of(order.id).filter(|manual| !manual.is_reversed);
+    let payout = by_hand.find(|manual| manual.original.kind == PostingKind::Payout(order.id, refund.id));
+    match (refund.state, payout) {
+        (RefundState::Pending | RefundState::Due, _) => RefundPaid::Promised,
+        (RefundState::Failed, _) => RefundPaid::Failed { reference: refund.superseded_references.last().cloned() },
+        (RefundState::Sent | RefundState::Done, Some(payout)) => RefundPaid::Desk(payout.payment),
+        (RefundState::Sent | RefundState::Done, None) if amount == 0 => RefundPaid::WithoutMoney(None),
+        (RefundState::Sent | RefundState::Done, None) => {
+            RefundPaid::Provider { reference: refund.reference.clone(), is_done: refund.state == RefundState::Done }
+        }
+    }
 }
 
-/// An exchange is listed as an exchange order with its new tickets, which keeps their places off sale.
+/// What a refund has put on each gift voucher, including what a chargeback has taken back since.
+fn credit_of(later: &State, order: &Order, id: RefundId) -> Vec<(NewGift, i64)> {
+    let mut sums = BTreeMap::new();
+    for tender in order.refund_parts(id).flat_map(|part| later.credit_tenders(order.id, part.id)) {
+        let (_, standing, most) = sums.entry(tender.gift).or_insert((&tender.reference, 0, 0));
+        *standing -= tender.amount;
+        *most = i64::max(*most, *standing);
+    }
+    sums.into_iter().filter_map(|(id, (code, _, most))| Some((NewGift { id: id?, code: code.clone() }, most))).collect()
+}
+
+fn lost_refund(later: &State, order: &Order, refund: &Refund) -> LostRefund {
+    let (amount, contents) = (later.refund_money_amount(order.id, refund), later.refund_contents(order, refund));
+    LostRefund {
+        id: refund.id,
+        amount,
+        tickets: order.positions_of(refund),
+        keeps_fees: refund.keeps_fees,
+        paid: how_paid(later, order, refund, amount),
+        payment: Added(order.refunded_payment(refund)),
+        attempt: Added(Some(refund.attempt)),
+        contents: Added(Some(RefundContents { credit: credit_of(later, order, contents.id), ..contents }.into())),
+    }
+}
+
+fn lost_disputes(later: &State, organization: OrganizationId, id: OrderId) -> LostSale {
+    let disputes = Added(Some(later.disputes_of(organization, id).to_vec()));
+    LostSale { disputes, ..LostSale::empty(organization, id) }
+}
+
+fn lost_order(state: &State, later: &State, order: &Order) -> LostSale {
+    let is_lost = !state.order(order.id).is_some_and(|known| known.was_paid());
+    LostSale {
+        order: is_lost.then(|| LostOrder::from_log(later, order.as_sold(), None).into()),
+        refunds: order.refunds.iter().map(|refund| lost_refund(later, order, refund)).collect(),
+        change: (order.was_paid() && order.transfer().is_some()).then_some(LostChange::TransferPaid),
+        invoice_payments: Added(Some(later.invoice_payments_at_desk(order.id))),
+        ..lost_disputes(later, order.organization, order.id)
+    }
+}
+
+/// An exchange is listed under its own id, with an order that has its new places and the payment of its difference.
 fn lost_exchange(later: &State, order: &Order, exchange: &Exchange) -> LostSale {
-    let (id, organization, first) = (OrderId(exchange.id.0), order.organization, exchange.parts.start);
+    let (id, organization) = (OrderId(exchange.id.0), order.organization);
     let paid = exchange.exchange_order.and_then(|id| later.order(id));
-    let payment = paid.map_or_else(|| Payment::Desk(exchange.paid.clone().into()), |paid| paid.payment.clone());
-    let parts: Box<[_]> = order.parts.iter().skip(first.into()).take(exchange.parts.len()).cloned().collect();
-    let (places, total) =
-        (later.describe_places(&parts).into(), Money { amount: exchange.paid.amount(), ..order.total });
+    let by_hand = (!exchange.paid.tenders.is_empty()).then(|| Payment::Desk(exchange.paid.clone().into()));
+    let payment = paid.map(|paid| paid.payment.clone()).or(by_hand).unwrap_or(Payment::Free);
+    let OrderContents { parts, exchange: Added(mut contents), .. } = OrderContents::of_exchange(order, exchange);
+    contents.iter_mut().for_each(|contents| contents.issued = exchange.new_tickets(order).cloned().collect());
+    let total = Money { amount: exchange.paid.amount(), ..order.total };
     let mut lost =
         paid_order(OrderDraft { id, organization, buyer: &order.buyer, total, parts }, exchange.at_ms, payment);
-    let (reference, exchange) = (order.booking_reference(), exchange.clone());
-    *lost.exchange_order =
-        Some(ExchangeOrder { order: order.id, reference, exchange, retyped: Box::default(), fingerprint: 0 }.into());
     *lost.payee = paid.and_then(|paid| *paid.payee);
-    let lost = LostOrder { order: lost, is_from_log: true, prices: Vec::new(), places, desk_gift: None };
-    LostSale { order: Some(lost.into()), ..LostSale::empty(organization, id) }
+    LostSale {
+        order: Some(LostOrder::from_log(later, lost, contents).into()),
+        ..lost_disputes(later, organization, id)
+    }
 }
 
 fn desk_gift(later: &State, gift: &Gift) -> Option<Box<LostOrder>> {
-    let (_, sold) =
-        later.postings_of_gift(gift.id).find(|(_, posting)| posting.kind == PostingKind::GiftSold(gift.id))?;
+    let (_, sold) = later
+        .postings_in_memory_of_gift(gift.id)
+        .find(|(_, posting)| posting.kind == PostingKind::GiftSold(gift.id))?;
     let tenders = sold.tenders.iter().filter(|tender| tender.gift.is_none()).cloned().collect();
     let payment = Payment::Desk(Box::new(DeskPayment { tenders, rounding: sold.rounding }));
     let (id, organization) = (OrderId(gift.id.0), gift.organization);
@@ -200,7 +175,7 @@ fn desk_gift(later: &State, gift: &Gift) -> Option<Box<LostOrder>> {
     let draft = OrderDraft { id, organization, buyer: &Buyer::default(), total, parts: Box::default() };
     let order = Order { note: gift.note.clone(), ..paid_order(draft, gift.issued_at_ms, payment) };
     let desk_gift = Some(NewGift { id: gift.id, code: gift.code.clone() });
-    Some(Box::new(LostOrder { order, is_from_log: true, prices: Vec::new(), places: "".into(), desk_gift }))
+    Some(Box::new(LostOrder { desk_gift, ..LostOrder::from_log(later, order, None) }))
 }
 
 /// A gift voucher's sale at the desk and its last change, as far as `state` lacks them.
@@ -218,6 +193,25 @@ fn lost_gift(state: &State, later: &State, gift: &Gift) -> LostSale {
 }
 
 impl Order {
+    /// The order before any exchange or refund, with its tickets where they are now.
+    fn as_sold(&self) -> Self {
+        let mut order = Self { refunds: Vec::new(), ..self.before_exchanges() };
+        let kept = order.history.iter().filter(|(.., step)| matches!(step, OrderStep::Placed | OrderStep::Paid));
+        order.history = kept.cloned().collect();
+        order.tickets.iter_mut().for_each(|ticket| (ticket.state, *ticket.resale) = (TicketState::Valid, None));
+        // A ticket may have moved to a seat that another has given up, and the order cannot have a seat twice.
+        let seats = order.tickets.iter().filter(|ticket| matches!(ticket.place, TicketPlace::Seat(_)));
+        if !seats.map(|ticket| (order.part_of(ticket).map(|part| part.showtime), ticket.place)).all_unique() {
+            let places: Vec<_> =
+                order.parts.iter().flat_map(|part| part.places.units()).map(|unit| unit.place).collect();
+            order.tickets.iter_mut().zip(places).for_each(|(ticket, place)| ticket.place = place);
+        }
+        if order.was_paid() {
+            order.state = OrderState::Paid;
+        }
+        order
+    }
+
     fn before_exchanges(&self) -> Self {
         let Some(first) = self.exchanges().first() else { return self.clone() };
         let mut order = Self { parts: self.first_parts().into(), exchanges: Added(None), ..self.clone() };
@@ -234,31 +228,20 @@ impl Order {
 }
 
 impl State {
-    /// The commands that add the sales and refunds which only `later` has. Scans all orders, so call it on a copy.
+    /// The commands that add whatever only `later` has. Scans all orders, so call it on a copy.
     pub fn lost_sales_in(&self, later: &Self) -> Vec<AddLostSale> {
-        let is_sale = |order: &Order| {
+        let has_changed = |order: &&Order| {
+            let known = self.order(order.id);
             (order.was_paid() || order.awaits_transfer())
-                && !matches!(order.payment, Payment::Imported(_))
+                && order.exchange_order.is_none()
+                && (known.is_some() || !matches!(order.payment, Payment::Imported(_)))
                 && !order.parts.iter().any(|part| later.is_example(part.showtime))
+                && known.is_none_or(|known| **known != **order)
         };
-        let orders = Order::scan(later).filter(|(_, order)| is_sale(order)).map(|(id, order)| {
-            let is_booked = self.order(id).is_some_and(|known| known.was_paid());
-            LostSale {
-                id,
-                organization: order.organization,
-                order: (!is_booked).then(|| Box::new(LostOrder::from_log(later, order))),
-                refunds: order.refunds.iter().filter_map(|refund| paid_refund(later, order, refund)).collect(),
-                change: (order.was_paid() && order.transfer().is_some()).then_some(LostChange::TransferPaid),
-                is_dismissed: false,
-            }
+        let orders = Order::scan(later).map(|(_, order)| -> &Order { order }).filter(has_changed).flat_map(|order| {
+            let exchanges = order.exchanges().iter().map(|exchange| lost_exchange(later, order, exchange));
+            exchanges.chain([lost_order(self, later, order)])
         });
-        let exchanges = Order::scan(later).flat_map(|(id, order)| {
-            let known = self.order(id).map_or(&[][..], |known| known.exchanges());
-            let lost = order.exchanges().iter().filter(move |one| known.iter().all(|other| other.id != one.id));
-            lost.map(|exchange| lost_exchange(later, order, exchange))
-        });
-        self.lost_sales_to_add(
-            orders.chain(exchanges).chain(Gift::scan(later).map(|(_, gift)| lost_gift(self, later, gift))),
-        )
+        self.lost_sales_to_add(orders.chain(Gift::scan(later).map(|(_, gift)| lost_gift(self, later, gift))))
     }
 }

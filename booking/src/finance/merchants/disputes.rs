@@ -55,6 +55,14 @@ impl Dispute {
     fn recency(&self) -> impl Ord {
         (self.as_of_ms, self.state, self.respond_by_ms, self.amount.amount, &self.reason)
     }
+
+    /// Whether this report says anything that these disputes do not, and is not outdated by them.
+    pub(crate) fn is_news_to(&self, known: &[Self]) -> bool {
+        let mut same = known.iter().filter(|known| known.reference == self.reference);
+        same.all(|known| {
+            known.recency() < self.recency() && *known != Self { as_of_ms: known.as_of_ms, ..self.clone() }
+        })
+    }
 }
 
 /// The disputes about one payment.

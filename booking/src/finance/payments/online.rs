@@ -8,7 +8,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
-use crate::finance::lost_sales::sources::OrderContents;
+use crate::finance::lost_sales::contents::OrderContents;
 use crate::ids::{PaymentId, TaskId};
 
 /// The state of a payment through the provider. Append-only.

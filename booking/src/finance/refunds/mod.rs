@@ -1,6 +1,7 @@
 //! Refunds. The tickets are voided and their places freed immediately; the money follows.
 //!
-//! - `mod`: the refund record, and calculating and starting a refund
+//! - `mod`: the refund record, and starting a refund
+//! - `amounts`: what it returns
 //! - `rule`: what buyers may do themselves
 //! - `reports`: updates from the provider and from staff
 //! - `split`, `paying_back`: which of an order's payments get the money, and sending it there
@@ -9,6 +10,7 @@
 //!
 //! A ticket is refunded at the amount in its price line. For what the order has paid beside that, see `charges`.
 
+mod amounts;
 pub mod charges;
 pub mod choice;
 pub(crate) mod paying_back;
@@ -18,6 +20,7 @@ mod rule;
 pub mod showtime;
 pub mod split;
 
+pub(crate) use amounts::{Fees, new_record, refund_amount, with_amount};
 pub use rule::{RefundRule, RefundTerms};
 
 use std::collections::BTreeSet;
@@ -31,7 +34,7 @@ use crate::command::{Actor, CancelOrder, NewGift, RefundOrder, text};
 use crate::finance::books::ledger::PostingKind;
 use crate::finance::books::order_postings;
 use crate::finance::gift_vouchers::shop;
-use crate::finance::lost_sales::refunds as lost_refunds;
+use crate::finance::lost_sales::rules_10 as lost_refunds;
 use crate::finance::refunds::charges::Returned;
 use crate::finance::refunds::paying_back::pay_back;
 use crate::finance::refunds::split::RefundSplit;
@@ -129,6 +132,11 @@ impl Refund {
         }
     }
 
+    /// Notes that this refund has the money of one that a restore has lost.
+    pub(crate) fn stand_for(&mut self, lost: RefundId) {
+        self.superseded_references.push(lost.to_string().into());
+    }
+
     pub fn part_of(&self) -> Option<RefundId> {
         if let Some(RefundCause::PartOf(id)) = *self.cause { Some(id) } else { None }
     }
@@ -148,6 +156,14 @@ impl Order {
 
     pub fn refund(&self, id: RefundId) -> Option<&Refund> {
         self.refunds.iter().find(|refund| refund.id == id)
+    }
+
+    /// The refund with this id, or the one that stands for a lost refund with it.
+    pub fn refund_known_as(&self, id: RefundId) -> Option<&Refund> {
+        self.refund(id).or_else(|| {
+            let lost = id.to_string();
+            self.refunds.iter().find(|refund| refund.superseded_references.iter().any(|other| **other == *lost))
+        })
     }
 
     /// A refund, and then its parts that go to other payments.
@@ -232,7 +248,7 @@ fn validate(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, 
     if order.refunds.len() >= limits::REFUNDS_PER_ORDER_MAX {
         return Err(Conflict::TooManyRefunds.into());
     }
-    let tickets = select(&order, &c.tickets, Ticket::is_paid_for)?;
+    let tickets = paid_for_tickets(&order, &c.tickets)?;
     let mut fees = Fees::kept_if(c.keeps_fees && order.gift_purchase().is_none());
     if let Some(purchase) = order.gift_purchase() {
         // The gift voucher may have been given to somebody else, so only staff can refund it.
@@ -298,6 +314,11 @@ pub(crate) fn tickets(order: &Order, ids: &[TicketId]) -> Result<Vec<Ticket>, Re
     select(order, ids, Ticket::is_valid)
 }
 
+/// As [`tickets`], but also with those that wait to be sold again.
+pub(crate) fn paid_for_tickets(order: &Order, ids: &[TicketId]) -> Result<Vec<Ticket>, Rejection> {
+    select(order, ids, Ticket::is_paid_for)
+}
+
 fn select(order: &Order, ids: &[TicketId], is_eligible: fn(&Ticket) -> bool) -> Result<Vec<Ticket>, Rejection> {
     if ids.is_empty() {
         return Ok(order.tickets.iter().filter(|t| is_eligible(t)).cloned().collect());
@@ -315,73 +336,6 @@ fn select(order: &Order, ids: &[TicketId], is_eligible: fn(&Ticket) -> bool) -> 
         found.push(ticket.clone());
     }
     Ok(found)
-}
-
-fn are_last(order: &Order, tickets: &[Ticket]) -> bool {
-    order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count() == tickets.len()
-}
-
-/// What becomes of the fees of refunded tickets.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Fees {
-    Returned,
-    /// For the preview of a cancellation, whose showtimes are not called off yet.
-    ReturnedAsCalledOff,
-    Kept,
-    /// The event's rule keeps them, but not for a showtime that is called off.
-    KeptByRule,
-}
-
-impl Fees {
-    pub(crate) const fn kept_if(are_kept: bool) -> Self {
-        if are_kept { Self::Kept } else { Self::Returned }
-    }
-
-    const fn are_kept(self) -> bool {
-        matches!(self, Self::Kept | Self::KeptByRule)
-    }
-}
-
-/// What a refund returns beside its tickets, if that has to be stored.
-fn returned(state: &State, order: &Order, tickets: &[Ticket], fees: Fees) -> Option<Returned> {
-    if fees == Fees::Kept || !state.follows(rules_version::CALLED_OFF_CHARGES) {
-        return None;
-    } else if !fees.are_kept() && are_last(order, tickets) {
-        let has_returned_some = order.refunds.iter().any(|refund| refund.returned.is_some());
-        return has_returned_some.then(|| Returned { charges: order.remaining_charges(), ..Returned::default() });
-    }
-    let is_called_off = |ticket: &&Ticket| {
-        fees == Fees::ReturnedAsCalledOff
-            || state.showtime_of(order, ticket).is_ok_and(|showtime| {
-                showtime.is_called_off() || showtime.date_changed_since(order.issued_at_ms(ticket), state.now_ms())
-            })
-    };
-    let called_off: Box<[TicketId]> = tickets.iter().filter(is_called_off).map(|ticket| ticket.id).collect();
-    let charges = (!called_off.is_empty()).then(|| order.charges_for(&called_off))?;
-    let ticket_fees = if fees.are_kept() { called_off } else { Box::default() };
-    Some(Returned { charges, ticket_fees }).filter(|returned| *returned != Returned::default())
-}
-
-/// The amount to refund for some tickets, in minor units.
-pub(crate) fn refund_amount(state: &State, order: &Order, tickets: &[Ticket], fees: Fees) -> i64 {
-    let Returned { mut charges, ticket_fees } = returned(state, order, tickets, fees).unwrap_or_default();
-    let mut sum = state.unspent_purchase(order);
-    for ticket in tickets {
-        let Some((part, line)) = order.parts.get(usize::from(ticket.part)).zip(ticket.line(order)) else { continue };
-        let each = if fees.are_kept() && !ticket_fees.contains(&ticket.id) {
-            let prices = state.prices_of(part.showtime, part.places.prices);
-            prices.map_or(0, |prices| prices.without_fees(line.price - line.discount))
-        } else {
-            line.unit_total()
-        };
-        sum = sum.saturating_add(if part.places.complimentary { 0 } else { each });
-    }
-    if !fees.are_kept() && are_last(order, tickets) {
-        charges = order.remaining_charges();
-    }
-    sum += charges.values().sum::<i64>();
-    // Never refund more than remains of the payment, however the parts were rounded.
-    sum.min(order.received() - order.refunded_amount())
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -412,23 +366,33 @@ pub(crate) fn record_refund(
     actor: Actor,
     order: &Order,
     tickets: &[Ticket],
-    NewRefund { id, fees, reason }: NewRefund<'_>,
+    new: NewRefund<'_>,
     as_gift: Option<&NewGift>,
 ) -> MessageKind {
-    let amount = refund_amount(state, order, tickets, fees);
-    let (keeps_fees, returned) = (fees.are_kept(), Added(returned(state, order, tickets, fees).map(Box::new)));
+    let refund = new_record(state, order, tickets, new);
+    void_and_pay_back(state, cx, actor, order, tickets, refund, as_gift)
+}
+
+pub(crate) fn void_and_pay_back(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    order: &Order,
+    tickets: &[Ticket],
+    refund: Refund,
+    as_gift: Option<&NewGift>,
+) -> MessageKind {
+    let (id, amount) = (refund.id, refund.amount);
     let mut parts = order.parts.clone();
     for ticket in tickets.iter().filter(|ticket| ticket.is_valid()) {
         release_place(state, cx, &mut parts, ticket);
     }
-    let is_full_refund = are_last(order, tickets);
+    let is_full_refund = amounts::are_last(order, tickets);
     if is_full_refund {
         ownership::release_voucher_uses(state, cx, order);
     }
     let is_plain = order.gift_purchase().is_none() && order.transfer().is_none() && order.exchanges().is_empty();
     let is_plain = is_plain && !(amount > 0 && reduces_invoice(state, order));
-    let (tickets, reason) = (tickets.iter().map(|t| t.id).collect(), reason.into());
-    let refund = Refund { tickets, keeps_fees, reason, returned, ..Refund::new(id, amount, cx.now_ms) };
     let split = pay_back(state, cx, actor, order, refund, as_gift, |order, refund| {
         for ticket in order.tickets.iter_mut().filter(|t| refund.tickets.contains(&t.id)) {
             (ticket.state, *ticket.resale) = (TicketState::Void, None);

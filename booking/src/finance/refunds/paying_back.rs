@@ -1,10 +1,11 @@
 //! Sends a refund's money on its way: to gift vouchers at once, and otherwise with one record for each payment.
 
-use super::split::RefundSplit;
+use super::split::{Part, RefundSplit};
 use super::{Refund, RefundCause, RefundState};
 use crate::command::{Actor, NewGift};
 use crate::finance::books::{chargebacks, order_postings};
 use crate::finance::gift_vouchers::credit;
+use crate::finance::lost_sales::paid_parts::PaidParts;
 use crate::finance::tasks::{self, Operation};
 use crate::ids::RefundId;
 use crate::selling::orders::{Order, OrderStep, add_step, change};
@@ -30,10 +31,12 @@ pub(crate) fn pay_back(
         // The sale was made by this command, or before the ledger existed.
         order_postings::post_order(state, cx, order.id, None);
     }
-    let (id, split) = (refund.id, RefundSplit::new(state, order, refund.amount, as_gift.is_some()));
+    let (id, already_paid) = (refund.id, PaidParts::select(state, order, Some(refund.id), refund.amount));
+    let split = RefundSplit::after(state, order, refund.amount, as_gift.is_some(), already_paid);
     // Credit that a chargeback covers is issued and taken back, so that an appeal returns it as credit, not as money.
     let covered_credit = if has_balance && as_gift.is_some() { split.charged_back } else { 0 };
-    let credits = credit::refund_tenders(state, cx, order, split.to_gifts, covered_credit, as_gift);
+    let mut credits = credit::refund_tenders(state, cx, order, split.to_gifts, covered_credit, as_gift);
+    credits.extend(split.already_paid.credit_tenders(state, cx, order));
     if !credits.is_empty() {
         // An order from before the ledger existed has to be posted to the ledger first.
         order_postings::post_order(state, cx, order.id, None);
@@ -56,12 +59,13 @@ pub(crate) fn pay_back(
     } else if split.charged_back > 0 {
         chargebacks::set_off(state, cx, actor, order, id, split.charged_back);
     }
+    split.already_paid.record(state, cx, order.id);
     split
 }
 
 /// Sends an amount of an earlier refund that a chargeback no longer covers. The ledger must still have it set off.
 pub(crate) fn pay_back_after_all(state: &mut State, cx: &mut Context, order: &Order, earlier: &Refund, amount: i64) {
-    let split = RefundSplit::new(state, order, amount, false);
+    let split = RefundSplit::after(state, order, amount, false, PaidParts::default());
     let credits = credit::refund_tenders(state, cx, order, split.to_gifts, 0, None);
     let is_unused = state.refund_money_amount(order.id, earlier) == 0 && earlier.task.is_none();
     let mut refund = earlier.clone();
@@ -94,16 +98,21 @@ fn route(
     is_unused: bool,
 ) -> Vec<Refund> {
     let (whole, mut parts) = (order.whole_refund(refund.id), Vec::new());
-    let mut number = order.refund_parts(whole).count().max(1) as u128;
-    for (nth, (route, amount)) in split.routes(order).into_iter().enumerate() {
-        if nth > 0 || !is_unused {
+    let ways = split.parts(order);
+    let own_id = |lost: Option<RefundId>| lost.filter(|_| split.already_paid.are_own);
+    let numbers = (order.refund_parts(whole).count().max(1) as u128)..;
+    let ids =
+        is_unused.then_some(refund.id).into_iter().chain(numbers.map(|nth| RefundId(whole.0 ^ (nth << PART_ID_SHIFT))));
+    let mut unused_ids = ids.filter(|id| ways.iter().all(|way| way.lost != Some(*id)));
+    for &Part { route, amount, lost } in &ways {
+        let Some(id) = own_id(lost).or_else(|| unused_ids.next()) else { break };
+        if id != refund.id {
             refund.amount -= amount;
             let (cause, reason) = (Added(Some(RefundCause::PartOf(whole))), refund.reason.clone());
-            let id = RefundId(whole.0 ^ (number << PART_ID_SHIFT));
             parts.push(Refund { reason, cause, ..Refund::new(id, amount, cx.now_ms) });
-            number += 1;
         }
-        let part = parts.last_mut().unwrap_or(&mut *refund);
+        let part = parts.last_mut().filter(|part| part.id == id).unwrap_or(&mut *refund);
+        lost.filter(|lost| *lost != id).into_iter().for_each(|lost| part.stand_for(lost));
         *part.route = route;
         if let Some(paid) = order.refunded_payment(part) {
             part.task = Some(tasks::add(state, cx, order.organization, paid, Operation::Refund(part.id)));

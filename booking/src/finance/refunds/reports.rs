@@ -7,7 +7,7 @@
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{Actor, RefundEvent, ReportRefund};
-use crate::finance::books::chargebacks;
+use crate::finance::books::{chargebacks, order_postings};
 use crate::finance::refunds::{Refund, RefundState, find};
 use crate::finance::tasks::{self, Operation, TaskError};
 use crate::ids::{OrderId, RefundId, TaskId};
@@ -50,7 +50,7 @@ fn effect_of(refund: &Refund, c: &ReportRefund) -> Option<ReportEffect> {
 
 /// A report can only be about a refund of the payment that it names.
 fn reported<'a>(order: &'a Order, c: &ReportRefund) -> Option<&'a Refund> {
-    order.refund(c.refund).filter(|refund| order.refunded_payment(refund) == Some(c.order))
+    order.refund_known_as(c.refund).filter(|refund| order.refunded_payment(refund) == Some(c.order))
 }
 
 /// Whether a report would change nothing, now or later.
@@ -70,7 +70,7 @@ pub(crate) fn report(
 ) -> Result<Arc<Order>, Rejection> {
     let order = find(state, find(state, c.order, Some(c.organization))?.paid_order(), None)?;
     let refund = reported(&order, c).ok_or(Rejection::NotFound(Resource::Refund))?;
-    let c = &ReportRefund { order: order.id, ..c.clone() };
+    let c = &ReportRefund { order: order.id, refund: refund.id, ..c.clone() };
     match effect_of(refund, c) {
         None => return Ok(order),
         Some(ReportEffect::NewState(to)) => {
@@ -203,6 +203,19 @@ pub(crate) fn retry(state: &mut State, cx: &mut Context, order: OrderId, id: Ref
             Ok(())
         }
     }
+}
+
+/// Gives up the current attempt for one that a restore has lost. The provider must have failed the current one.
+pub(crate) fn skip_to_attempt(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, attempt: u16) {
+    refund.task.into_iter().for_each(|task| tasks::end(state, cx, task));
+    let paid = order.refunded_payment(refund).unwrap_or(order.id);
+    let task = tasks::add(state, cx, order.organization, paid, Operation::Refund(refund.id));
+    change_refund(state, cx, order.id, refund.id, |refund| {
+        let provider_id = refund.reference.take();
+        supersede(refund, provider_id.as_deref());
+        (refund.state, refund.attempt, refund.task) = (RefundState::Pending, attempt, Some(task));
+    });
+    order_postings::post_order(state, cx, order.id, None);
 }
 
 /// Resolves a failing refund at the request of staff: either they have paid it another way (`done`), or it will not be

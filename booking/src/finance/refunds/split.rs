@@ -3,8 +3,9 @@
 use super::{Refund, RefundRoute};
 use crate::finance::books::chargebacks;
 use crate::finance::gift_vouchers::credit;
+use crate::finance::lost_sales::paid_parts::PaidParts;
 use crate::finance::payments::list::ProviderPayment;
-use crate::ids::OrderId;
+use crate::ids::{OrderId, RefundId};
 use crate::rules_version;
 use crate::selling::orders::Order;
 use crate::state::State;
@@ -12,6 +13,8 @@ use crate::state::State;
 /// In minor units, and in the order in which the amounts are taken.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RefundSplit {
+    /// By refunds that a restore has lost.
+    pub already_paid: PaidParts,
     pub charged_back: i64,
     /// Taken off the unpaid invoice.
     pub set_off: i64,
@@ -21,16 +24,38 @@ pub struct RefundSplit {
     pub to_pay_out: i64,
 }
 
-/// How much more the provider can refund of one of the order's payments.
-fn refundable(state: &State, order: &Order, paid: ProviderPayment<'_>) -> i64 {
-    let earlier = order.refunds.iter().filter(|refund| order.refunded_payment(refund) == Some(paid.order.id));
+/// One way that the money takes. Each needs a refund record.
+pub(super) struct Part {
+    pub(super) route: Option<RefundRoute>,
+    pub(super) amount: i64,
+    /// The lost refund that has paid it.
+    pub(super) lost: Option<RefundId>,
+}
+
+/// What the refunds have left of one of the order's payments; 0 if it has no such payment.
+pub(crate) fn unrefunded(state: &State, order: &Order, payment: OrderId) -> i64 {
+    let earlier = order.refunds.iter().filter(|refund| order.refunded_payment(refund) == Some(payment));
     let refunded: i64 = earlier.map(|refund| state.refund_money_amount(order.id, refund)).sum();
-    paid.online.captured() - chargebacks::lost_amount(state, paid.order) - refunded
+    state
+        .provider_payments(order)
+        .find(|paid| paid.order.id == payment)
+        .map_or(0, |paid| paid.online.captured() - refunded)
 }
 
 impl RefundSplit {
+    /// For a refund that has no id yet.
     pub(crate) fn new(state: &State, order: &Order, amount: i64, as_credit: bool) -> Self {
-        let mut left = amount;
+        Self::after(state, order, amount, as_credit, PaidParts::select(state, order, None, amount))
+    }
+
+    /// Divides what `already_paid` leaves of the amount.
+    pub(super) fn after(state: &State, order: &Order, amount: i64, as_credit: bool, already_paid: PaidParts) -> Self {
+        let refundable = |paid: ProviderPayment<'_>| {
+            unrefunded(state, order, paid.order.id)
+                - already_paid.by_provider(order, paid.order.id)
+                - chargebacks::lost_amount(state, paid.order)
+        };
+        let mut left = amount - already_paid.total();
         let mut take = |max: i64| {
             let part = left.min(max).max(0);
             left -= part;
@@ -39,30 +64,39 @@ impl RefundSplit {
         let (balance, has_balance) = (state.balance(order), state.follows(rules_version::BALANCES));
         let charged_back = take(balance.open_chargeback);
         let mut set_off = take(if has_balance { balance.unpaid } else { 0 });
-        let paid_by_gifts = credit::refundable_to_gifts(state, order).into_iter().map(|(_, amount)| amount).sum();
-        let to_gifts = take(if as_credit { amount } else { paid_by_gifts });
+        let paid_by_gifts: i64 = credit::refundable_to_gifts(state, order).into_iter().map(|(_, amount)| amount).sum();
+        let to_gifts = take(if as_credit { amount } else { paid_by_gifts - already_paid.credited() });
         // Rules 10 repaid gift vouchers while the invoice was still unpaid.
         set_off += take(balance.unpaid - set_off);
         let is_limited = has_balance || !order.exchanges().is_empty();
         let mut by_provider: Vec<(OrderId, i64)> = state
             .provider_payments(order)
-            .map(|paid| (paid.order.id, take(if is_limited { refundable(state, order, paid) } else { amount })))
+            .map(|paid| (paid.order.id, take(if is_limited { refundable(paid) } else { amount })))
             .collect();
         by_provider.retain(|(_, part)| *part > 0);
-        Self { charged_back, set_off, to_gifts, by_provider, to_pay_out: left }
+        Self { already_paid, charged_back, set_off, to_gifts, by_provider, to_pay_out: left }
     }
 
     pub fn total(&self) -> i64 {
         let by_provider: i64 = self.by_provider.iter().map(|(_, amount)| amount).sum();
-        self.charged_back + self.set_off + self.to_gifts + by_provider + self.to_pay_out
+        self.already_paid.total() + self.charged_back + self.set_off + self.to_gifts + by_provider + self.to_pay_out
     }
 
-    /// The amounts that need a refund record each, with [`Refund::route`].
-    pub(super) fn routes(&self, order: &Order) -> Vec<(Option<RefundRoute>, i64)> {
-        let route = |paid: OrderId| (paid != order.id).then_some(RefundRoute::ExchangeOrder(paid));
-        let by_staff = (order.online().map(|_| RefundRoute::Desk), self.set_off + self.to_pay_out);
-        let all = self.by_provider.iter().map(|(paid, amount)| (route(*paid), *amount)).chain([by_staff]);
-        all.filter(|(_, amount)| *amount > 0).collect()
+    pub(super) fn parts(&self, order: &Order) -> Vec<Part> {
+        let route = |payment: Option<OrderId>| match payment {
+            Some(paid) => (paid != order.id).then_some(RefundRoute::ExchangeOrder(paid)),
+            None => order.online().map(|_| RefundRoute::Desk),
+        };
+        let (mut set_off, mut all) = (self.set_off, Vec::new());
+        for lost in self.already_paid.parts.iter().filter(|lost| lost.amount > 0) {
+            // A payout is what the set-off against an invoice has left of the same record.
+            let more = if lost.source(order).is_none() { std::mem::take(&mut set_off) } else { 0 };
+            all.push(Part { route: route(lost.source(order)), amount: lost.amount + more, lost: Some(lost.id) });
+        }
+        let by_provider = self.by_provider.iter().map(|(paid, amount)| (Some(*paid), *amount));
+        let rest = by_provider.chain([(None, set_off + self.to_pay_out)]).filter(|(_, amount)| *amount > 0);
+        all.extend(rest.map(|(payment, amount)| Part { route: route(payment), amount, lost: None }));
+        all
     }
 }
 

@@ -250,4 +250,5 @@ actions! {
     TicketReturned = "ticket_returned",
     TicketTakenBack = "ticket_taken_back",
     ChoiceOffered = "choice_offered",
+    ArchiveGivenUp = "archive_given_up",
 }

@@ -259,10 +259,13 @@ impl State {
         self.audit.entries.range(range).map(|(_, audit_entry)| audit_entry)
     }
 
-    /// The archive segment that has an entry.
+    /// The archive segment that has an entry or, if that has been given up, the one before it.
     pub fn audit_segment(&self, log: AuditLog, number: u64) -> Option<&Arc<ArchiveSegment>> {
         let next = self.segments_after(Stream::Audit(log), number.checked_sub(1)?.into()).next();
-        next.filter(|segment| segment.first <= number.into())
+        let is_archived = self.audit_entries(log).next().is_some_and(|oldest| number < oldest.id.number);
+        let earlier = self.segments_after(Stream::Audit(log), 0);
+        let before = || earlier.take_while(|segment| is_archived && segment.first <= number.into()).last();
+        next.filter(|segment| segment.first <= number.into()).or_else(before)
     }
 
     /// The last number and the latest time of what [`remove_oldest`] would remove.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::command::text;
 use crate::finance::books::ledger::{Posting, PostingId};
 use crate::ids::{CustomerId, OrderId, OrganizationId, ShowtimeId, TicketId, TillId, time_of};
@@ -21,6 +22,8 @@ pub struct ArchivedOrder {
     pub order: Arc<Order>,
     /// Oldest first.
     pub postings: Vec<(PostingId, Arc<Posting>)>,
+    /// Newest first.
+    pub exchange_orders: Added<Vec<Arc<Order>>, 11>,
 }
 
 /// Selects archived orders. Days are in UTC, and count from 1970. Append-only.
@@ -78,6 +81,11 @@ pub(super) const fn day_of(order: OrderId) -> u64 {
 }
 
 impl ArchivedOrder {
+    /// The order, and its exchange orders.
+    pub(crate) fn orders(&self) -> impl Iterator<Item = &Arc<Order>> {
+        [&self.order].into_iter().chain(self.exchange_orders.iter().flatten())
+    }
+
     fn holders(&self) -> impl Iterator<Item = u128> {
         self.order.tickets.iter().filter_map(|ticket| text::address_key(&ticket.holder.as_ref()?.email))
     }
@@ -85,8 +93,9 @@ impl ArchivedOrder {
     /// The [`ArchiveKey::index_hash`] of every key that selects the order. One may repeat.
     pub fn index_hashes(&self) -> impl Iterator<Item = u64> {
         let order = &self.order;
-        [ArchiveKey::Order(order.id), ArchiveKey::Reference(order.booking_reference())]
-            .into_iter()
+        self.orders()
+            .map(|order| ArchiveKey::Order(order.id))
+            .chain([ArchiveKey::Reference(order.booking_reference())])
             .chain([ArchiveKey::OrderDay(order.organization, day_of(order.id))])
             .chain(order.tickets.iter().map(|ticket| ArchiveKey::Ticket(ticket.id)))
             .chain(order.parts.iter().map(|part| ArchiveKey::Showtime(part.showtime)))
@@ -102,7 +111,7 @@ impl ArchivedOrder {
     pub(super) fn has_key(&self, key: ArchiveKey) -> bool {
         let (order, mut postings) = (&self.order, self.postings());
         match key {
-            ArchiveKey::Order(id) => order.id == id,
+            ArchiveKey::Order(id) => self.orders().any(|order| order.id == id),
             ArchiveKey::Reference(reference) => order.booking_reference() == reference,
             ArchiveKey::Ticket(id) => order.ticket(id).is_some(),
             ArchiveKey::Showtime(id) => order.parts.iter().any(|part| part.showtime == id),

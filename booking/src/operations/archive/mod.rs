@@ -1,14 +1,15 @@
 //! The archive: records that no rule reads any more leave memory for immutable files, called *segments*. The state
 //! keeps a short description of each. The `raft` crate writes, replicates and reads the files.
 //!
-//! Invariant: the segments of an audit log or a change feed have its oldest records without a gap, and memory has all
-//! later ones.
+//! Invariant: the segments of an audit log or a change feed have its oldest records, and memory has all later ones.
+//! Only a segment that has been given up leaves a gap.
 //!
 //! - `mod`: the table of segments, and their expiry
 //! - `moving`: archiving audit entries and change events
 //! - `settled`, `orders`: choosing orders, and the commands that archive and recall them
 //! - `keys`, `reading`: finding and reading archived orders
-//! - `summaries`: what stays in memory of them
+//! - `summaries`, `gifts`: what stays in memory of them
+//! - `gaps`: giving up a segment that is lost
 
 use std::collections::BTreeSet;
 use std::ops::{Bound, Range, RangeInclusive};
@@ -23,6 +24,8 @@ use crate::store::chunks::ChunkMap;
 use crate::store::files::FileSet;
 use crate::store::table::{Index, Table, owner};
 
+pub(crate) mod gaps;
+mod gifts;
 mod keys;
 pub(crate) mod moving;
 pub(crate) mod orders;
@@ -30,6 +33,8 @@ pub(crate) mod reading;
 mod settled;
 mod summaries;
 
+pub use gaps::{ArchiveGap, describe_segments};
+pub use gifts::{ArchivedGift, GiftEntry};
 pub use keys::{ArchiveKey, ArchivedOrder};
 pub use moving::{ArchivePolicy, StreamRecord};
 pub use orders::OrderArchive;
@@ -99,6 +104,8 @@ pub(crate) struct Archive {
     days: Table<ArchivedDay>,
     uses: Table<ArchivedUses>,
     references: Table<ArchivedReferences>,
+    gifts: Table<ArchivedGift, gifts::PurchaseIndex>,
+    gaps: Table<ArchiveGap>,
     pub(crate) reader: reading::ArchiveReader,
 }
 
@@ -108,7 +115,9 @@ owner!(Archive {
     showtimes: ArchivedShowtime,
     days: ArchivedDay,
     uses: ArchivedUses,
-    references: ArchivedReferences
+    references: ArchivedReferences,
+    gifts: ArchivedGift,
+    gaps: ArchiveGap
 });
 
 #[derive(Debug, Clone, Default, PartialEq)]

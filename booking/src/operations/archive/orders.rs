@@ -9,16 +9,16 @@ use serde::{Deserialize, Serialize};
 
 use super::keys::{ArchiveKey, ArchivedOrder};
 use super::reading::Unreadable;
-use super::{ArchiveSegment, SegmentId, summaries};
+use super::{ArchiveSegment, SegmentId, gaps, gifts, summaries};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{ArchiveOrders, RecallOrders, text};
 use crate::finance::books::ledger;
 use crate::ids::{OrderId, time_of};
-use crate::limits;
 use crate::selling::orders;
 use crate::state::{Context, State};
 use crate::store::digest;
 use crate::store::table::Journal;
+use crate::{Added, limits};
 
 /// Enough for all the keys of a few of the largest commands.
 const RECALLED_KEYS_KEPT: usize = 8 * limits::RECALLED_KEYS_MAX;
@@ -53,7 +53,7 @@ impl RecallOrders {
     }
 }
 
-fn update_progress(state: &mut State, journal: &mut Journal, change: impl FnOnce(&mut OrderArchive)) {
+pub(super) fn update_progress(state: &mut State, journal: &mut Journal, change: impl FnOnce(&mut OrderArchive)) {
     let mut progress = state.order_archive().cloned().unwrap_or_default();
     change(&mut progress);
     state.archive.orders.insert(journal, (), Arc::new(progress));
@@ -62,9 +62,10 @@ fn update_progress(state: &mut State, journal: &mut Journal, change: impl FnOnce
 fn set_archived(state: &mut State, journal: &mut Journal, all: &[ArchivedOrder], is_archived: bool) {
     let reported = journal.replaced.len();
     for one in all {
-        orders::set_archived(state, journal, &one.order, is_archived);
+        one.orders().for_each(|order| orders::set_archived(state, journal, order, is_archived));
         ledger::set_archived(state, journal, &one.postings, is_archived);
         summaries::set(state, journal, one, is_archived);
+        gifts::set(state, journal, one, is_archived);
     }
     state.inventories.set_archived(journal, all.iter().map(|one| &*one.order), is_archived);
     state.archive.reader.clear();
@@ -80,7 +81,9 @@ pub(crate) fn archive(state: &mut State, cx: &mut Context, c: &ArchiveOrders) ->
         return Err(Conflict::SegmentOutdated.into());
     };
     set_archived(state, &mut cx.journal, &all, true);
-    let ids = all.iter().flat_map(|one| one.order.tickets.iter().map(|ticket| ticket.id.0).chain([one.order.id.0]));
+    let ids = all
+        .iter()
+        .flat_map(|one| one.order.tickets.iter().map(|ticket| ticket.id.0).chain(one.orders().map(|order| order.id.0)));
     let (from_ms, until_ms) = ids.map(time_of).fold((u64::MAX, 0), |(from, until), at| (from.min(at), until.max(at)));
     let segment = ArchiveSegment {
         id: SegmentId::of_orders(number),
@@ -121,6 +124,10 @@ pub(crate) fn recall(state: &mut State, journal: &mut Journal, c: &RecallOrders)
         }
         set_archived(state, journal, &orders.into_values().collect::<Vec<_>>(), false);
     }
+    let is_complete = state.order_archive().is_some_and(|progress| c.complete_up_to == Some(progress.segments_made));
+    if is_complete && state.given_up_orders_len() > 0 {
+        c.keys.iter().for_each(|key| gaps::note_lost(state, journal, *key));
+    }
     let now_ms = state.now_ms();
     update_progress(state, journal, |progress| {
         progress.segments_removed += removed;
@@ -147,7 +154,13 @@ impl State {
         let orders = BTreeSet::from_iter(ids).into_iter().filter_map(|id| self.order_in_memory(*id));
         let settled = orders.filter(|order| self.is_settled(order)).map(|order| {
             let postings = self.postings_in_memory_of(order.id).map(|(id, posting)| (id, posting.clone())).collect();
-            ArchivedOrder { segment, order: order.clone(), postings }
+            let paid: Vec<_> = self.exchange_orders_of(order.id).cloned().collect();
+            ArchivedOrder {
+                segment,
+                order: order.clone(),
+                postings,
+                exchange_orders: Added((!paid.is_empty()).then_some(paid)),
+            }
         });
         settled.collect()
     }
@@ -166,6 +179,12 @@ impl State {
             }
         }
         Ok(RecallOrders { complete_up_to: Some(self.order_archive().map_or(0, |own| own.segments_made)), ..recall })
+    }
+
+    /// The command that lets a rule go on without those orders of the keys that are not in memory.
+    pub fn recall_of_nothing(&self, keys: &[ArchiveKey]) -> RecallOrders {
+        let complete_up_to = Some(self.order_archive().map_or(0, |own| own.segments_made));
+        RecallOrders { orders: Vec::new(), keys: keys.to_vec(), complete_up_to }
     }
 
     /// Applies a recall outside the log, to a copy that no other node shares.

@@ -145,7 +145,8 @@ impl State {
 
     /// False if the summaries show that the key selects no archived order.
     pub fn may_be_archived(&self, key: ArchiveKey) -> bool {
-        let Some(progress) = self.order_archive().filter(|_| self.archived_orders_len() > 0) else { return false };
+        let has_any = self.archived_orders_len() > 0 || !self.archive.gaps.is_empty();
+        let Some(progress) = self.order_archive().filter(|_| has_any) else { return false };
         let day = |organization, day| self.archive.days.get(&(organization, day));
         match key {
             ArchiveKey::Order(id) => {
@@ -154,7 +155,7 @@ impl State {
             ArchiveKey::Reference(reference) => self.has_archived_fingerprint(reference),
             ArchiveKey::Ticket(id) => time_of(id.0) <= progress.newest_id_ms,
             ArchiveKey::Till(id) => self.till(id).is_some_and(|till| till.closing.is_some()),
-            ArchiveKey::Showtime(id) => self.archived_showtime(id).is_some(),
+            ArchiveKey::Showtime(id) => self.archived_showtime(id).is_some_and(|one| *one.given_up != Some(one.orders)),
             ArchiveKey::Customer(id) => self.customer_record(id).is_some_and(|one| !one.archived_visits.is_empty()),
             ArchiveKey::Posting(id) => self.may_be_archived(ArchiveKey::PostingDay(id.organization, id.at_ms / DAY_MS)),
             ArchiveKey::OrderDay(owner, nth) => day(owner, nth).is_some_and(|day| day.orders > 0),
@@ -239,7 +240,7 @@ impl State {
                 counts.map(|(_, count)| count as usize).sum::<usize>() == postings.count()
             }
             ArchiveKey::Customer(id) => {
-                let visits = found.iter().flat_map(|one| one.order.showtimes()).count();
+                let visits: usize = found.iter().map(|one| one.order.showtimes().len().max(1)).sum();
                 self.customer_record(id).is_some_and(|customer| customer.archived_visits.len() == visits)
             }
             ArchiveKey::Buyer(_) | ArchiveKey::Holder(_) | ArchiveKey::Till(_) => false,
@@ -262,7 +263,7 @@ impl State {
 
     pub(crate) fn archived_order(&self, id: OrderId) -> Option<&ArchivedOrder> {
         let reader = &self.archive.reader;
-        let visited = reader.visited.as_ref().filter(|one| one.order.id == id);
+        let visited = reader.visited.as_ref().filter(|one| one.orders().any(|order| order.id == id));
         let cached = visited.or_else(|| reader.cache()?.orders.get(&id));
         cached.or_else(|| self.archived_one(ArchiveKey::Order(id)))
     }

@@ -1,36 +1,38 @@
 //! Which orders belong in the archive, and which have to come back without a command asking for them.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use super::ArchivePolicy;
 use super::keys::ArchiveKey;
-use crate::catalogue::{Showtime, ShowtimeState};
+use crate::catalogue::Showtime;
 use crate::finance::books::ledger::{Posting, PostingId};
 use crate::finance::refunds::RefundState;
 use crate::identity::privacy;
 use crate::ids::{OrderId, ShowtimeId};
-use crate::selling::orders::{Order, Ticket, booking_reference};
+use crate::selling::orders::{Order, OrderState, Ticket, booking_reference};
 use crate::state::State;
+use crate::store::table::Stored;
 use crate::{limits, rules_version};
-
-fn is_over(showtime: &Showtime, at_ms: u64) -> bool {
-    let details = &showtime.details;
-    details.state != ShowtimeState::Postponed
-        && details.ends_at_ms.unwrap_or(details.starts_at_ms).max(showtime.sales_end_ms()) <= at_ms
-}
 
 impl State {
     /// Whether only a command that names the order can still concern it. Ticks never read the archive.
     pub(super) fn is_settled(&self, order: &Order) -> bool {
         let is_ticket_settled = |ticket: &Ticket| {
-            ticket.is_valid() == ticket.is_paid_for() && self.passes_of_ticket(ticket.id).next().is_none()
+            let may_be_repaid = order.part_of(ticket).is_some_and(|part| self.has_open_returns(part.showtime));
+            (ticket.resale.is_none() || !may_be_repaid) && self.passes_of_ticket(ticket.id).next().is_none()
+        };
+        let is_gift_settled = || {
+            let can_withdraw = order.withdrawal_ends_at_ms().is_none_or(|end_ms| self.now_ms() < end_ms);
+            self.follows(rules_version::ARCHIVED_GIFTS) && !can_withdraw && !privacy::is_gift_order_due(self, order)
         };
         self.is_money_settled(order)
-            && !order.parts.is_empty()
+            && (!order.parts.is_empty() || is_gift_settled())
             && order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| !self.has_job(one)))
             && order.tickets.iter().all(is_ticket_settled)
             && self.messages_of_order(order.id).all(|message| !message.is_waiting())
             && self.lost_sale(order.id).is_none()
+            && self.lost_exchanges_of(order.id).next().is_none()
             && !self.is_upgrading_orders()
     }
 
@@ -43,9 +45,11 @@ impl State {
 
     fn is_money_settled(&self, order: &Order) -> bool {
         let is_own = |other: Option<&Posting>| other.is_none_or(|other| other.kind.order() == Some(order.id));
-        // The rules for a gift voucher read all its postings, for as long as it can be spent.
+        let archives_gifts = self.follows(rules_version::ARCHIVED_GIFTS);
+        let is_exchange_settled =
+            |paid: &Arc<Order>| archives_gifts && paid.state == OrderState::Paid && self.lost_sale(paid.id).is_none();
         let is_posting_settled = |(id, posting): (PostingId, &Posting)| {
-            posting.tenders.iter().all(|tender| tender.gift.is_none())
+            (archives_gifts || posting.tenders.iter().all(|tender| tender.gift.is_none()))
                 && posting.till.is_none_or(|till| self.till(till).is_some_and(|till| till.closing.is_some()))
                 && is_own(posting.correction.as_ref().and_then(|correction| self.posting(correction.of)))
                 && is_own(self.correction_of(id).map(|(_, correction)| correction))
@@ -53,12 +57,13 @@ impl State {
         order.was_paid()
             && order.exchange_order.is_none()
             && self.postings_of(order.id).all(is_posting_settled)
-            && self.exchange_orders_of(order.id).next().is_none()
+            && self.exchange_orders_of(order.id).all(is_exchange_settled)
             && order.online().is_none_or(|online| online.task().is_none())
             && order.refunds.iter().all(|refund| refund.state == RefundState::Done && refund.task.is_none())
             && self.unpaid(order.organization, order.id) == 0
             && self.credits_of(order.id).all(|credit| credit.remainder == 0 && credit.orders == [order.id])
-            && self.disputes_of(order.organization, order.id).iter().all(|dispute| !dispute.state.is_open())
+            && self.disputes_of_order(order).all(|dispute| !dispute.state.is_open())
+            && self.credit_at_risk(order).values().all(|amount| *amount == 0)
     }
 
     /// Whether ticks are going through the showtime's orders, or are about to.
@@ -75,20 +80,22 @@ impl State {
     pub fn is_due_for_archive(&self, id: OrderId, policy: ArchivePolicy) -> bool {
         let cutoff_ms = self.now_ms().saturating_sub(policy.order_age_ms);
         self.order_in_memory(id).is_some_and(|order| {
-            order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| is_over(one, cutoff_ms)))
+            order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| one.was_over_at(cutoff_ms)))
                 && self.postings_of(id).all(|(id, _)| id.at_ms <= cutoff_ms)
                 && !order.is_misdated()
                 && self.is_settled(order)
         })
     }
 
-    /// The orders for the next segments, with those of a showtime together. Reads all orders of past showtimes that are
-    /// in memory, so call it on a copy.
+    /// The orders for the next segments, with those of a showtime together. Reads all orders in memory,
+    /// so call it on a copy.
     pub fn orders_to_archive(&self, policy: ArchivePolicy) -> Vec<Vec<OrderId>> {
         let cutoff_ms = self.now_ms().saturating_sub(policy.order_age_ms);
         let is_due = |id| self.is_due_for_archive(id, policy);
         let past = self.showtimes_by_start(None, (0, ShowtimeId(0)), cutoff_ms + 1);
-        let (ids, mut seen) = (past.flat_map(|one| self.order_ids_in_memory(one.id, OrderId::ALL)), BTreeSet::new());
+        let gift_orders = Order::scan(self).filter(|(_, order)| order.gift_purchase().is_some()).map(|(id, _)| id);
+        let ids = past.flat_map(|one| self.order_ids_in_memory(one.id, OrderId::ALL)).chain(gift_orders);
+        let mut seen = BTreeSet::new();
         let due: Vec<_> = ids.filter(|id| is_due(*id) && seen.insert(*id)).collect();
         // Each span has at most one segment that is not full.
         let last_ms = self.order_archive().map_or(0, |progress| progress.archived_at_ms);
@@ -97,11 +104,12 @@ impl State {
         due.chunks(full).filter(|ids| is_time || ids.len() == full).map(<[_]>::to_vec).collect()
     }
 
-    /// The showtimes whose orders are to be anonymized, or which lie ahead again because the time was set back.
+    /// The orders that are to be anonymized, and those whose showtimes lie ahead again because the time was set back.
     pub fn keys_to_recall(&self) -> Vec<ArchiveKey> {
         let archived_until_ms = if self.archived_orders_len() == 0 { 0 } else { self.time_set_back_from_ms() };
         let ahead = self.showtimes_by_start(None, (self.now_ms(), ShowtimeId(0)), archived_until_ms.max(self.now_ms()));
         let keys = ahead.map(|showtime| showtime.id).chain(privacy::next_due(self)).map(ArchiveKey::Showtime);
+        let keys = keys.chain(privacy::archived_gift_orders_due(self).map(ArchiveKey::Order));
         keys.filter(|key| self.may_be_archived(*key)).take(limits::RECALLED_KEYS_MAX).collect()
     }
 }

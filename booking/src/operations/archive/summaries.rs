@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::keys::{ArchivedOrder, day_of};
+use crate::Added;
 use crate::catalogue::prices::quotas;
 use crate::command::text;
 use crate::customers;
@@ -68,6 +69,8 @@ pub struct ArchivedShowtime {
     /// By version of the prices, tier and ticket type.
     pub types: Sums<(u32, u16, u16)>,
     pub attendance: Sums<door::Presence>,
+    /// How many of the orders are known to be in segments that have been given up.
+    pub given_up: Added<i64, 11>,
 }
 
 impl ArchivedShowtime {
@@ -158,7 +161,7 @@ pub(crate) fn set_in_sorted<T: Ord>(all: &mut Vec<T>, value: T, is_present: bool
 }
 
 /// Edits a summary, which is stored only while it differs from the default.
-fn edit<V: Stored + Default + PartialEq, I: Index<V>>(
+pub(super) fn edit<V: Stored + Default + PartialEq, I: Index<V>>(
     table: &mut Table<V, I>,
     journal: &mut Journal,
     key: V::Key,
@@ -189,6 +192,10 @@ pub(super) fn set(state: &mut State, journal: &mut Journal, archived: &ArchivedO
         });
         customers::activity::set_archived_visit(state, journal, order, (id, number), is_present);
     }
+    if order.parts.is_empty() {
+        // No showtime has the number 0, so this only shows that the customer has an archived order.
+        customers::activity::set_archived_visit(state, journal, order, (ShowtimeId(0), 0), is_present);
+    }
     let archive = &mut state.archive;
     edit(&mut archive.days, journal, (order.organization, day_of(order.id)), |day| day.orders += sign);
     for (id, posting) in archived.postings() {
@@ -204,7 +211,8 @@ pub(super) fn set(state: &mut State, journal: &mut Journal, archived: &ArchivedO
         edit(&mut archive.uses, journal, (voucher, buyer), |uses| uses.0 += sign);
     }
     // The first attempt follows from the id alone, so it also tells which ids may be archived.
-    for reference in BTreeSet::from([BookingReference::derive(order.id, 0), order.booking_reference()]) {
+    let first_attempts = archived.orders().map(|order| BookingReference::derive(order.id, 0));
+    for reference in first_attempts.chain([order.booking_reference()]).collect::<BTreeSet<_>>() {
         let (bucket, fingerprint) = bucket_and_fingerprint(reference);
         edit(&mut archive.references, journal, bucket, |all| set_in_sorted(&mut all.0, fingerprint, is_present));
     }

@@ -1,7 +1,8 @@
 //! The settings of the cluster's continuous backup, with its keys sealed under the cluster secret, and the result of
-//! its last verification. The `backup` crate does the shipping. `restore`, `succession` and `finance::lost_sales` have
-//! the rules for a cluster that was restored.
+//! its last verification. The `backup` crate does the shipping. `restore`, `succession`, `lost_commands` and
+//! `finance::lost_sales` have the rules for a cluster that was restored.
 
+pub mod lost_commands;
 pub mod restore;
 pub mod succession;
 

@@ -119,7 +119,7 @@ pub(crate) fn exchange(
         state.count_use(cx, voucher, |voucher| voucher.ordered = voucher.ordered.saturating_add(1));
     }
     let ExchangeQuote { order, exchange, retyped, held, is_credit, .. } = quote;
-    let (new, credit) = (NewParts { retyped: &retyped, held: &held }, is_credit.then_some(&c.gift));
+    let (new, credit) = (NewParts { retyped: &retyped, held: &held, issued: &[] }, is_credit.then_some(&c.gift));
     match settlement {
         Settlement::ByProvider => {}
         Settlement::Paid(paid) => complete(state, cx, &order, &Exchange { paid, ..exchange }, new, credit),
@@ -138,13 +138,15 @@ pub(crate) fn exchange(
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct NewParts<'a> {
-    pub(super) retyped: &'a [OrderPart],
-    pub(super) held: &'a [OrderPart],
+pub(crate) struct NewParts<'a> {
+    pub(crate) retyped: &'a [OrderPart],
+    pub(crate) held: &'a [OrderPart],
+    /// The tickets that the buyer already has for them, if a restore has lost the exchange.
+    pub(crate) issued: &'a [Ticket],
 }
 
 /// Voids the old tickets, issues the new ones and moves the money. Everything has been checked, so this cannot fail.
-pub(super) fn complete(
+pub(crate) fn complete(
     state: &mut State,
     cx: &mut Context,
     order: &Order,
@@ -199,12 +201,16 @@ fn swap_tickets(state: &mut State, cx: &mut Context, order: &Order, exchange: &E
             }
         }
     }
+    for (ticket, lost) in issued.iter_mut().zip(new.issued) {
+        (ticket.id, ticket.generation, ticket.holder) = (lost.id, lost.generation, lost.holder.clone());
+    }
     let mut returns_to_pass_on = resale::count_by_showtime(state, new.held);
     for part in new.held {
         let transition = Transition { from: PlaceState::Held, to: PlaceState::Sold };
         holds::move_places(state, cx, part.showtime, &part.places, part.serial, transition);
     }
-    for (_, ticket) in leaving.into_values() {
+    // A restore may have lost that a returned ticket was taken back.
+    for (_, ticket) in leaving.into_values().filter(|(_, ticket)| ticket.is_valid()) {
         // A return passes to the place that is given up, so that place must not go back into its block.
         if let Some(part) = parts.get_mut(usize::from(ticket.part))
             && let Some(count) = returns_to_pass_on.get_mut(&part.showtime).filter(|count| **count > 0)
@@ -218,7 +224,7 @@ fn swap_tickets(state: &mut State, cx: &mut Context, order: &Order, exchange: &E
     let questions = answers::carried_over(state, order, &parts, &positions);
     change(state, cx, order.id, |order, now_ms| {
         for ticket in order.tickets.iter_mut().filter(|ticket| given.contains(&ticket.id)) {
-            ticket.state = TicketState::Void;
+            (ticket.state, *ticket.resale) = (TicketState::Void, None);
         }
         order.tickets = order.tickets.iter().cloned().chain(issued).collect();
         (order.parts, order.questions) = (parts.into(), questions);

@@ -71,19 +71,20 @@ impl State {
     }
 
     pub fn pending_exchange_order(&self, order: OrderId) -> Option<&Arc<Order>> {
+        self.order_in_memory(order)?;
         self.exchange_orders_of(order).find(|exchange_order| exchange_order.state == OrderState::Pending)
     }
 }
 
 /// The pending exchange order that a new exchange replaces.
-pub(super) fn replaceable(state: &State, order: OrderId) -> Result<Option<OrderId>, Rejection> {
+pub(crate) fn replaceable(state: &State, order: OrderId) -> Result<Option<OrderId>, Rejection> {
     match state.pending_exchange_order(order) {
         Some(pending) if pending.lapses_at_ms().is_none() => Err(Conflict::OrderBeingPaid.into()),
         pending => Ok(pending.map(|pending| pending.id)),
     }
 }
 
-pub(super) fn abandon(state: &mut State, cx: &mut Context, actor: Actor, id: OrderId) {
+pub(crate) fn abandon(state: &mut State, cx: &mut Context, actor: Actor, id: OrderId) {
     reports::apply_input(state, cx, actor, id, PaymentInput::Abandoned, None);
 }
 
@@ -125,7 +126,7 @@ pub(crate) fn complete(state: &mut State, cx: &mut Context, paid: &Order, edit: 
         cx,
         &order,
         &exchange,
-        NewParts { retyped: &exchange_order.retyped, held: &paid.parts },
+        NewParts { retyped: &exchange_order.retyped, held: &paid.parts, issued: &[] },
         None,
     );
 }

@@ -163,13 +163,18 @@ impl State {
         Transition { from, to }: Transition,
     ) {
         let is_sold = to == PlaceState::Sold;
-        let has_returns = (is_sold || to == PlaceState::Free) && self.returns().places_at(showtime).next().is_some();
+        let has_returns = (is_sold || to == PlaceState::Free) && self.has_open_returns(showtime);
         let is_vacated = from == PlaceState::Sold;
+        let may_be_claimed = (to == PlaceState::Free || (is_vacated && to == PlaceState::Blocked))
+            && self.lost_sales.has_claims()
+            && self.follows(crate::rules_version::LOST_CHANGES);
+        let claiming = |place| may_be_claimed.then(|| self.lost_sales.claiming(showtime, place)).into_iter().flatten();
         let for_resale =
             |place, count| has_returns.then_some(PlaceMove { showtime, place, count, is_sold, is_vacated });
         let Some(inventory) = self.inventories.get_mut(&showtime) else { return };
         for seat in seats.clone() {
             cx.resale_moves.extend(for_resale(TicketPlace::Seat(seat), 1));
+            cx.lost_sales_to_block.extend(claiming(TicketPlace::Seat(seat)));
             inventory.set_seat(&mut cx.journal, cx.at.index, seat, Cell::new(to, owner));
         }
         let mut freed_areas = Vec::new();
@@ -177,6 +182,10 @@ impl State {
             cx.resale_moves.extend(for_resale(TicketPlace::Area(area), quantity));
             if to == PlaceState::Free {
                 freed_areas.push(AreaQuantity { area, quantity });
+                // While an area has free places, every lost sale has got its own.
+                if inventory.area(area).is_some_and(|counts| counts.free == 0) {
+                    cx.lost_sales_to_block.extend(claiming(TicketPlace::Area(area)));
+                }
             }
             inventory.move_area(&mut cx.journal, cx.at.index, area, quantity, from, to);
             let free = inventory.area(area).map_or(0, |a| a.free);

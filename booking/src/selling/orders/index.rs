@@ -179,7 +179,7 @@ pub struct DeadlineCursor(Due<OrderId>);
 
 impl State {
     pub fn order(&self, id: OrderId) -> Option<&Arc<Order>> {
-        self.order_in_memory(id).or_else(|| Some(&self.archived_order(id)?.order))
+        self.order_in_memory(id).or_else(|| self.archived_order(id)?.orders().find(|order| order.id == id))
     }
 
     /// Never reads the archive, so it finds every order but the settled ones of past showtimes.
@@ -202,15 +202,19 @@ impl State {
             .index()
             .exchange_orders
             .range((order, 0, OrderId(0))..=(order, u64::MAX, OrderId(u128::MAX)));
-        ids.rev().filter_map(|((.., id), ())| self.orders.all.get(id))
+        let is_elsewhere = self.archived_orders_len() > 0 && self.order_in_memory(order).is_none();
+        let archived = is_elsewhere.then(|| self.archived_order(order)).flatten().filter(|one| one.order.id == order);
+        let archived = archived.into_iter().flat_map(|one| one.exchange_orders.iter().flatten());
+        ids.rev().filter_map(|((.., id), ())| self.orders.all.get(id)).chain(archived)
     }
 
     pub(crate) fn returns(&self) -> &Returns {
         &self.orders.all.index().returns
     }
 
+    /// Without exchange orders.
     pub fn orders_len(&self) -> usize {
-        self.orders.all.len() + self.archived_orders_len()
+        self.orders.all.len() - self.orders.all.index().exchange_orders.len() + self.archived_orders_len()
     }
 
     /// An organization's orders within a range of ids, oldest first.

@@ -208,6 +208,8 @@ pub enum OrderStep {
     CreditRestored,
     /// The places of this hold were taken off the unpaid order, because their showtime was cancelled.
     Reduced(HoldId),
+    /// The last exchange was booked again, after a restore had lost it.
+    ExchangeRestored,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use crate::command::{Actor, Pay, PayRest, PlaceOrder, text};
 use crate::customers::consent::{self, ConsentAnswer};
 use crate::customers::linking;
 use crate::finance::bank_transfers::transfers;
-use crate::finance::lost_sales::sources::OrderContents;
+use crate::finance::lost_sales::contents::OrderContents;
 use crate::finance::money::Money;
 use crate::finance::refunds::resale;
 use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
@@ -108,10 +108,8 @@ pub(crate) fn place(
 /// Stores a new order, and sends the buyer the tickets or the bank transfer instructions.
 pub(crate) fn store_new(state: &mut State, cx: &mut Context, mut order: Order) -> Arc<Order> {
     *order.payee = order.online().and_then(|_| state.selling_account(order.organization)).map(|(id, _)| id.number);
-    let contents = order
-        .online()
-        .filter(|_| state.follows(rules_version::LOST_SALES) && order.exchange_order.is_none())
-        .map(|_| OrderContents::of(&order));
+    let since = if order.exchange_order.is_some() { rules_version::LOST_CHANGES } else { rules_version::LOST_SALES };
+    let contents = order.online().filter(|_| state.follows(since)).map(|_| OrderContents::of(state, &order));
     if let Some(reference) = order.online_mut().and_then(|online| online.reference.as_mut()) {
         *reference.contents = contents;
     }

@@ -17,8 +17,10 @@ pub(super) fn owed(state: &State) -> i64 {
 pub(super) fn check(state: &State) -> Vec<String> {
     let orphans = ArchivedShowtime::scan(state).filter(|(id, _)| state.showtime(*id).is_none());
     let mut broken: Vec<_> = orphans.map(|(id, _)| format!("{id} has archived orders, and is missing")).collect();
-    let (counted, stored) =
-        (ArchivedDay::scan(state).map(|(_, day)| day.orders).sum::<i64>(), state.archived_orders_len());
+    let (counted, stored) = (
+        ArchivedDay::scan(state).map(|(_, day)| day.orders).sum::<i64>(),
+        state.archived_orders_len() + state.given_up_orders_len(),
+    );
     if usize::try_from(counted) != Ok(stored) {
         broken.push(format!("the segments have {stored} orders, and their summaries {counted}"));
     }

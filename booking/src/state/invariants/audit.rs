@@ -17,10 +17,15 @@ pub(super) fn check(state: &State) -> Vec<String> {
         }
     }
     for log in state.organizations().map(|organization| organization.id.into()).chain([AuditLog::Cluster]) {
-        let segments = || state.segments_after(Stream::Audit(log), 0);
+        let gaps = state.archive_gaps().filter(|gap| gap.id.stream == Stream::Audit(log));
+        let gaps: Vec<u128> = gaps.map(|gap| gap.first).collect();
         let in_memory = state.audit_entries(log).next().map_or(0, |entry| entry.id.number.into());
-        let starts = segments().skip(1).map(|segment| segment.first).chain([in_memory]);
-        if segments().zip(starts).any(|(segment, next)| segment.id.last + 1 != next) {
+        let is_continued = |next: u128| {
+            next == in_memory
+                || state.audit_segment(log, next as u64).is_some_and(|one| one.first == next)
+                || gaps.contains(&next)
+        };
+        if !state.segments_after(Stream::Audit(log), 0).all(|segment| is_continued(segment.id.last + 1)) {
             broken.push(format!("the archive of {log:?} has a gap"));
         }
         let count = state.audit_entries(log).count() as u64;

@@ -91,8 +91,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
 fn check_gifts(state: &State) -> Vec<String> {
     let mut broken = Vec::new();
     for (id, gift) in Gift::scan(state) {
-        let tenders = state.postings_of_gift(id).flat_map(|(_, posting)| &posting.tenders);
-        let spent: i64 = tenders.filter(|tender| tender.gift == Some(id)).map(|tender| tender.amount).sum();
+        let spent: i64 = state.gift_entries(id).map(|entry| entry.spent).sum();
         if gift.balance != -spent {
             broken.push(format!("the balance of {id} is not that of its postings"));
         }

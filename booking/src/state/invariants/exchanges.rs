@@ -45,7 +45,8 @@ fn is_overrefunded(state: &State, paid: &Order) -> bool {
 
 fn waits_in_vain(state: &State, order: &Order, ticket: &Ticket) -> bool {
     let (Some(resale), TicketPlace::Seat(seat)) = (ticket.resale.as_ref(), ticket.place) else { return false };
-    let cell = order.part_of(ticket).and_then(|part| Some(state.inventory(part.showtime)?.seat(seat)?.state()));
+    let open = order.part_of(ticket).filter(|part| !state.have_returns_lapsed(part.showtime));
+    let cell = open.and_then(|part| Some(state.inventory(part.showtime)?.seat(seat)?.state()));
     cell == Some(PlaceState::Sold) || (resale.is_wanted_back && cell == Some(PlaceState::Free))
 }
 

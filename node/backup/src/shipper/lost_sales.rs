@@ -4,14 +4,16 @@
 use std::convert::Infallible;
 use std::path::PathBuf;
 
-use booking::Request;
-use booking::command::{AddLostSale, ChangeLostSalesSearch, SearchChange};
+use booking::command::{ChangeLostSalesSearch, SearchChange};
 use booking::finance::lost_sales::search::{LostSalesSearch, Source};
 use booking::operations::backups::BackupSettings;
+use booking::{Command, Request, rules_version};
 use tokio::time::{Instant, sleep};
 
 use super::Shipper;
-use crate::{Error, History, names, restore};
+use crate::later::{self, Known};
+use crate::replay::Until;
+use crate::{Error, History, names};
 
 pub(super) async fn run(shipper: &Shipper) -> Infallible {
     let Shipper { cluster, intervals, .. } = shipper;
@@ -47,6 +49,9 @@ async fn record(shipper: &Shipper, change: SearchChange) -> Result<(), Error> {
 /// Returns whether any history had grown.
 async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &LostSalesSearch) -> Result<bool, Error> {
     let cluster = &shipper.cluster;
+    if !cluster.state().follows(rules_version::LOST_CHANGES) {
+        return Err(Error::Unavailable("it is read once all nodes have been upgraded".to_owned()));
+    }
     let (repository, own) = (shipper.open(settings).await?, names::cluster(cluster.status().cluster_id));
     let mut has_grown = false;
     for (id, snapshots) in repository.snapshots().await?.into_iter().filter(|(id, _)| names::cluster_of(id) != own) {
@@ -61,14 +66,20 @@ async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &L
         record_if_running(shipper, until_ms).await?;
         if until_ms >= search.since_ms {
             let history = History { id: id.clone(), from_ms: 0, until_ms, snapshots };
-            let (sales, reached_ms) = find_sales(shipper, settings, history).await?;
+            let known = if read > 0 { Known::Index(read) } else { Known::TimeMs(search.since_ms) };
+            let (commands, reached) = find_losses(shipper, settings, history, known).await?;
             // The history may have grown during the replay, which must be known before its sales are listed.
-            record_if_running(shipper, reached_ms).await?;
-            for sale in sales {
-                cluster.propose(None, Request::from_node(sale)).await?;
+            record_if_running(shipper, reached.at_ms).await?;
+            for command in commands {
+                cluster.propose(None, Request::from_node(command)).await?;
             }
+            // The rest is damaged, and is not tried again.
+            if reached.index < index {
+                record(shipper, SearchChange::HistoryRead { history: id.into(), index }).await?;
+            }
+        } else {
+            record(shipper, SearchChange::HistoryRead { history: id.into(), index }).await?;
         }
-        record(shipper, SearchChange::HistoryRead { history: id.into(), index }).await?;
         has_grown = true;
     }
     Ok(has_grown)
@@ -84,18 +95,19 @@ async fn record_if_running(shipper: &Shipper, last_entry_ms: u64) -> Result<(), 
     Ok(())
 }
 
-/// Also returns the time that the replay reached.
-async fn find_sales(
+/// Also returns how far the replay came.
+async fn find_losses(
     shipper: &Shipper,
     settings: &BackupSettings,
     history: History,
-) -> Result<(Vec<AddLostSale>, u64), Error> {
+    known: Known,
+) -> Result<(Vec<Command>, Until), Error> {
     let own = shipper.cluster.detach();
     let work = async move |repository, scratch: PathBuf| {
-        let mut later = Box::pin(restore::rebuild(&repository, &history, None, &scratch, &|_| {})).await?;
-        let reached_ms = later.state.state().now_ms();
-        Box::pin(restore::recall_differences(&repository, &history, &mut later.state, own.state())).await?;
-        Ok((raft::check_archive_reads_sync(|| own.state().lost_sales_in(later.state.state()))?, reached_ms))
+        let mut later = Box::pin(later::read(&repository, &history, known, &scratch, &|_| {})).await?;
+        let reached = Until { index: later.state.index(), at_ms: later.state.state().now_ms() };
+        later.lost.has_gap |= !Box::pin(later::recall_differences(&repository, &mut later.state, own.state())).await?;
+        Ok((raft::check_archive_reads_sync(|| later.commands(own.state()))?, reached))
     };
     let failed = || Error::Damaged("the rules failed while they replayed it".to_owned());
     shipper.replay_on_thread(settings, work).await?.ok_or_else(failed)

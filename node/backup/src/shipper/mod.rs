@@ -6,6 +6,7 @@
 //!
 //! - `resume`: finds where the previous leader stopped
 //! - `session`: shipping and pruning
+//! - `files`: pictures and the archive
 //! - `status`: how shipping is doing
 //! - `completeness`: whether everything that a restore needs is there
 //! - `self_check`: the weekly verification
@@ -13,6 +14,7 @@
 //! - `lost_sales`: reading what other clusters have sold
 
 mod completeness;
+mod files;
 mod lost_sales;
 mod resume;
 mod self_check;
@@ -90,6 +92,7 @@ impl Shipper {
             never = Box::pin(self_check::run(&self)) => match never {},
             never = Box::pin(succession::run(&self)) => match never {},
             never = Box::pin(lost_sales::run(&self)) => match never {},
+            never = Box::pin(files::recover_lost_segments(&self)) => match never {},
         }
     }
 

@@ -5,13 +5,15 @@ use std::convert::Infallible;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use booking::command::{BackupChange, ChangeBackup};
+use booking::operations::archive::describe_segments;
 use booking::operations::backups::Verification;
-use booking::{FileSet, Request};
+use booking::{FileSet, Request, State};
+use raft::FileHash;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::resume::Position;
-use super::{Job, Shipper, completeness};
-use crate::names::{LogSegment, ShippedFile, Snapshot};
+use super::{Job, Shipper, completeness, files};
+use crate::names::{LogSegment, Snapshot};
 use crate::segment::LogSegmentContent;
 use crate::{Error, Repository, blocking, prune};
 
@@ -29,6 +31,8 @@ struct Session<'a> {
     chain: Mutex<Chain>,
     /// The digest of the archive's files when they were last shipped. Locked meanwhile, so that none is sent twice.
     archive_shipped: tokio::sync::Mutex<Option<u128>>,
+    /// The files of which the repository has a damaged copy, until a sound one has been read back.
+    damaged: Mutex<BTreeSet<FileHash>>,
 }
 
 /// What the jobs tell each other.
@@ -49,7 +53,8 @@ impl Chain {
 pub(super) async fn run(shipper: &Shipper, repository: &Repository, position: Position, keep_days: u16) -> Infallible {
     let Position { history, shipped, chain: start, snapshot } = position;
     let chain = Mutex::new(Chain { start, shipped, snapshot, snapshot_bytes: 0, log_bytes_since: 0 });
-    let session = Session { shipper, repository, history, chain, archive_shipped: None.into() };
+    let session =
+        Session { shipper, repository, history, chain, archive_shipped: None.into(), damaged: Mutex::default() };
     tokio::select! {
         never = Box::pin(session.ship_log(shipped)) => never,
         never = Box::pin(session.ship_snapshots()) => never,
@@ -116,18 +121,25 @@ impl Session<'_> {
         Ok(())
     }
 
+    /// Whether a verification has found a problem since the newest snapshot, or an operator has asked for another.
+    fn is_doubted(&self) -> bool {
+        let (state, newest) = (self.shipper.cluster.state(), self.chain().snapshot);
+        let verification = state.backup().and_then(|backup| backup.verification.as_ref());
+        newest.is_some_and(|newest| {
+            verification.is_some_and(|last| last.problem.is_some() && last.at_ms > newest.at_ms)
+                || (newest.at_ms + 1..=state.now_ms()).contains(&self.shipper.status.lock().snapshot_wanted_ms)
+        })
+    }
+
     fn is_snapshot_due(&self) -> bool {
+        let is_doubted = self.is_doubted();
         let state = self.shipper.cluster.state();
         let chain = self.chain();
         let Some(newest) = chain.snapshot.filter(|_| chain.has_snapshot()) else { return true };
-        // A new snapshot makes the present restorable again, whatever is damaged before it.
-        let verification = state.backup().and_then(|backup| backup.verification.as_ref());
-        let is_doubted = verification.is_some_and(|last| last.problem.is_some() && last.at_ms > newest.at_ms);
         let is_old = u128::from(state.now_ms().abs_diff(newest.at_ms)) >= self.shipper.intervals.snapshot.as_millis();
         let is_far = chain.log_bytes_since > LOG_BYTES_BETWEEN_SNAPSHOTS.max(4 * chain.snapshot_bytes);
         let is_set_back = newest.at_ms > state.now_ms();
-        let is_wanted = (newest.at_ms + 1..=state.now_ms()).contains(&self.shipper.status.lock().snapshot_wanted_ms);
-        state.index() > newest.index && (is_wanted || is_doubted || is_old || is_far || is_set_back)
+        state.index() > newest.index && (is_doubted || is_old || is_far || is_set_back)
     }
 
     async fn ship_snapshots(&self) -> Infallible {
@@ -140,10 +152,9 @@ impl Session<'_> {
                 check_at = Instant::now();
                 if header.is_err() {
                     status.record(Job::Snapshots, header);
-                } else if let Some(segments) = status.record(Job::Snapshots, Box::pin(self.keep_restorable()).await) {
-                    status.lock().damage = None;
+                } else if let Some(names) = status.record(Job::Snapshots, Box::pin(self.keep_whole()).await) {
                     // Longer listings come more rarely, so that a busy day costs no more requests than a quiet one.
-                    check_at += intervals.check * (1 + segments / NAMES_PER_PAGE) as u32;
+                    check_at += intervals.check * (1 + names / NAMES_PER_PAGE) as u32;
                 } else if self.is_snapshot_due() || status.lock().damage.is_some() {
                     // A snapshot is too large to be tried every few seconds.
                     sleep(intervals.check).await;
@@ -151,6 +162,51 @@ impl Session<'_> {
             }
             sleep(intervals.ship).await;
         }
+    }
+
+    /// Replaces whatever a restore of the present would lack. Returns the number of names that it has listed for that.
+    async fn keep_whole(&self) -> Result<usize, Error> {
+        let Shipper { cluster, status, .. } = self.shipper;
+        if cluster.state().replaced_by().is_some() {
+            return self.keep_restorable().await.inspect(|_| status.lock().damage = None);
+        }
+        // The files come first, so that the next leader still has its doubts if this one fails in between.
+        let reads_all = self.is_doubted() || status.take_inherited_damage();
+        let (files, lacking) = Box::pin(self.repair_files(reads_all)).await?;
+        let segments = self.keep_restorable().await?;
+        status.lock().damage = lacking;
+        Ok(files + segments)
+    }
+
+    /// Ships the damaged and the missing files again. Returns how many there are in all, and what is still lacking.
+    async fn repair_files(&self, reads_all: bool) -> Result<(usize, Option<String>), Error> {
+        let Shipper { cluster, status, .. } = self.shipper;
+        let damaged = || self.damaged.lock().unwrap_or_else(PoisonError::into_inner);
+        let state = State::clone(&cluster.state());
+        self.ship_archive().await?;
+        let shipped = self.repository.files_of(&self.history).await?;
+        let found = files::find_damaged(self.repository, &shipped, &state, reads_all).await?;
+        damaged().extend(found);
+        let is_lacking = |hash: &FileHash| shipped.names(hash).is_empty() || damaged().contains(hash);
+        let describe = |lacks: &dyn Fn(&FileHash) -> bool| {
+            let segments = state.archive_segments().filter(|segment| lacks(&segment.file));
+            describe_segments(segments, client::timestamp).map(|what| format!("it lacks {what}"))
+        };
+        if let Some(why) = describe(&is_lacking).filter(|_| self.chain().has_snapshot()) {
+            tracing::error!(why, "the backup cannot be restored whole; shipping those files again");
+            status.lock().damage = Some(why);
+        }
+        let mut left = BTreeSet::new();
+        // A picture that is merely missing may be on its way.
+        let is_wanted = |hash: &FileHash| state.archive_files().contains(hash) || !shipped.names(hash).is_empty();
+        for hash in state.files().filter(|hash| is_lacking(hash) && is_wanted(hash)).collect::<Vec<_>>() {
+            if !files::ship_again(cluster, self.repository, &self.history, &shipped, hash).await? {
+                left.insert(hash);
+            }
+        }
+        damaged().retain(|hash| left.contains(hash));
+        let is_in_use = |hash: &FileHash| left.contains(hash) && cluster.state().references_file(hash);
+        Ok((shipped.len(), describe(&is_in_use).map(|why| format!("{why}, which no node has sent"))))
     }
 
     /// Ships a snapshot if one is due or objects are missing. Returns the number of segments since the newest snapshot.
@@ -186,8 +242,6 @@ impl Session<'_> {
 
     async fn ship_snapshot(&self) -> Result<Snapshot, Error> {
         let (state, log_bytes) = (self.shipper.cluster.detach(), self.chain().log_bytes_since);
-        // A snapshot also replaces the files that have disappeared from the repository.
-        *self.archive_shipped.lock().await = None;
         self.ship_archive().await?;
         let (snapshot, bytes) =
             Box::pin(self.repository.put_snapshot(&self.history, state, &self.shipper.scratch)).await?;
@@ -203,7 +257,7 @@ impl Session<'_> {
         let mut shipped = self.archive_shipped.lock().await;
         let files = self.shipper.cluster.state().archive_files().clone();
         if *shipped != Some(files.digest()) && files != FileSet::default() {
-            Box::pin(self.ship_missing_files(&files)).await?;
+            Box::pin(files::ship_missing(&self.shipper.cluster, self.repository, &self.history, &files)).await?;
             *shipped = Some(files.digest());
         }
         Ok(())
@@ -216,27 +270,12 @@ impl Session<'_> {
             // After each snapshot too, which replaces pictures that have disappeared from the repository.
             let files = cluster.state().image_files().clone();
             let wanted = Some((files.digest(), self.chain().snapshot));
-            if complete_for != wanted && status.record(Job::Pictures, self.ship_missing_files(&files).await).is_some() {
+            let shipping = files::ship_missing(cluster, self.repository, &self.history, &files);
+            if complete_for != wanted && status.record(Job::Pictures, shipping.await).is_some() {
                 complete_for = wanted;
             }
             sleep(intervals.ship).await;
         }
-    }
-
-    async fn ship_missing_files(&self, files: &FileSet) -> Result<(), Error> {
-        let cluster = &self.shipper.cluster;
-        let shipped = self.repository.files(&self.history).await?;
-        let referenced: BTreeSet<_> = files.hashes().collect();
-        for hash in referenced {
-            let file = ShippedFile { tag: self.repository.file_tag(&hash), shipped_at_ms: cluster.now_ms() };
-            // A file that no node has is not a failure of shipping. Verification reports it.
-            if !shipped.contains_key(&file.tag)
-                && let Some(bytes) = cluster.file(hash).await?
-            {
-                self.repository.put_file(&self.history, &file, bytes.into()).await?;
-            }
-        }
-        Ok(())
     }
 
     async fn prune_after_snapshots(&self, keep_days: u16) -> Infallible {

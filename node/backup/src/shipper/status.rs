@@ -41,6 +41,8 @@ pub(super) struct Tracked {
     pub(super) snapshot_wanted_ms: u64,
     /// What a restore would lack. Only a check that passes clears it.
     pub(super) damage: Option<String>,
+    /// Whether another leader has found it, and so only that one knows which files are damaged.
+    is_damage_inherited: bool,
     errors: BTreeMap<Job, String>,
 }
 
@@ -70,6 +72,7 @@ impl ShipperStatus {
             tracked.saved_until = Instant::now().checked_sub(leader.behind);
             (tracked.snapshot_at_ms, tracked.shipped) = (leader.snapshot_at_ms, leader.shipped);
             tracked.damage = leader.error.clone().filter(|_| leader.is_unusable);
+            tracked.is_damage_inherited = leader.is_unusable;
             tracked.errors = leader.error.into_iter().map(|error| (Job::Log, error)).collect();
         }
     }
@@ -81,6 +84,10 @@ impl ShipperStatus {
 
     pub(super) fn lock(&self) -> MutexGuard<'_, Tracked> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn take_inherited_damage(&self) -> bool {
+        std::mem::take(&mut self.lock().is_damage_inherited)
     }
 
     pub(super) fn pause(&self) {

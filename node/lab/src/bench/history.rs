@@ -3,10 +3,11 @@
 use std::cell::Cell;
 
 use anyhow::Context;
-use client::{Output, RestClient, RestError, now_ms, text, timestamp};
+use client::{Output, RestClient, now_ms, timestamp};
 use futures_util::future::try_join_all;
 use serde_json::{Value, json};
 
+use super::mix::Sale;
 use super::setup::{self, Target};
 use crate::local::clock::LaggingClock;
 
@@ -41,6 +42,11 @@ impl HistorySize {
 
     pub(super) const fn orders(self) -> u64 {
         self.weeks() * self.orders_per_week()
+    }
+
+    /// The orders whose performance is more than two weeks ago at the end.
+    pub(super) const fn settled_orders(self) -> u64 {
+        (self.weeks() - LEAD_WEEKS - 2) * self.orders_per_week()
     }
 
     pub(super) const fn showtimes(self) -> u64 {
@@ -120,26 +126,24 @@ async fn sell_week(
     showtimes: &[String],
     size: HistorySize,
     week: u64,
-) -> Result<(), RestError> {
+) -> anyhow::Result<()> {
     let next = &Cell::new(0);
     let sellers = target.nodes.iter().cycle().take(CONNECTIONS).map(|node| async move {
         let mut rest = RestClient::new(node.clone(), Some(&target.key));
         rest.wait_for_index(index);
         while next.get() < size.orders_per_week() {
             let nth = next.replace(next.get() + 1);
-            let showtime = showtimes.get(nth as usize % showtimes.len()).cloned().unwrap_or_default();
-            let seat = 2 * (nth as usize / showtimes.len()) as u32;
-            let places = json!({"places": [setup::place_id(seat), setup::place_id(seat + 1)]});
-            // Replies to keys are kept for a day of real time, which would here be the replies of all years.
-            let hold = rest.post_without_key(&format!("/api/v1/showtimes/{showtime}/holds"), &places).await?;
-            let surname = surname((week * size.orders_per_week() + nth) % size.customers());
-            let order = json!({
-                "holds": [text(&hold, "id")], "payment": {"method": "box_office", "kind": "cash"},
-                "buyer": {"name": format!("Alex {surname}"), "email": format!("{surname}@example.org")},
-            });
-            rest.post_without_key("/api/v1/orders", &order).await?;
+            let number = week * size.orders_per_week() + nth;
+            let surname = surname(number % size.customers());
+            let sale = Sale {
+                number,
+                showtime: showtimes.get(nth as usize % showtimes.len()).context("a showtime")?,
+                first_seat: 2 * (nth as usize / showtimes.len()) as u32,
+                buyer: json!({"name": format!("Alex {surname}"), "email": format!("{surname}@example.org")}),
+            };
+            sale.make(&mut rest).await?;
         }
-        Ok::<_, RestError>(())
+        anyhow::Ok(())
     });
     try_join_all(sellers).await.map(drop)
 }

@@ -8,6 +8,7 @@ mod live;
 mod load;
 mod machine;
 mod memory;
+mod mix;
 mod noisy_neighbour;
 mod orders;
 mod overload;
@@ -207,7 +208,7 @@ impl Bench {
             let _ = write!(config, "[rates]\norganization = [{}, 1]\n", noisy_neighbour::ORGANIZATION_LIMIT_PER_S);
         }
         let mut provider = None;
-        if args.orders {
+        if args.orders || args.history().is_some() {
             let port = local::free_ports(1)?.first().context("a port")?.http;
             let prepared = Provider::prepare(&folder, port)?;
             config.push_str(&prepared.payment_settings().to_toml()?);

@@ -160,7 +160,11 @@ async fn buy(target: &Target, provider: &Provider, run_state: Rc<RunState>, nth:
 }
 
 /// Polls an order until `extract` returns a value.
-async fn poll_order<T>(rest: &mut RestClient, order: &str, extract: impl Fn(&Value) -> Option<T>) -> anyhow::Result<T> {
+pub(super) async fn poll_order<T>(
+    rest: &mut RestClient,
+    order: &str,
+    extract: impl Fn(&Value) -> Option<T>,
+) -> anyhow::Result<T> {
     let deadline = Instant::now() + ORDER_TIMEOUT;
     loop {
         let current = rest.get(&format!("/api/v1/orders/{order}?consistency=local")).await?;

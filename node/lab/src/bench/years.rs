@@ -87,7 +87,7 @@ pub(super) async fn run(
     let empty = empty?;
     let object = |figures: &Figures| figures.iter().copied().collect::<Value>();
     let value = json!({
-        "archived_orders": archived,
+        "archived_orders": archived, "settled_orders": size.settled_orders(),
         "orders": size.orders(), "showtimes": size.showtimes(), "customers": size.customers(),
         "empty": object(&empty), "with_history": object(&full),
         "queries": queries.iter().map(|(name, latency)| (*name, json!(latency))).collect::<Value>(),
@@ -96,8 +96,12 @@ pub(super) async fn run(
         let row = |name: &str, one: f64, other: f64| vec![name.to_owned(), format!("{one:.2}"), format!("{other:.2}")];
         let nodes: Vec<_> = empty.iter().zip(&full).map(|(empty, full)| row(empty.0, empty.1, full.1)).collect();
         let queries: Vec<_> = queries.iter().map(|(name, took)| row(name, took.p50_ms, took.max_ms)).collect();
-        let nodes = table(&["", "empty", &format!("{} orders, {archived} archived", size.orders())], &nodes);
-        format!("{nodes}\n\n{}", table(&["query", "p50 ms", "slowest ms"], &queries))
+        let nodes = table(&["", "empty", &format!("{} orders", size.orders())], &nodes);
+        let (settled, percent) = (size.settled_orders(), 100.0 * ratio(archived, size.settled_orders()));
+        format!(
+            "archived: {archived} of {settled} settled orders, {percent:.1} %\n\n{nodes}\n\n{}",
+            table(&["query", "p50 ms", "slowest ms"], &queries)
+        )
     });
     Ok(())
 }

@@ -17,7 +17,7 @@ use crate::config::read_private_file;
 use repository::{RepositoryArgs, VerifyArgs};
 pub(crate) use repository::{parse_time, progress_printer};
 use restore::RestoreArgs;
-pub(crate) use restore::{BEFORE_OPENING_SALES, Restoration};
+pub(crate) use restore::{BEFORE_OPENING_SALES, Restoration, RestoreOptions};
 
 const SNAPSHOT: &str = "/api/v1/cluster/backup/snapshot";
 const STATUS: &str = "/api/v1/cluster/backup/status";
@@ -162,7 +162,11 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             let query = [(copy, "?as=copy"), (replace, "?as=successor")].into_iter().find(|(is_set, _)| *is_set);
             let path = format!("/api/v1/cluster/backup/open-sales{}", query.map_or("", |(_, query)| query));
             rest.post_empty(&path).await?;
-            output.result(&json!({ "sales_closed": false }), || "Sales are open.".to_owned());
+            // Sales are open by now, so a status that cannot be read is no failure.
+            let warning = rest.get(STATUS).await.ok().and_then(|status| unblocked_warning(&status));
+            output.result(&json!({ "sales_closed": false, "warning": warning }), || {
+                warning.iter().fold("Sales are open.".to_owned(), |text, warning| format!("{text}\n{warning}"))
+            });
         }
         BackupCommand::SendSetAside => {
             let count = set_aside(&rest.get(STATUS).await?);
@@ -177,6 +181,13 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
         BackupCommand::Secret { repository, config } => Box::pin(restore::secret(&repository, &config, output)).await?,
     }
     Ok(())
+}
+
+fn unblocked_warning(status: &Value) -> Option<String> {
+    let count = status.get("lost_sales_unblocked")?.as_u64().filter(|count| *count > 0)?;
+    Some(format!(
+        "WARNING: lost sales whose seats are NOT blocked: {count}. Block them yourself; see /admin/lost-sales"
+    ))
 }
 
 /// Returns the snapshot's time once it has been shipped.
@@ -240,6 +251,7 @@ fn describe(status: &Value) -> String {
     }));
     let lost = status.get("lost_sales").and_then(Value::as_u64).filter(|count| *count > 0);
     lines.extend(lost.map(|count| format!("lost sales that wait for a decision: {count}; see /admin/lost-sales")));
+    lines.extend(unblocked_warning(status));
     if set_aside(status) > 0 {
         lines.push(format!("{} messages are set aside: `usher backup send-set-aside` sends them", set_aside(status)));
     }

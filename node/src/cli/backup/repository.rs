@@ -112,7 +112,7 @@ async fn report_damage(globals: &Globals, report: &Report, cluster: Option<&Valu
     let is_own = target.is_some_and(|target| target.trim_end_matches('/') == location.trim_end_matches('/'));
     let Some(problem) = report.problems.last().filter(|_| is_own && report.sound_from_ms.is_none()) else { return "" };
     match globals.rest().post(SNAPSHOT, &json!({ "problem": problem })).await {
-        Ok(_) => "\nThe cluster has been told, and is shipping that snapshot now.",
+        Ok(_) => "\nThe cluster has been told, and is doing that now.",
         Err(_) => "\nThe cluster has not taken the request for that snapshot: see `usher backup status`.",
     }
 }
@@ -175,7 +175,10 @@ fn describe(report: &Report) -> String {
     lines.push(match report.sound_from_ms {
         _ if problems.is_empty() => "No seat ever had two owners, and the books balance.".to_owned(),
         Some(at_ms) => format!("Everything from {0} on is sound. To check only that: --from {0}", timestamp(at_ms)),
-        None => "If the cluster is running, `usher backup snapshot` makes the present restorable again.".to_owned(),
+        None => {
+            "If the cluster is running, `usher backup snapshot` ships what is damaged again. Then verify once more."
+                .to_owned()
+        }
     });
     lines.join("\n")
 }

@@ -1,6 +1,6 @@
 //! `usher backup restore` and `usher backup secret`.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fs::OpenOptions;
 use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
@@ -8,10 +8,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context as _;
-use backup::restore::{self, LaterOrder, Rebuilt, WaitingMessages};
+use backup::later::{self, Known, Later, LaterOrder};
+use backup::restore::{self, Rebuilt, WaitingMessages};
 use backup::{ClusterSecrets, History, OnProgress, Repository};
-use booking::State;
-use booking::command::MarkRestored;
+use booking::command::{ChangeLostSalesSearch, MarkRestored, SearchChange};
+use booking::operations::backups::lost_commands::{LossCount, LossTopic};
+use booking::{Payload as _, State};
 use clap::Args;
 use client::{NegativeResult, Output, table, text, timestamp};
 use raft::DetachedState;
@@ -24,12 +26,25 @@ use crate::cli::{offline, read_config};
 use crate::config::{Config, read_secrets};
 
 pub(crate) const BEFORE_OPENING_SALES: &str = "Sales are closed after the restore. Next:
-  1. Open Lost sales in the staff pages (/admin/lost-sales). It lists what was sold after the backup, with the seats
-     blocked. Restore or refund each sale there, now or later.
-  2. Ask the desk about its last sales, and block the seats of those that are not listed.
+  1. Open Lost sales in the staff pages (/admin/lost-sales). It lists what was sold or exchanged after the backup, with
+     the seats blocked where they are known. Restore or refund each sale there, now or later.
+  2. Go through the rest of that page. Without the old cluster's later log, nobody knows who has been erased, has
+     refused marketing or has lost their access since, so do those again.
+  3. Ask the desk about its last sales, exchanges and refunds, and block the seats of those that are not listed.
      Then import the bank statements since the backup again.
-  3. Open sales on the page Today, or with: usher backup open-sales
+  4. Open sales on the page Today, or with: usher backup open-sales
      That stops the old cluster, should it come back. For a trial or a copy, add --copy.";
+
+/// What both ways to restore the continuous backup take.
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct RestoreOptions {
+    /// Restore although the backup lacks files of the archive.
+    #[arg(long)]
+    incomplete: bool,
+    /// With --to: do not repeat the later erasures, refusals and revocations, because they are what you want to undo.
+    #[arg(long, requires = "to")]
+    no_repeat: bool,
+}
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
@@ -44,6 +59,8 @@ pub(crate) struct RestoreArgs {
     /// Only show what would be restored, and the sales that would be lost.
     #[arg(long)]
     dry_run: bool,
+    #[command(flatten)]
+    options: RestoreOptions,
 }
 
 pub(super) async fn restore(args: &RestoreArgs, output: Output) -> anyhow::Result<()> {
@@ -53,18 +70,22 @@ pub(super) async fn restore(args: &RestoreArgs, output: Output) -> anyhow::Resul
     let (repository, history) = args.repository.open_history(args.to).await?;
     let node = config.as_ref().map(|config| offline::open_empty(config).map(|disk| (config, disk))).transpose()?;
     let scratch = config.as_ref().map_or_else(std::env::temp_dir, |config| config.node.data_dir.clone());
-    let restoration = Box::pin(Restoration::prepare(repository, history, args.to, &scratch)).await?;
-    let (as_of, orders, mut warnings) = (restoration.as_of(), restoration.later_orders(), restoration.warnings.clone());
+    let restoration = Box::pin(Restoration::prepare(repository, history, args.to, args.options, &scratch)).await?;
+    let (as_of, orders, changes) = (restoration.as_of(), restoration.later_orders(), restoration.later_changes());
+    let (mut warnings, is_complete) = (restoration.warnings.clone(), restoration.lacking.is_none());
     let (history, index, mut cluster) = (restoration.history.id.clone(), restoration.state.index(), None);
     if let Some((config, disk)) = node {
+        restoration.check_complete(&config.node.data_dir)?;
         warnings.extend(install_secrets(config, &restoration.secrets().await?)?);
         cluster = Some(format!("{:032x}", Box::pin(restoration.write_to(config, &disk, &mut warnings)).await?));
     }
     let value = json!({
         "cluster": cluster, "history": history, "index": index, "as_of": as_of, "later_orders": orders,
-        "warnings": warnings,
+        "later_changes": changes, "complete": is_complete, "warnings": warnings,
     });
-    output.result(&value, || describe(config.as_ref(), &as_of, &orders, &warnings));
+    output.result(&value, || {
+        describe(config.as_ref(), &what_is_restored(is_complete, &as_of), caveats(&orders, &changes, &warnings))
+    });
     Ok(())
 }
 
@@ -73,44 +94,83 @@ pub(crate) struct Restoration {
     repository: Repository,
     history: History,
     state: DetachedState,
+    options: RestoreOptions,
     is_earlier: bool,
-    /// The last moment of the history, if an earlier one is restored.
-    later: Option<Rebuilt>,
+    /// The rest of the history, if an earlier moment is restored.
+    later: Option<Later>,
+    /// What the archive will lack.
+    lacking: Option<String>,
     warnings: Vec<String>,
 }
 
 impl Restoration {
-    /// `scratch` needs room for a snapshot.
+    /// `scratch` needs room for a snapshot. If it is a data folder, its `files/` stand in for those that the backup lacks.
     pub(crate) async fn prepare(
         repository: Repository,
         history: History,
         to_ms: Option<u64>,
+        options: RestoreOptions,
         scratch: &Path,
     ) -> anyhow::Result<Self> {
         let progress = progress_printer();
         let Rebuilt { mut state, mut warnings } =
             restore::rebuild(&repository, &history, to_ms, scratch, &progress).await?;
         let is_earlier = to_ms.is_some_and(|to_ms| to_ms < history.until_ms);
-        let later = if is_earlier {
-            latest(&repository, &history, &mut state, scratch, &progress, &mut warnings).await?
+        let mut later = if is_earlier {
+            read_later(&repository, &history, &mut state, scratch, &progress, &mut warnings).await?
         } else {
             None
         };
-        Ok(Self { repository, history, state, is_earlier, later, warnings })
+        later.iter_mut().filter(|_| options.no_repeat).for_each(|later| later.lost.repeat_nothing());
+        let segments: Vec<_> = state.state().archive_files().hashes().collect();
+        let (count, shipped) = (segments.len(), repository.files_of_all_histories().await?);
+        let on_read = |read| progress(&format!("checked {read} of {count} files of the archive"));
+        let missing = shipped.unreadable(segments, on_read).await?.into_iter();
+        let missing = missing.filter(|hash| !storage::has_sound_file(scratch, hash)).collect();
+        let lacking = offline::lacking_segments(state.state(), &missing);
+        warnings.extend(lacking.clone());
+        Ok(Self { repository, history, state, options, is_earlier, later, lacking, warnings })
     }
 
-    pub(crate) fn as_of(&self) -> String {
+    /// Fails if the archive would be incomplete, unless that has been allowed.
+    pub(crate) fn check_complete(&self, data: &Path) -> anyhow::Result<()> {
+        let lacking = self.lacking.as_ref().filter(|_| !self.options.incomplete);
+        lacking.map_or(Ok(()), |lacking| Err(offline::refuse_incomplete(lacking, data)))
+    }
+
+    pub(crate) fn summary(&self) -> String {
+        what_is_restored(self.lacking.is_none(), &self.as_of())
+    }
+
+    fn as_of(&self) -> String {
         timestamp(self.state.state().now_ms())
     }
 
     fn later_orders(&self) -> Vec<Value> {
-        let Some(later) = self.later.as_ref().map(|later| later.state.state()) else { return Vec::new() };
-        restore::later_orders(self.state.state(), later).iter().map(|order| order_json(later, order)).collect()
+        let Some(later) = &self.later else { return Vec::new() };
+        later.orders(self.state.state()).iter().map(|order| order_json(later.state.state(), order)).collect()
     }
 
-    /// The warnings, and the sales that would be lost.
+    /// For each topic, how many commands will be repeated and how many only counted.
+    fn later_changes(&self) -> Vec<Value> {
+        let mut counts = BTreeMap::<LossTopic, LossCount>::new();
+        for lost in self.later.iter().map(|later| &later.lost) {
+            lost.repeats
+                .iter()
+                .filter_map(|one| one.topic)
+                .for_each(|topic| counts.entry(topic).or_default().repeated += 1);
+            lost.counts.iter().for_each(|(topic, count)| counts.entry(*topic).or_default().missing += count);
+        }
+        let line = |(topic, LossCount { repeated, missing })| {
+            let (topic, description) = api::describe_loss(topic);
+            json!({ "topic": topic, "description": description, "repeated": repeated, "missing": missing })
+        };
+        counts.into_iter().map(line).collect()
+    }
+
+    /// The warnings, and what would be lost.
     pub(crate) fn caveats(&self) -> Vec<String> {
-        caveats(&self.later_orders(), &self.warnings)
+        caveats(&self.later_orders(), &self.later_changes(), &self.warnings)
     }
 
     pub(crate) async fn secrets(&self) -> anyhow::Result<ClusterSecrets> {
@@ -127,79 +187,105 @@ impl Restoration {
     /// Returns the new cluster's id.
     async fn write_to(self, config: &Config, disk: &Arc<dyn Disk>, warnings: &mut Vec<String>) -> anyhow::Result<u128> {
         let Self { repository, history, state, is_earlier, later, .. } = self;
-        let files = Files::open(disk.clone())?;
-        let missing = restore::copy_files(&repository, &history, state.state(), &files, &progress_printer()).await?;
-        let stored: BTreeSet<_> = files.list()?.into_iter().collect();
-        let segments = state.state().archive_files().hashes().filter(|hash| !stored.contains(hash)).count();
-        warnings.extend(offline::missing_segments_warning(segments));
-        let pictures = missing.saturating_sub(segments);
+        let missing =
+            restore::copy_files(&repository, state.state(), &Files::open(disk.clone())?, &progress_printer()).await?;
+        let pictures = missing.iter().filter(|hash| !state.state().archive_files().contains(hash)).count();
+        let lacking = offline::lacking_segments(state.state(), &missing.into_iter().collect());
+        warnings.extend(lacking.filter(|lacking| Some(lacking) != self.lacking.as_ref()));
         warnings
             .extend((pictures > 0).then(|| format!("{pictures} picture files are missing: upload the pictures again")));
         let unknown = if is_earlier { WaitingMessages::Unknown } else { WaitingMessages::Unsent };
         let waiting = later.as_ref().map_or(unknown, |later| WaitingMessages::AsIn(later.state.state()));
         let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: true };
         let mut commands = restore::commands(state.state(), mark, waiting);
-        commands.extend(restore::lost_sales(
-            state.state(),
-            &history,
-            later.as_ref().map_or(&state, |later| &later.state),
-        ));
+        let read = SearchChange::HistoryRead { history: history.id.into(), index: state.index() };
+        commands.push(ChangeLostSalesSearch(read).into_command());
+        commands.extend(later.iter().flat_map(|later| later.commands(state.state())));
         Ok(state.restore(commands, disk, &config.peer_address(), &config.node_url())?.cluster_id)
     }
 }
 
-/// The last moment of the history, to compare with. Damage there must not stop the restore of an earlier one.
-async fn latest(
+/// The rest of the history, to compare with. Damage there must not stop the restore of an earlier moment.
+async fn read_later(
     repository: &Repository,
     history: &History,
     restored: &mut DetachedState,
     scratch: &Path,
     progress: OnProgress<'_>,
     warnings: &mut Vec<String>,
-) -> anyhow::Result<Option<Rebuilt>> {
+) -> anyhow::Result<Option<Later>> {
     let comparable = async {
-        let mut later = restore::rebuild(repository, history, None, scratch, progress).await?;
-        restore::recall_differences(repository, history, &mut later.state, restored.state()).await?;
-        restore::recall_differences(repository, history, restored, later.state.state()).await?;
-        Ok(later)
+        let mut later = later::read(repository, history, Known::Index(restored.index()), scratch, progress).await?;
+        later.lost.has_gap |= !later::recall_differences(repository, &mut later.state, restored.state()).await?;
+        later.lost.has_gap |= !later::recall_differences(repository, restored, later.state.state()).await?;
+        Ok::<_, backup::Error>(later)
     };
     match Box::pin(comparable).await {
         Err(backup::Error::Damaged(_)) => {
             warnings.push("the later sales cannot be listed, because the rest of the backup is damaged".to_owned());
             Ok(None)
         }
-        rebuilt => Ok(Some(rebuilt?)),
+        later => {
+            let later = later?;
+            let gap = "parts of the later backup are missing or damaged, so more may be lost than is listed";
+            warnings.extend(later.lost.has_gap.then(|| gap.to_owned()));
+            Ok(Some(later))
+        }
     }
 }
 
-fn order_json(later: &State, LaterOrder { order, is_sale_lost, refunded }: &LaterOrder<'_>) -> Value {
+fn order_json(later: &State, &LaterOrder { order, paid, refunded, exchanges }: &LaterOrder<'_>) -> Value {
     let money = |amount| format!("{} {}", api::format_decimal(amount, order.total.currency), order.total.currency);
     json!({
         "order": order.id.to_string(), "booking_reference": order.booking_reference().to_string(),
         "organization": order.organization.to_string(),
         "placed_at": timestamp(order.placed_at_ms), "name": order.buyer.name, "email": order.buyer.email,
-        "paid": money(if *is_sale_lost { order.received() } else { 0 }), "refunded": money(*refunded),
+        "paid": money(paid), "refunded": money(refunded), "exchanges": exchanges,
         "places": later.describe_places(&order.parts),
     })
 }
 
-fn caveats(orders: &[Value], warnings: &[String]) -> Vec<String> {
+fn caveats(orders: &[Value], changes: &[Value], warnings: &[String]) -> Vec<String> {
+    let list = |all: &[Value], head: &[&str]| {
+        let cell = |one: &Value, name: &str| {
+            one.get(name).and_then(Value::as_u64).map_or_else(|| text(one, name), |count| count.to_string())
+        };
+        table(head, &all.iter().map(|one| head.iter().map(|name| cell(one, name)).collect()).collect::<Vec<Vec<_>>>())
+    };
     let mut lines: Vec<String> = warnings.iter().map(|warning| format!("WARNING: {warning}")).collect();
     if !orders.is_empty() {
-        let head = ["order", "booking_reference", "name", "email", "paid", "refunded", "places"];
-        let rows: Vec<Vec<String>> = orders.iter().map(|order| head.map(|name| text(order, name)).to_vec()).collect();
-        lines.push(format!("\nLater sales and refunds, which go to the list of lost sales: {}", orders.len()));
-        lines.push(table(&head, &rows));
+        lines.push(format!(
+            "\nLater sales, exchanges and refunds, which go to the list of lost sales: {}",
+            orders.len()
+        ));
+        lines.push(list(
+            orders,
+            &["order", "booking_reference", "name", "email", "paid", "refunded", "exchanges", "places"],
+        ));
+    }
+    if !changes.is_empty() {
+        lines.push(
+            "\nOther later changes. Usher repeats some by itself, and staff enter the missing ones again:".to_owned(),
+        );
+        lines.push(list(changes, &["description", "repeated", "missing"]));
     }
     lines
 }
 
-fn describe(config: Option<&Config>, as_of: &str, orders: &[Value], warnings: &[String]) -> String {
+fn what_is_restored(is_complete: bool, as_of: &str) -> String {
+    if is_complete {
+        format!("all data as it was at {as_of}")
+    } else {
+        format!("the data as it was at {as_of}, but only a part of the archive")
+    }
+}
+
+fn describe(config: Option<&Config>, what: &str, caveats: Vec<String>) -> String {
     let mut lines = vec![match config.map(|config| config.node.data_dir.display()) {
-        Some(folder) => format!("{folder} now holds a one-node cluster, with all data as it was at {as_of}."),
-        None => format!("This would restore all data as it was at {as_of}. Nothing has been changed."),
+        Some(folder) => format!("{folder} now holds a one-node cluster, with {what}."),
+        None => format!("This would restore {what}. Nothing has been changed."),
     }];
-    lines.extend(caveats(orders, warnings));
+    lines.extend(caveats);
     if config.is_some() {
         lines.push(format!(
             "\nStart the node, and let the others join with empty data folders.\n\n{BEFORE_OPENING_SALES}"

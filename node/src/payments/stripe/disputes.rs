@@ -1,5 +1,5 @@
-//! Converts Stripe's dispute events into reports about an order. The event does not name the order, so it is looked up
-//! at Stripe.
+//! Converts Stripe's disputes into reports about an order. A dispute does not name the order, so its payment is looked
+//! up at Stripe.
 
 use std::sync::Arc;
 
@@ -14,6 +14,9 @@ use serde_json::Value;
 use super::objects::{self, text};
 use super::{LOOKUP_TIMEOUT, Stripe, amounts, path_segment};
 use crate::payments::error::ParseError;
+
+/// A dispute usually takes up to three months, and an appeal longer.
+const DISPUTE_LASTS_S: u64 = 365 * 86_400;
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -38,10 +41,12 @@ struct DisputeJson {
     created: u64,
 }
 
-fn parse_dispute(event: &Value, object: &Value) -> Result<Dispute, ParseError> {
+fn time_ms(value: &Value, pointer: &str) -> Option<u64> {
+    value.pointer(pointer)?.as_u64().map(|seconds| seconds.saturating_mul(1_000))
+}
+
+fn parse_dispute(object: &Value, as_of_ms: u64) -> Result<Dispute, ParseError> {
     let form = DisputeJson::deserialize(object)?;
-    let time_ms =
-        |value: &Value, pointer| value.pointer(pointer)?.as_u64().map(|seconds| seconds.saturating_mul(1_000));
     Ok(Dispute {
         reference: form.id,
         state: match form.status {
@@ -56,15 +61,33 @@ fn parse_dispute(event: &Value, object: &Value) -> Result<Dispute, ParseError> {
         opened_at_ms: form.created.saturating_mul(1_000),
         // A `due_by` of zero means that the bank accepts no response to the dispute.
         respond_by_ms: time_ms(object, "/evidence_details/due_by").filter(|at_ms| *at_ms > 0),
-        as_of_ms: time_ms(event, "/created").ok_or(ParseError::NoEventTime)?,
+        as_of_ms,
     })
+}
+
+impl Stripe {
+    /// The present state of the disputes that may have changed since a time. Stripe sends no webhook a second time.
+    pub(super) async fn disputes_open_since(&self, since_ms: u64) -> Result<Vec<ReportDispute>, CallError> {
+        // An event of the same second must count as the newer one, and Stripe dates events by the second.
+        let (as_of_ms, mut reports) = ((client::now_ms() / 1_000).saturating_sub(1) * 1_000 + 1, Vec::new());
+        let from_s = (since_ms / 1_000).saturating_sub(DISPUTE_LASTS_S);
+        let list = format!("/v1/disputes?expand%5B0%5D=data.payment_intent&created%5Bgte%5D={from_s}&");
+        self.for_each_object(&list, |object| {
+            if let Some((organization, order)) = object.get("payment_intent").and_then(objects::order_of) {
+                reports.push(ReportDispute { organization, order, dispute: parse_dispute(object, as_of_ms)? });
+            }
+            Ok(())
+        })
+        .await?;
+        Ok(reports)
+    }
 }
 
 pub(super) fn parse_event(stripe: Arc<Stripe>, event: &Value, object: &Value) -> Result<ProviderEvent, ParseError> {
     // Usher makes no charge without a payment intent, so a dispute without one is not about an order.
     let Some(payment) = text(object, "/payment_intent") else { return Ok(ProviderEvent::Ignored) };
     let path = format!("/v1/payment_intents/{}", path_segment(payment).map_err(ParseError::InvalidId)?);
-    let dispute = parse_dispute(event, object)?;
+    let dispute = parse_dispute(object, time_ms(event, "/created").ok_or(ParseError::NoEventTime)?)?;
     Ok(ProviderEvent::Lookup(Lookup(Box::pin(async move {
         let payment = match tokio::time::timeout(LOOKUP_TIMEOUT, stripe.calls.get(&path)).await {
             Ok(Ok(payment)) => payment,
@@ -91,7 +114,7 @@ mod tests {
         let read = |status: &str| {
             let object = json!({"id": "du_1", "status": status, "amount": 900, "currency": "eur", "created": 1,
                 "reason": "fraudulent", "evidence_details": {"due_by": 0}});
-            parse_dispute(&json!({"created": 2}), &object)
+            parse_dispute(&object, 2_000)
         };
         for (statuses, state) in [
             ("needs_response warning_needs_response appeal_needs_response", DisputeState::NeedsResponse),

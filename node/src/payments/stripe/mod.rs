@@ -56,6 +56,8 @@ const CANCEL_ROUNDS: u32 = 3;
 /// How far back open payments are looked for. Older sessions have expired, and older authorizations run out by
 /// themselves.
 const OPEN_LOOKBACK_S: u64 = 2 * 24 * 3_600;
+/// A bank can take 30 days to return a refund that it cannot pay in.
+const REFUND_MAY_FAIL_S: u64 = 35 * 86_400;
 
 /// The timeout for a Stripe call that a request to Usher's own API is waiting for.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
@@ -325,12 +327,17 @@ impl Provider for Stripe {
             Ok(())
         })
         .await?;
-        self.for_each_object(&format!("/v1/refunds?{recent}"), |object| {
-            activity.refunds.extend(metadata::made_refund(object, amount(object, "amount")?)?);
+        let may_fail_from_s = (since_ms / 1_000).saturating_sub(REFUND_MAY_FAIL_S);
+        self.for_each_object(&format!("/v1/refunds?created%5Bgte%5D={may_fail_from_s}&"), |object| {
+            activity.refunds.extend(metadata::made_refund(object, amount(object, "amount")?, since_ms)?);
             Ok(())
         })
         .await?;
         activity.refunds.reverse();
+        match self.disputes_open_since(since_ms).await {
+            Ok(disputes) => activity.disputes = disputes,
+            Err(error) => activity.dispute_error = Some(error),
+        }
         Ok(activity)
     }
 }

@@ -35,7 +35,7 @@ impl Form {
     }
 
     fn with_reference(self, name: &str, new: &NewIntent) -> Self {
-        metadata::of_payment(&new.reference)
+        metadata::of_payment(new.order, &new.reference, metadata::Room::STRIPE)
             .into_iter()
             .fold(self, |form, (key, text)| form.with(&format!("{name}[{key}]"), text))
     }
@@ -136,7 +136,7 @@ pub(super) fn intent(new: &NewIntent, token: &str, home: &str) -> Result<String,
 
 pub(super) fn refund(new: &NewRefund, payment_intent: &str) -> Result<String, RequestError> {
     let form = Form::default().with("payment_intent", payment_intent).with("amount", amounts::to_stripe(new.amount)?);
-    Ok(metadata::of_refund(new)
+    Ok(metadata::of_refund(new, metadata::Room::STRIPE)
         .into_iter()
         .fold(form, |form, (key, text)| form.with(&format!("metadata[{key}]"), text))
         .0)

@@ -194,6 +194,7 @@ impl Trial {
             refund: mint(RefundId::mint),
             tickets: [].into(),
             keeps_fees: false,
+            contents: None,
             attempt: 0,
             intent,
             amount,

@@ -22,7 +22,7 @@ struct Taken {
 
 fn taken_returns<'a>(state: &State, parts: impl IntoIterator<Item = (ShowtimeId, &'a PricedPlaces)>) -> Vec<Taken> {
     let mut prices: BTreeMap<(ShowtimeId, TicketPlace), Vec<i64>> = BTreeMap::new();
-    let has_returns = |id| state.returns().places_at(id).next().is_some() && state.follows(rules_version::NET_RESALE);
+    let has_returns = |id| state.has_open_returns(id) && state.follows(rules_version::NET_RESALE);
     for (showtime, places) in parts.into_iter().filter(|(id, _)| has_returns(*id)) {
         for unit in places.discounted_units() {
             prices.entry((showtime, unit.place)).or_default().push(unit.price - unit.discount);

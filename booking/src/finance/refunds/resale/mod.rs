@@ -106,6 +106,17 @@ fn is_sold_out(state: &State, showtime: &Showtime, place: TicketPlace) -> bool {
 }
 
 impl State {
+    /// Whether a sale at the showtime may have to repay somebody. Long after it, the returns may be in the archive.
+    pub(crate) fn has_open_returns(&self, showtime: ShowtimeId) -> bool {
+        self.returns().places_at(showtime).next().is_some() && !self.have_returns_lapsed(showtime)
+    }
+
+    pub(crate) fn have_returns_lapsed(&self, showtime: ShowtimeId) -> bool {
+        let cutoff_ms = self.now_ms().saturating_sub(limits::RETURN_LAPSES_MS);
+        self.follows(rules_version::ARCHIVED_GIFTS)
+            && self.showtime(showtime).is_some_and(|one| one.was_over_at(cutoff_ms))
+    }
+
     /// What the seller of a valid ticket would be repaid, in minor units, or why it cannot be returned.
     pub fn resale_amount(&self, order: &Order, ticket: &Ticket, by_staff: bool, now_ms: u64) -> Result<i64, Rejection> {
         let showtime = self.showtime_of(order, ticket)?;

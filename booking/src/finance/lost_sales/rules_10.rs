@@ -1,14 +1,13 @@
-//! Books refunds that were paid after the backup, so that their tickets are void and nobody pays them again.
+//! How rules 10 booked refunds that were paid after the backup. They knew of no exchanges, parts or failures.
 
+use super::catching_up::{can_credit, command_for};
 use super::{LostRefund, LostSale, RefundPaid};
-use crate::Added;
-use crate::command::{Actor, NewGift, RefundEvent, RefundOrder, ReportRefund};
+use crate::command::{Actor, RefundEvent, ReportRefund};
 use crate::finance::books::ledger::{Posting, PostingKind};
 use crate::finance::books::{order_postings, settlement};
-use crate::finance::gift_vouchers;
-use crate::finance::gift_vouchers::gift_changes::GiftState;
 use crate::finance::refunds::{self, Fees, NewRefund, Refund, RefundState};
 use crate::ids::{OrderId, RefundId};
+use crate::rules_version;
 use crate::selling::orders::{self, Order};
 use crate::state::{Context, State};
 
@@ -41,10 +40,6 @@ fn settle_repeat(state: &mut State, cx: &mut Context, order: &Order, lost: &Lost
     is_paid
 }
 
-pub(super) fn stands_for(booked: &Refund, lost: &LostRefund) -> bool {
-    booked.id == lost.id || booked.superseded_references.iter().any(|other| **other == *lost.id.to_string())
-}
-
 /// Returns false unless the lost refund was paid at the desk, with exactly the money that is due.
 fn record_payout(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, lost: &LostRefund) -> bool {
     let (RefundPaid::Desk(paid), due) = (&lost.paid, state.refund_money_amount(order.id, refund)) else { return false };
@@ -55,28 +50,6 @@ fn record_payout(state: &mut State, cx: &mut Context, order: &Order, refund: &Re
     let posting = paid.clone().into_posting(None, Posting { owed: -due, ..posting });
     settlement::record_payout(state, cx, order, refund.id, posting);
     true
-}
-
-/// Without its tickets, a refund can only be recognised as that of the whole order.
-fn command_for(state: &State, order: &Order, lost: &LostRefund) -> Option<RefundOrder> {
-    let tickets = lost.tickets.iter().map(|nth| Some(order.tickets.get(usize::from(*nth))?.id));
-    let command = RefundOrder {
-        id: lost.id,
-        order: order.id,
-        organization: Some(order.organization),
-        tickets: tickets.collect::<Option<_>>()?,
-        keeps_fees: lost.keeps_fees,
-        reason: "".into(),
-        gift: Added(None),
-    };
-    let amount = state.preview_refund(&command).ok()?;
-    (!lost.tickets.is_empty() || amount == lost.amount).then_some(command)
-}
-
-fn can_credit(state: &State, order: &Order, gift: &NewGift) -> bool {
-    let has_paid = order.gifts().iter().any(|tender| tender.gift == Some(gift.id));
-    let is_active = state.gift(gift.id).is_some_and(|gift| gift.state() == GiftState::Active);
-    (has_paid && is_active) || gift_vouchers::check_new(state, order.organization, gift).is_ok()
 }
 
 /// Records the payment of a refund that has just been booked. Returns false if staff have to do that.
@@ -99,6 +72,7 @@ pub(super) fn mark_as_paid(state: &mut State, cx: &mut Context, order: &Order, l
 
 /// The listed refund of this amount that is not booked yet. Staff name its tickets by refunding them.
 pub(crate) fn listed_with_amount(state: &State, order: &Order, amount: i64) -> Option<RefundId> {
+    (!state.follows(rules_version::LOST_CHANGES)).then_some(())?;
     let is_booked = |lost: &LostRefund| order.refunds.iter().any(|booked| booked.id == lost.id);
     let sale = state.lost_sale(order.id).filter(|sale| !sale.is_dismissed)?;
     sale.refunds.iter().find(|lost| lost.amount == amount && !is_booked(lost)).map(|lost| lost.id)

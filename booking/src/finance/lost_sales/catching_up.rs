@@ -1,0 +1,190 @@
+//! Books a listed order's refunds, disputes and payments of its invoice, as soon as the cluster has what they refer to.
+
+use itertools::Itertools;
+
+use super::contents::RefundContents;
+use super::paid_parts::{self, PaidParts};
+use super::{LostRefund, LostSale, RefundPaid};
+use crate::command::change::Change;
+use crate::command::{Actor, NewGift, RefundOrder, ReportDispute};
+use crate::finance::books::tenders::{DeskPayment, Tender};
+use crate::finance::books::{order_postings, settlement};
+use crate::finance::gift_vouchers;
+use crate::finance::gift_vouchers::gift_changes::GiftState;
+use crate::finance::merchants::disputes::{self, Dispute};
+use crate::finance::refunds::charges::Returned;
+use crate::finance::refunds::{self, Fees, NewRefund, Refund, RefundCause};
+use crate::ids::OrderId;
+use crate::selling::orders::{Order, Ticket};
+use crate::state::{Context, State};
+use crate::{Added, limits, rules_version};
+
+/// What becomes of a refund of which nothing has been paid. It may be the mistake that the restore was to undo.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Promised {
+    Wait,
+    Book,
+}
+
+/// Each step takes something off the list.
+enum Step<'a> {
+    /// The books have this refund, or should stand for it with that one.
+    Record(&'a LostRefund, Option<&'a Refund>),
+    Dispute(&'a Dispute),
+    /// `None` once the books have all of them.
+    InvoicePayment(Option<&'a DeskPayment>),
+    Refund(Box<Refund>, Vec<Ticket>, Option<&'a NewGift>),
+}
+
+/// Books as much of a listed order as is possible now. Returns whether there was anything.
+pub(crate) fn book(state: &mut State, cx: &mut Context, id: OrderId, promised: Promised) -> bool {
+    let mut is_any = false;
+    while let Some((sale, order)) = state.lost_sale(id).cloned().zip(state.order_in_memory(id).cloned()) {
+        let Some(step) = next_step(state, &sale, &order, promised) else { break };
+        is_any = true;
+        match step {
+            Step::Record(lost, refund) => {
+                super::change(state, cx, id, |sale| sale.refunds.retain(|other| other.id != lost.id));
+                refund.into_iter().for_each(|refund| paid_parts::record(state, cx, &order, refund, lost));
+            }
+            Step::Dispute(dispute) => {
+                super::change(state, cx, id, |sale| {
+                    sale.disputes.iter_mut().for_each(|all| all.retain(|other| other != dispute));
+                    sale.disputes.take_if(|all| all.is_empty());
+                });
+                let report = ReportDispute { organization: order.organization, order: id, dispute: dispute.clone() };
+                // A dispute beyond the limits is refused as its webhook would be.
+                disputes::report(state, cx, &report).ok();
+            }
+            Step::InvoicePayment(Some(paid)) => {
+                settlement::record_invoice_payment(state, cx, Actor::Node, &order, paid.clone());
+            }
+            Step::InvoicePayment(None) => drop(super::change(state, cx, id, |sale| sale.invoice_payments.take())),
+            Step::Refund(refund, tickets, gift) => {
+                refunds::void_and_pay_back(state, cx, Actor::Node, &order, &tickets, *refund, gift);
+            }
+        }
+        order_postings::post_order(state, cx, order.paid_order(), None);
+    }
+    is_any
+}
+
+/// Runs after every command, because any change to an order may be what its lost refunds have waited for.
+pub(crate) fn follow_changes(state: &mut State, cx: &mut Context) -> bool {
+    if state.lost_sales.sales.is_empty() {
+        return false;
+    }
+    let changed = cx.changes.iter().filter_map(|one| if let Change::OrderChanged(id) = one { Some(*id) } else { None });
+    let listed: Vec<OrderId> = changed.filter(|id| state.lost_sale(*id).is_some()).sorted().dedup().collect();
+    listed.into_iter().filter(|id| book(state, cx, *id, Promised::Wait)).count() > 0
+}
+
+pub(super) fn can_book(state: &State, sale: &LostSale) -> bool {
+    state.order(sale.id).is_some_and(|order| next_step(state, sale, order, Promised::Book).is_some())
+}
+
+/// News of booked refunds comes first, because a chargeback would set off those that seem unpaid. New refunds come
+/// last, because what they did not pay has been set off against a chargeback or an invoice.
+fn next_step<'a>(state: &State, sale: &'a LostSale, order: &'a Order, promised: Promised) -> Option<Step<'a>> {
+    let has_money = order.was_paid() || order.received() > 0;
+    if sale.is_dismissed || sale.order.is_some() || !has_money || !state.follows(rules_version::LOST_CHANGES) {
+        return None;
+    }
+    let news = |lost: &'a LostRefund| {
+        if paid_parts::is_booked(state, order, lost) {
+            return Some(Step::Record(lost, None));
+        }
+        let refund = paid_parts::booked_as(order, lost).or_else(|| paid_parts::repeat_of(order, lost))?;
+        paid_parts::can_record(state, order, refund, lost).then_some(Step::Record(lost, Some(refund)))
+    };
+    (sale.refunds.iter().find_map(news))
+        .or_else(|| sale.disputes().first().map(Step::Dispute))
+        .or_else(|| next_invoice_payment(state, order, sale.invoice_payments.as_ref()?))
+        .or_else(|| sale.refunds.iter().find_map(|lost| new_refund(state, sale, order, lost, promised)))
+}
+
+fn next_invoice_payment<'a>(state: &State, order: &Order, all: &'a [DeskPayment]) -> Option<Step<'a>> {
+    let next = all.get(state.invoice_payments_at_desk(order.id).len());
+    let is_covered =
+        |tender: &Tender| tender.gift.is_none_or(|gift| state.available_gift_balance(gift) >= tender.amount);
+    let fits = |paid: &DeskPayment| {
+        (1..=settlement::payable(state, order)).contains(&paid.amount()) && paid.tenders.iter().all(is_covered)
+    };
+    next.is_none_or(fits).then_some(Step::InvoicePayment(next))
+}
+
+/// The refund that `lost` is a part of, if it can be booked with all its listed parts.
+fn new_refund<'a>(
+    state: &State,
+    sale: &'a LostSale,
+    order: &Order,
+    lost: &'a LostRefund,
+    promised: Promised,
+) -> Option<Step<'a>> {
+    let parts: Vec<_> = sale.refunds.iter().filter(|other| other.whole() == lost.whole()).collect();
+    let is_wanted = promised == Promised::Book || !sale.is_only_promised(lost);
+    let is_possible =
+        order.refund_known_as(lost.whole()).is_none() && order.refunds.len() < limits::REFUNDS_PER_ORDER_MAX;
+    let is_in_turn = |contents: &RefundContents| {
+        contents.exchange.is_none() && !state.awaits_exchange(order.id, contents.tickets_issued)
+    };
+    (is_wanted && is_possible && lost.contents.as_deref().is_none_or(is_in_turn)).then_some(())?;
+    let (refund, tickets) = match lost.contents.as_deref().filter(|contents| !contents.tickets.is_empty()) {
+        Some(contents) => as_it_was(state, order, contents)?,
+        None => {
+            let command = command_for(state, order, lost)?;
+            let tickets = refunds::paid_for_tickets(order, &command.tickets).ok()?;
+            let new = NewRefund { id: lost.whole(), fees: Fees::kept_if(command.keeps_fees), reason: "" };
+            (refunds::new_record(state, order, &tickets, new), tickets)
+        }
+    };
+    let paid = PaidParts::select(state, order, Some(refund.id), refund.amount);
+    let gift = if let RefundPaid::WithoutMoney(gift) = &lost.paid { gift.as_ref() } else { None };
+    (paid.parts.len() == parts.len() && paid.credit.len() >= lost.credit().len())
+        .then(|| Step::Refund(refund.into(), tickets, gift.filter(|gift| can_credit(state, order, gift))))
+}
+
+/// The refund with the amount that it had then, which may have depended on a cancellation that was lost too. `None` if
+/// the order's tickets and charges do not explain that amount.
+fn as_it_was(state: &State, order: &Order, contents: &RefundContents) -> Option<(Refund, Vec<Ticket>)> {
+    let tickets: Vec<Ticket> = order.tickets_by_origin(&contents.tickets)?.into_iter().cloned().collect();
+    tickets.iter().all(Ticket::is_paid_for).then_some(())?;
+    let returned = contents.returned.as_ref().and_then(|(charges, with_fees)| {
+        let ticket_fees = order.tickets_by_origin(with_fees)?.into_iter().map(|ticket| ticket.id).collect();
+        Some(Returned { charges: charges.clone(), ticket_fees })
+    });
+    let new = NewRefund { id: contents.id, fees: Fees::kept_if(contents.keeps_fees), reason: "" };
+    let refund = refunds::with_amount(state, order, &tickets, new, returned, contents.total)?;
+    Some((Refund { cause: Added(contents.is_resale.then_some(RefundCause::Resale)), ..refund }, tickets))
+}
+
+/// Without its tickets, a refund can only be recognised as that of the whole order.
+pub(super) fn command_for(state: &State, order: &Order, lost: &LostRefund) -> Option<RefundOrder> {
+    let tickets = lost.tickets.iter().map(|nth| Some(order.tickets.get(usize::from(*nth))?.id));
+    let command = RefundOrder {
+        id: lost.id,
+        order: order.id,
+        organization: Some(order.organization),
+        tickets: tickets.collect::<Option<_>>()?,
+        keeps_fees: lost.keeps_fees,
+        reason: "".into(),
+        gift: Added(None),
+    };
+    let amount = state.preview_refund(&command).ok()?;
+    (!lost.tickets.is_empty() || amount == lost.contents.as_ref().map_or(lost.amount, |contents| contents.total))
+        .then_some(command)
+}
+
+pub(super) fn can_credit(state: &State, order: &Order, gift: &NewGift) -> bool {
+    let has_paid = order.gifts().iter().any(|tender| tender.gift == Some(gift.id));
+    let is_active = state.gift(gift.id).is_some_and(|gift| gift.state() == GiftState::Active);
+    (has_paid && is_active) || gift_vouchers::check_new(state, order.organization, gift).is_ok()
+}
+
+impl LostSale {
+    /// Whether nothing has been tried yet to pay the refund that `lost` is a part of.
+    pub fn is_only_promised(&self, lost: &LostRefund) -> bool {
+        let mut parts = self.refunds.iter().filter(|other| other.whole() == lost.whole());
+        parts.all(|part| part.paid == RefundPaid::Promised && part.credit().is_empty())
+    }
+}

@@ -1,0 +1,129 @@
+//! What a refund returns: the amounts in its tickets' price lines, and the order's charges that go back with them.
+
+use super::charges::Returned;
+use super::{NewRefund, Refund};
+use crate::ids::TicketId;
+use crate::selling::orders::{Order, Ticket};
+use crate::state::State;
+use crate::{Added, rules_version};
+
+pub(super) fn are_last(order: &Order, tickets: &[Ticket]) -> bool {
+    order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count() == tickets.len()
+}
+
+/// What becomes of the fees of refunded tickets.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Fees {
+    Returned,
+    /// For the preview of a cancellation, whose showtimes are not called off yet.
+    ReturnedAsCalledOff,
+    Kept,
+    /// The event's rule keeps them, but not for a showtime that is called off.
+    KeptByRule,
+}
+
+impl Fees {
+    pub(crate) const fn kept_if(are_kept: bool) -> Self {
+        if are_kept { Self::Kept } else { Self::Returned }
+    }
+
+    const fn are_kept(self) -> bool {
+        matches!(self, Self::Kept | Self::KeptByRule)
+    }
+}
+
+/// What a refund returns beside its tickets, if that has to be stored.
+fn returned(state: &State, order: &Order, tickets: &[Ticket], fees: Fees) -> Option<Returned> {
+    if fees == Fees::Kept || !state.follows(rules_version::CALLED_OFF_CHARGES) {
+        return None;
+    } else if !fees.are_kept() && are_last(order, tickets) {
+        let has_returned_some = order.refunds.iter().any(|refund| refund.returned.is_some());
+        return has_returned_some.then(|| Returned { charges: order.remaining_charges(), ..Returned::default() });
+    }
+    let is_called_off = |ticket: &&Ticket| {
+        fees == Fees::ReturnedAsCalledOff
+            || state.showtime_of(order, ticket).is_ok_and(|showtime| {
+                showtime.is_called_off() || showtime.date_changed_since(order.issued_at_ms(ticket), state.now_ms())
+            })
+    };
+    let called_off: Box<[TicketId]> = tickets.iter().filter(is_called_off).map(|ticket| ticket.id).collect();
+    let (mut charges, remaining) =
+        ((!called_off.is_empty()).then(|| order.charges_for(&called_off))?, order.remaining_charges());
+    // A lost refund may have returned all of them, if it was the last and an earlier one cannot be found.
+    charges.retain(|charge, amount| {
+        *amount = remaining.get(charge).map_or(0, |left| *left.min(amount));
+        *amount != 0
+    });
+    let ticket_fees = if fees.are_kept() { called_off } else { Box::default() };
+    Some(Returned { charges, ticket_fees }).filter(|returned| *returned != Returned::default())
+}
+
+/// The amount to refund for some tickets, in minor units.
+pub(crate) fn refund_amount(state: &State, order: &Order, tickets: &[Ticket], fees: Fees) -> i64 {
+    let mut returned = returned(state, order, tickets, fees).unwrap_or_default();
+    if !fees.are_kept() && are_last(order, tickets) {
+        returned.charges = order.remaining_charges();
+    }
+    amount_with(state, order, tickets, fees, &returned)
+}
+
+fn amount_with(state: &State, order: &Order, tickets: &[Ticket], fees: Fees, returned: &Returned) -> i64 {
+    let Returned { charges, ticket_fees } = returned;
+    let mut sum = state.unspent_purchase(order);
+    for ticket in tickets {
+        let Some((part, line)) = order.parts.get(usize::from(ticket.part)).zip(ticket.line(order)) else { continue };
+        let each = if fees.are_kept() && !ticket_fees.contains(&ticket.id) {
+            let prices = state.prices_of(part.showtime, part.places.prices);
+            prices.map_or(0, |prices| prices.without_fees(line.price - line.discount))
+        } else {
+            line.unit_total()
+        };
+        sum = sum.saturating_add(if part.places.complimentary { 0 } else { each });
+    }
+    sum += charges.values().sum::<i64>();
+    // Never refund more than remains of the payment, however the parts were rounded.
+    sum.min(order.received() - order.refunded_amount())
+}
+
+/// The record of a refund, before its money is sent on its way.
+pub(crate) fn new_record(state: &State, order: &Order, tickets: &[Ticket], new: NewRefund<'_>) -> Refund {
+    Refund {
+        tickets: tickets.iter().map(|ticket| ticket.id).collect(),
+        keeps_fees: new.fees.are_kept(),
+        reason: new.reason.into(),
+        returned: Added(returned(state, order, tickets, new.fees).map(Box::new)),
+        ..Refund::new(new.id, refund_amount(state, order, tickets, new.fees), state.now_ms())
+    }
+}
+
+/// The record of a refund whose amount was fixed when the order was in another state. `None` unless the tickets come to
+/// that amount, together with `returned` or else with all remaining charges.
+pub(crate) fn with_amount(
+    state: &State,
+    order: &Order,
+    tickets: &[Ticket],
+    new: NewRefund<'_>,
+    returned: Option<Returned>,
+    amount: i64,
+) -> Option<Refund> {
+    let usual = new_record(state, order, tickets, new);
+    if usual.amount == amount {
+        return Some(usual);
+    } else if !new.fees.are_kept() && are_last(order, tickets) {
+        // No later refund could return the rest.
+        return None;
+    }
+    let remaining = order.remaining_charges();
+    let fits = |returned: &Returned| {
+        returned
+            .charges
+            .iter()
+            .all(|(charge, part)| remaining.get(charge).is_some_and(|left| (1..=*left).contains(part)))
+            && returned.ticket_fees.iter().all(|id| new.fees.are_kept() && usual.tickets.contains(id))
+            && amount_with(state, order, tickets, new.fees, returned) == amount
+    };
+    let all = Returned { charges: remaining.clone(), ..Returned::default() };
+    let returned = [returned.unwrap_or_default(), all].into_iter().find(fits)?;
+    let returned = Added(Some(returned).filter(|some| *some != Returned::default()).map(Box::new));
+    Some(Refund { amount, returned, ..usual })
+}
