@@ -1,8 +1,8 @@
 """A stand-in for Stripe on the loopback interface. Not run by itself.
 
 localstripe keeps the payment intents, charges and refunds. This file sits in front of it and adds what it lacks:
-Checkout Sessions, idempotency keys, lists that are newest first, refunds that take time, some fields, states and
-events, and failures on purpose. Every request is checked against the parameter types in Stripe's own library, which
+Checkout Sessions, idempotency keys, lists that are newest first, refunds that take time, disputes, some fields, states
+and events, and failures on purpose. Every request is checked against the parameter types in Stripe's own library, which
 are generated from its OpenAPI document."""
 
 import collections
@@ -88,6 +88,11 @@ def page(url, items, form, show):
     return {"object": "list", "url": url, "has_more": end < len(items), "data": [show(id) for id in items[start:end]]}
 
 
+def created_since(objects, form):
+    """The ids that pass the filter `created[gte]`, if there is one."""
+    return [id for id, one in objects.items() if one["created"] >= int(form.get("created", {}).get("gte", 0))]
+
+
 class FakeStripe:
     """One account in one mode, with a localstripe of its own. Accounts `beside` another share its address."""
 
@@ -104,14 +109,14 @@ class FakeStripe:
         # Orders whose buyer pays just as the session is expired, with the method; that get no webhooks; whose first refund
         # stays pending.
         self.racing, self.silent, self.slow_refunds = {}, set(), set()
-        self.charges_enabled, self.has_balance = True, True
+        self.charges_enabled, self.has_balance, self.may_read_disputes = True, True, True
         # The message with which every session is refused; a parameter that is refused, unless it is only about cards.
         self.refusing, self.invalid_parameter = None, None
         # By request, the next calls that end in a stored 500: for each, whether its work is done nevertheless.
         self.server_errors = {}
         # Calls a second, for "all" and for each "endpoint", and the times of recent calls.
         self.limits, self.recent = {}, collections.defaultdict(collections.deque)
-        self.session_of_order, self.transactions = {}, {}
+        self.session_of_order, self.transactions, self.disputes = {}, {}, {}
         self.counts, self.mistakes = (beside.counts, beside.mistakes) if beside else (collections.Counter(), [])
         self.start(folder)
         self.server = beside.server if beside else Server(self.mistakes)
@@ -305,8 +310,7 @@ class FakeStripe:
         return dict(session)
 
     def list_sessions(self, form):
-        ids = [id for id, session in self.sessions.items() if session["created"] >= int(form["created"]["gte"])]
-        return page("/v1/checkout/sessions", ids, form, lambda id: self.session(form, id))
+        return page("/v1/checkout/sessions", created_since(self.sessions, form), form, lambda id: self.session(form, id))
 
     # Refunds
 
@@ -328,8 +332,38 @@ class FakeStripe:
             self.event("refund.failed" if status == "failed" else "refund.updated", dict(self.refunds[id]))
 
     def list_refunds(self, form):
-        ids = [id for id, refund in self.refunds.items() if form.get("payment_intent") in (None, refund["payment_intent"])]
+        ids = [id for id in created_since(self.refunds, form) if form.get("payment_intent") in (None, self.refunds[id]["payment_intent"])]
         return page("/v1/refunds", ids, form, lambda id: dict(self.refunds[id]))
+
+    # Disputes
+
+    def open_dispute(self, intent):
+        with self.lock:
+            id, paid = "du_" + secrets.token_hex(8), self.intent(intent)
+            self.disputes[id] = {
+                "id": id, "object": "dispute", "status": "needs_response", "reason": "fraudulent", "payment_intent": intent,
+                "charge": paid["latest_charge"], "amount": paid["amount"], "currency": paid["currency"], "metadata": {},
+                "created": int(time.time()), "evidence_details": {"due_by": 4_000_000_000}, "livemode": self.mode == "live",
+            }
+            self.event("charge.dispute.created", dict(self.disputes[id]))
+            return id
+
+    def close_dispute(self, id, status):
+        with self.lock:
+            self.disputes[id]["status"] = status
+            self.event("charge.dispute.closed", dict(self.disputes[id]))
+
+    def list_disputes(self, form):
+        if not self.may_read_disputes:
+            raise Refusal(403, "The provided key does not have the required permissions for this endpoint.")
+
+        def show(id):
+            is_expanded = "data.payment_intent" in form.get("expand", {}).values()
+            return self.disputes[id] | ({"payment_intent": self.intent(self.disputes[id]["payment_intent"])} if is_expanded else {})
+
+        return page("/v1/disputes", created_since(self.disputes, form), form, show)
+
+    # The account
 
     def add_transaction(self, kind, amount, fee=0, source=None):
         id, now = "txn_" + secrets.token_hex(8), int(time.time())
@@ -352,6 +386,7 @@ class FakeStripe:
         ("GET /v1/checkout/sessions", checkout.SessionListParams, list_sessions),
         (r"GET /v1/checkout/sessions/(\w+)", checkout.SessionRetrieveParams, session),
         (r"POST /v1/checkout/sessions/(\w+)/expire", checkout.SessionExpireParams, expire),
+        ("GET /v1/disputes", params.DisputeListParams, list_disputes),
         ("POST /v1/payment_intents", params.PaymentIntentCreateParams, create_intent),
         ("GET /v1/payment_intents", params.PaymentIntentListParams, list_intents),
         (r"GET /v1/payment_intents/(\w+)", params.PaymentIntentRetrieveParams, lambda self, form, id: self.intent(id)),

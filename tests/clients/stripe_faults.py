@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """One node with a live Stripe account, and what may go wrong there on a real day: an account that cannot charge, refused
-sessions, payments that arrive already captured, an empty balance, server errors that Stripe stores, and a restore that
-forgets a sale. Then its fees and a payout are imported.
+sessions, payments that arrive already captured, an empty balance, server errors that Stripe stores, and restores that
+forget sales, disputes, failed refunds and exchanges. Then its fees and a payout are imported.
 Usage: stripe_faults.py USHER. Needs: stripe; faketime. Run by `cargo xtask nightly stripe`."""
 
 import contextlib
@@ -17,6 +17,7 @@ from demo import call, expect, faketime_env, raw, until
 from fake_stripe import GOOD_CARD, MemoryStripe
 from stripe_payments import PRICE, Run, Shop
 
+DAY_S = 86_400
 # Checkout must never offer these, because their result takes days.
 DELAYED = {"sepa_debit", "bacs_debit", "us_bank_account", "acss_debit", "au_becs_debit", "nz_bank_account", "sofort"}
 DELAYED |= {"boleto", "oxxo", "konbini", "multibanco", "customer_balance"}
@@ -160,26 +161,38 @@ def refund_first_ticket(shop, order):
     shop.order(order["id"], "the refund", lambda order: order["refunds"][0]["state"] == "done")
 
 
-def restore_forgets_a_sale(shop):
-    node, kept, by_hand = shop.run.nodes[0], paid_order(shop), paid_order(shop)
-    data = node.config.removesuffix(".toml")
+@contextlib.contextmanager
+def forgotten(shop):
+    """Makes a backup, and restores it after the block."""
+    node = shop.run.nodes[0]
+    data, backup = node.config.removesuffix(".toml"), os.path.join(shop.run.folder, "usher.backup")
 
     def cluster(*arguments):
         command = shop.run.usher("cluster", *arguments)
         said = command.communicate()[0]
         expect(0, command.returncode, said)
 
-    cluster("backup", data + ".backup")
-    lost, unwanted = paid_order(shop), paid_order(shop, "ideal")
-    for order in (kept, lost):
-        refund_first_ticket(shop, order)
-    intent = shop.fake.sessions[shop.fake.session_of_order[by_hand["id"]]]["payment_intent"]
-    shop.fake.create_refund({"payment_intent": intent, "amount": 2 * PRICE, "metadata": {}})
-    refunds = len(shop.fake.refunds)
+    cluster("backup", backup)
+    yield
     node.kill()
     shutil.rmtree(data)
-    cluster("restore", "--from", data + ".backup", "--config", node.config)
+    cluster("restore", "--from", backup, "--config", node.config)
+    os.remove(backup)
     node.start()
+
+
+def intent_of(shop, order):
+    return shop.fake.sessions[shop.fake.session_of_order[order["id"]]]["payment_intent"]
+
+
+def restore_forgets_a_sale(shop):
+    kept, by_hand = paid_order(shop), paid_order(shop)
+    with forgotten(shop):
+        lost, unwanted = paid_order(shop), paid_order(shop, "ideal")
+        for order in (kept, lost):
+            refund_first_ticket(shop, order)
+        shop.fake.create_refund({"payment_intent": intent_of(shop, by_hand), "amount": 2 * PRICE, "metadata": {}})
+        refunds = len(shop.fake.refunds)
     wait_for(shop, kept["id"], "partly_refunded")
     wait_for(shop, by_hand["id"], "refunded")
     until("the lost sales", lambda: {sale["id"] for sale in shop.all("/api/v1/lost-sales?")} == {lost["id"], unwanted["id"]})
@@ -187,6 +200,113 @@ def restore_forgets_a_sale(shop):
         shop.ask("POST", f"/api/v1/lost-sales/{order['id']}/decision", {"decision": decision})
         shop.order(order["id"], state, lambda order: order["state"] == state and order["refunds"][0]["state"] == "done")
     expect([2 * PRICE], [refund["amount"] for refund in shop.fake.refunds.values()][refunds:], "refunds after the restore")
+
+
+def wait_for_dispute(shop, order, state):
+    def has_it(order):
+        return [dispute["state"] for dispute in order.get("disputes", [])] == [state]
+
+    return shop.order(order["id"], f"a dispute that is {state}", has_it)
+
+
+def restore_forgets_disputes(shop):
+    opened, decided = paid_order(shop), paid_order(shop)
+    older = shop.fake.open_dispute(intent_of(shop, decided))
+    shop.fake.disputes[older]["created"] -= 60 * DAY_S
+    wait_for_dispute(shop, decided, "needs_response")
+    with forgotten(shop):
+        lost = paid_order(shop)
+        for order in (opened, lost):
+            shop.fake.open_dispute(intent_of(shop, order))
+            wait_for_dispute(shop, order, "needs_response")
+        shop.fake.close_dispute(older, "lost")
+        wait_for_dispute(shop, decided, "lost")
+        shop.fake.may_read_disputes = False
+
+    def listed():
+        return [(sale["id"], sale["disputed"]) for sale in shop.all("/api/v1/lost-sales?")]
+
+    def problems():
+        return [source["problem"] for source in shop.ask("GET", "/api/v1/lost-sales-search")["sources"] if source.get("problem")]
+
+    expect(True, "disputes cannot be read" in until("the key's problem", problems)[0], "the reason")
+    expect([(lost["id"], False)], listed(), "what a key finds that may not read disputes")
+    shop.fake.may_read_disputes = True
+    shop.ask("POST", "/api/v1/lost-sales-search")
+    wait_for_dispute(shop, opened, "needs_response")
+    expect(2 * PRICE, wait_for_dispute(shop, decided, "lost")["balance"]["charged_back"]["amount"], "the chargeback")
+    until("the disputed sale", lambda: listed() == [(lost["id"], True)])
+    shop.ask("POST", f"/api/v1/lost-sales/{lost['id']}/decision", {"decision": "restore"})
+    wait_for_dispute(shop, lost, "needs_response")
+
+
+def restore_forgets_failed_refunds(shop):
+    def wait_for_refund(order, state):
+        shop.order(order["id"], f"a refund that is {state}", lambda order: [one["state"] for one in order["refunds"]] == [state])
+
+    older, newer = orders = paid_order(shop), paid_order(shop)
+    before = len(shop.fake.refunds)
+    refund_first_ticket(shop, older)
+    list(shop.fake.refunds.values())[-1]["created"] -= 20 * DAY_S
+    with forgotten(shop):
+        refund_first_ticket(shop, newer)
+        for order, refund in zip(orders, list(shop.fake.refunds)[before:], strict=True):
+            shop.fake.end_refund(refund, "failed")
+            wait_for_refund(order, "failed")
+    for order in orders:
+        wait_for_refund(order, "failed")
+    tasks = shop.all("/api/v1/tasks?state=trouble&")
+    expect(sorted(order["id"] for order in orders), sorted(task["order"] for task in tasks), "the tasks for staff")
+    for task in tasks:
+        shop.ask("POST", f"/api/v1/tasks/{task['id']}/retry")
+    for order in orders:
+        wait_for_refund(order, "done")
+    made = [(refund["status"], refund["amount"]) for refund in list(shop.fake.refunds.values())[before:]]
+    expect(2 * [("failed", PRICE)] + 2 * [("succeeded", PRICE)], made, "the refunds at Stripe")
+
+
+def restore_forgets_exchanges(shop):
+    def showtime_at(price):
+        usual = shop.ask("GET", f"/api/v1/showtimes/{shop.usual}")
+        tier = {"id": "t", "name": "All", "price": {"amount": price, "currency": "EUR"}, "categories": ["All"]}
+        date = {"plan": usual["plan"], "zone": "Europe/Vienna", "state": "on_sale", "starts_at": "2099-02-01T18:30:00Z"}
+        return shop.ask("POST", f"/api/v1/events/{usual['event']}/showtimes", date | {"price_tiers": [tier]})["id"]
+
+    def free_places(showtime):
+        return shop.ask("GET", f"/api/v1/showtimes/{showtime}/availability?consistency=linearizable")["places"]["free"]
+
+    def outcome(order):
+        order = shop.order(order["id"], "the exchange", lambda one: one.get("exchanges") and all(r["state"] == "done" for r in one["refunds"]))
+        valid = [ticket["showtime"] for ticket in order["tickets"] if ticket["state"] == "valid"]
+        return valid, order["total"], order["balance"], [refund["amount"] for refund in order["refunds"]]
+
+    cases = [(paid_order(shop), showtime_at(PRICE + step), 2 * step) for step in (1_000, -1_000)]
+    with forgotten(shop):
+        for order, showtime, difference in cases:
+            hold = shop.ask("POST", f"/api/v1/showtimes/{showtime}/holds", {"areas": [{"area": "GA", "quantity": 2}]})
+            body = {"tickets": [ticket["id"] for ticket in order["tickets"]], "holds": [hold["id"]], "expected_difference": difference}
+            shop.ask("POST", f"/api/v1/orders/{order['id']}/exchanges", body | ({"payment": {"method": "stripe"}} if difference > 0 else {}))
+            if difference > 0:
+                waiting = shop.order(order["id"], "the page", lambda order: order["exchange_payment"]["payment"].get("page"))
+                shop.fake.pay(waiting["exchange_payment"]["payment"]["reference"])
+        expected = [(outcome(order), free_places(showtime)) for order, showtime, _ in cases]
+        at_stripe = list(shop.fake.intents), list(shop.fake.refunds)
+
+    def listed():
+        sales = {sale["exchange"]["order"]: sale for sale in shop.all("/api/v1/lost-sales?") if sale["exchange"]}
+        return len(sales) == len(cases) and sales
+
+    sales = until("the lost exchanges", listed)
+    for (order, showtime, difference), (before, free) in zip(cases, expected, strict=True):
+        sale = sales[order["id"]]
+        shown = sale["booking_reference"], sale["exchange"]["difference"]["amount"], sale["blocked"], sale["obstacle"]
+        expect((order["booking_reference"], difference, True, None), shown, "the listed exchange")
+        expect(free, free_places(showtime), "free places while the exchange is listed")
+        shop.ask("POST", f"/api/v1/lost-sales/{sale['id']}/decision", {"decision": "restore"})
+        expect((before, free), (outcome(order), free_places(showtime)), "the order and the free places after restoring")
+    until("the end of all tasks", lambda: not shop.all("/api/v1/tasks?"))
+    expect([], shop.all("/api/v1/lost-sales?"), "what is still listed")
+    expect(at_stripe, (list(shop.fake.intents), list(shop.fake.refunds)), "payments and refunds at Stripe")
 
 
 def going_live(shop):
@@ -249,5 +369,10 @@ if __name__ == "__main__":
             restore_forgets_a_sale,
             fees_and_payouts_are_imported,
         ):
+            check(shop)
+            print("ok", check.__name__, flush=True)
+    # The account that has gone live above sends no webhooks, and these need them.
+    with one_node(100) as shop:
+        for check in (restore_forgets_disputes, restore_forgets_failed_refunds, restore_forgets_exchanges):
             check(shop)
             print("ok", check.__name__, flush=True)
