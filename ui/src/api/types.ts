@@ -403,6 +403,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/archive-gaps": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what is lost from the archive
+         * @description Lists, reports and exports lack these records, because an operator has given up their file. While orders are lacking, those responses have the header `Usher-Archive-Gap`.
+         */
+        get: operations["get_archive-gaps"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/audit": {
         parameters: {
             query?: never;
@@ -753,6 +773,63 @@ export interface paths {
         get: operations["get_cluster"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/archive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the condition of the archive */
+        get: operations["get_cluster_archive"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/archive/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check this node's files now
+         * @description The node reads all its files, and replaces damaged ones with copies from other nodes.
+         */
+        post: operations["post_cluster_archive_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/archive/give-up": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give up a lost file of the archive
+         * @description Lists, exports and erasures then work without its contents. This cannot be undone. Orders that can still be read in this node's copy are saved. 409 unless every node says that it has no sound copy.
+         */
+        post: operations["post_cluster_archive_give-up"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2268,7 +2345,7 @@ export interface paths {
         put?: never;
         /**
          * Decide about a lost sale
-         * @description `restore` books the order against its payment and sends the tickets. `refund` books and refunds it. `dismiss` frees its places and books nothing, and `reopen` undoes that.
+         * @description `restore` books the order against its payment and sends the tickets; for an order that the cluster has, it makes the promised refunds. `refund` books and refunds it. `dismiss` frees its places and books nothing, and `reopen` undoes that.
          */
         post: operations["post_lost-sales_order_decision"];
         delete?: never;
@@ -6192,6 +6269,48 @@ export interface components {
         AppliedShowtimeChange: {
             pending?: components["schemas"]["PendingChange"] | null;
         };
+        Archive: {
+            /**
+             * Format: int64
+             * @description The checks that this node has finished since its start.
+             */
+            checks_finished: number;
+            files: number;
+            /** @description The progress of the latest check, which also reads the pictures. */
+            files_read: number;
+            given_up: components["schemas"]["ArchiveGap"][];
+            /** @description Those of them of which every node has said that it has no sound copy. */
+            lost: components["schemas"]["LostArchiveFile"][];
+            /**
+             * Format: int64
+             * @description How many files this node lacks and could not fetch.
+             */
+            missing: number;
+            orders: number;
+        };
+        ArchiveCheck: {
+            /**
+             * Format: int64
+             * @description The check is done when `checks_finished` of the same node has reached this.
+             */
+            number: number;
+        };
+        /** @description The contents of a file of the archive that is lost. */
+        ArchiveGap: {
+            /** @description When the orders were placed, or the records written. Others of that time may be in other files. */
+            from: components["schemas"]["Time"];
+            /** @description `orders`, `audit` or `changes`. */
+            kind: string;
+            /**
+             * Format: int32
+             * @description Of all organizations.
+             */
+            orders: number;
+            to: components["schemas"]["Time"];
+        };
+        ArchiveGaps: {
+            items: components["schemas"]["ArchiveGap"][];
+        };
         AreaAvailability: {
             /** Format: int32 */
             free: number;
@@ -6377,6 +6496,8 @@ export interface components {
              * @description How many lost sales of all organizations wait for a decision.
              */
             lost_sales: number;
+            /** @description Those of them whose places Usher cannot block, because it does not know them or their seating plan. */
+            lost_sales_unblocked: number;
             replaced?: components["schemas"]["Successor"] | null;
             restore?: components["schemas"]["LastRestore"] | null;
             /**
@@ -7245,7 +7366,7 @@ export interface components {
          * @description The kind of a health condition. Nodes send it to each other, and skip the kinds that they do not know.
          * @enum {string}
          */
-        ConditionKind: "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "backup_unusable" | "backup_behind" | "backup_damaged" | "lost_sales" | "backup_off" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
+        ConditionKind: "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "archive_lost" | "backup_unusable" | "backup_behind" | "backup_damaged" | "lost_sales" | "backup_off" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
         Confirmation: {
             /** @description For the header `X-Confirmation`. Valid in this session for five minutes. */
             token: string;
@@ -7511,7 +7632,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -7992,6 +8113,8 @@ export interface components {
         };
         /** @description Where a refund or the lower price of an exchange goes. */
         ExchangeReturn: {
+            /** @description What a refund that a restore has lost had already paid. It is not paid again. */
+            already_paid: components["schemas"]["Money"];
             /** @description Set off against an unpaid invoice or a chargeback. */
             deducted: components["schemas"]["Money"];
             to_card: components["schemas"]["Money"];
@@ -8456,6 +8579,10 @@ export interface components {
             /** @description The desk of the till in which that would count. */
             sale_desk?: string | null;
         };
+        GiveUpBody: {
+            /** @description One of the `lost` files. */
+            file: string;
+        };
         GivenAnswer: {
             /** @description `yes` or `no` for a yes/no question; empty removes an earlier answer. */
             answer: string;
@@ -8872,6 +8999,39 @@ export interface components {
             post_logout_redirect_uri?: string | null;
             state?: string | null;
         };
+        LossReport: {
+            /** @description Whether a part of the log could not be read, so that more may be lost. */
+            incomplete: boolean;
+            lines: components["schemas"]["LossReportLine"][];
+        };
+        LossReportLine: {
+            /** @description In English. */
+            description: string;
+            /**
+             * Format: int32
+             * @description How many staff have to enter again.
+             */
+            missing: number;
+            /**
+             * Format: int32
+             * @description How many the restored cluster has repeated by itself.
+             */
+            repeated: number;
+            /** @description Such as `erasures` or `reservations`. More may be added. */
+            topic: string;
+        };
+        LostArchiveFile: components["schemas"]["ArchiveGap"] & {
+            /** @description Its name in `files/`. */
+            file: string;
+        };
+        LostExchange: {
+            /** @description Negative if money went back. */
+            difference: components["schemas"]["Money"];
+            /** @description How many tickets were given up. */
+            old_tickets: number;
+            /** @description The exchanged order, whose booking reference the sale has. */
+            order: string;
+        };
         LostGiftVoucher: {
             amount: components["schemas"]["Money"];
             /** @description Empty if the voucher is lost too. */
@@ -8884,18 +9044,23 @@ export interface components {
             /** @description Null for a gift voucher that was sold at the desk. */
             booking_reference?: string | null;
             can_refund: boolean;
+            /** @description Whether the payment has a dispute that is not booked yet. */
+            disputed: boolean;
             email: string;
+            exchange?: components["schemas"]["LostExchange"] | null;
             /** @description The code of the gift voucher that was sold or changed, if it is known. */
             gift_voucher_sold?: string | null;
             gift_vouchers_spent: components["schemas"]["LostGiftVoucher"][];
             /** @description The order's id. */
             id: string;
+            /** @description What the desk had taken for the invoice, and is not booked yet. */
+            invoice_paid: components["schemas"]["Money"];
             /** @description Whether the buyer's codes work again once the order is restored. Otherwise they get new ones. */
             keeps_codes: boolean;
-            /** @description `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `transfer_paid`, `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`. */
+            /** @description `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `invoice_payment`, `transfer_paid`, `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`. */
             kind: string;
             name: string;
-            /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken` or `exchange` (make it again). */
+            /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken`, or for an exchange `order_missing`, `earlier_exchange` (decide about those first) or `exchange` (the order has other tickets, so make it again). */
             obstacle?: string | null;
             /** @description False for an order that awaited a transfer. */
             paid: boolean;
@@ -8905,6 +9070,8 @@ export interface components {
             places_text?: string | null;
             /** @description The money that has gone back and is not booked yet. */
             refunded: components["schemas"]["Money"];
+            /** @description The refunds of which nothing had been paid. Restoring makes them; otherwise their tickets stay valid. */
+            refunds_promised: components["schemas"]["Money"];
             showtimes: components["schemas"]["LostShowtime"][];
             sold_at: components["schemas"]["Time"];
             total: components["schemas"]["Money"];
@@ -8916,7 +9083,10 @@ export interface components {
         LostSaleDecision: "restore" | "refund" | "dismiss" | "reopen";
         LostSalesSearch: {
             dismissed: number;
+            /** @description Whether the old cluster's log has been read beyond the backup. Otherwise only the provider has told anything. */
+            log_read: boolean;
             open: number;
+            report?: components["schemas"]["LossReport"] | null;
             since?: components["schemas"]["Time"] | null;
             /** @description Where Usher looks. Other sales cannot be known. */
             sources: components["schemas"]["LostSalesSource"][];
@@ -13928,6 +14098,32 @@ export interface operations {
             200: components["responses"]["200-4"];
         };
     };
+    "get_archive-gaps": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Usually none */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArchiveGaps"];
+                };
+            };
+        };
+    };
     get_audit: {
         parameters: {
             query?: {
@@ -14520,6 +14716,77 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Cluster"];
                 };
+            };
+        };
+    };
+    get_cluster_archive: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description As this node sees it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Archive"];
+                };
+            };
+        };
+    };
+    post_cluster_archive_check: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The check has been requested */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArchiveCheck"];
+                };
+            };
+        };
+    };
+    "post_cluster_archive_give-up": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiveUpBody"];
+            };
+        };
+        responses: {
+            /** @description Given up */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
         };
     };
