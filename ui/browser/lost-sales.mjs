@@ -1,5 +1,6 @@
 //! A node is restored to an earlier moment. Staff decide about the sales that this loses, a buyer follows their link,
-//! and the old node comes back.
+//! and the old node comes back. Exchanges and promised refunds are restored too.
+import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -13,30 +14,30 @@ import { eventWithDates } from './programme.mjs';
 import { newOperator } from './services.mjs';
 import { pay, state, visitor } from './visitor.mjs';
 
-const [NODE_PORT, PROVIDER_PORT] = [PORT + 86, PORT + 88];
 const SLOW_MS = 90_000;
 const rowOf = (page, name) => page.locator('li[data-lost]', { hasText: name });
 const buyerNamed = (name) => ({ name, email: `${name.split(' ')[0].toLowerCase()}@example.org` });
 
-/** Calls `use` with a node's settings for a mock payment provider. */
-async function withProvider(use) {
-  const [folder, address] = [mkdtempSync(`${tmpdir()}/usher-provider-`), `127.0.0.1:${PROVIDER_PORT}`];
+/** Calls `run` with a node on `port` and a mock payment provider two ports further. */
+async function withNodeAndProvider(port, run) {
+  const [folder, address] = [mkdtempSync(`${tmpdir()}/usher-provider-`), `127.0.0.1:${port + 2}`];
   const env = {
     USHER_PSP_KEY: 'sk_test_0123456789',
     USHER_PSP_WEBHOOK_SECRET: `whsec_${randomBytes(32).toString('base64')}`,
   };
   writeFileSync(`${folder}/key`, env.USHER_PSP_KEY, { mode: 0o600 });
   writeFileSync(`${folder}/secret`, env.USHER_PSP_WEBHOOK_SECRET, { mode: 0o600 });
-  const webhook = `http://127.0.0.1:${NODE_PORT}/api/v1/payments/webhook`;
+  const webhook = `http://127.0.0.1:${port}/api/v1/payments/webhook`;
   const args = ['mock-psp', '--listen', address, '--data', `${folder}/data`, '--webhook-url', webhook];
   const provider = spawn(BINARY, args, { env, stdio: 'ignore' });
   const ended = once(provider, 'exit');
   try {
     await until('the provider answers', () => fetch(`http://${address}/control`), SLOW_MS);
-    await use(`payments.provider_url = "http://${address}"
+    const settings = `payments.provider_url = "http://${address}"
 payments.method = "mock"
 payments.provider_key_file = "${folder}/key"
-payments.webhook_secret_file = "${folder}/secret"`);
+payments.webhook_secret_file = "${folder}/secret"`;
+    await withOwnNode({ port, settings }, run);
   } finally {
     provider.kill('SIGKILL');
     await ended;
@@ -74,32 +75,40 @@ async function buyByCard(buyer, house, date, name) {
   return placed;
 }
 
-/** Two card orders and three desk sales are lost, and so are one order's performance and a gift voucher's block. */
-async function sellAndRestore(cluster, house, buyer) {
+/** Sets up the backup, calls `lose`, and restores the node to the moment before that. */
+async function restoreToBefore(cluster, lose) {
   const { folder, config } = cluster;
-  const [, date] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
   const location = `${folder}/backup`;
   mkdirSync(location);
   const backup = await api(cluster, 'PUT', '/api/v1/cluster/backup/settings', { target: { location } });
   writeFileSync(`${folder}/recovery.key`, backup.recovery_key, { mode: 0o600 });
-  const giftSale = { amount: 2_000, currency: 'EUR', tenders: [{ method: 'cash' }] };
-  const gift = await api(house, 'POST', '/api/v1/gift-vouchers', giftSale);
   await backedUp(cluster);
   const moment = new Date().toISOString();
   await backedUp(cluster);
 
-  const [, lostDate] = await eventWithDates(house, 'Macbeth', ['2099-07-01T18:00:00Z']);
-  const restorable = await buyByCard(buyer, house, date, 'Wanda Sedge');
-  const refundable = await buyByCard(buyer, house, lostDate, 'Otis Yarrow');
-  for (const name of ['Juno Hazel', 'Milo Bracken', 'Ivo Juniper']) await sellAtDesk(house, date, name);
-  await api(house, 'POST', `/api/v1/gift-vouchers/${gift.id}/block`, { reason: 'Stolen' });
+  const lost = await lose();
   await backedUp(cluster);
   await cluster.restartAfter(() => {
     renameSync(`${folder}/data`, `${folder}/old-data`);
     const options = ['--recovery-key-file', `${folder}/recovery.key`, '--config', config, '--to', moment];
     return promisify(execFile)(BINARY, ['backup', 'restore', location, ...options]);
   });
-  return { date, restorable, refundable };
+  return lost;
+}
+
+/** Two card orders and three desk sales are lost, and so are one order's performance and a gift voucher's block. */
+async function sellAndRestore(cluster, house, buyer) {
+  const [, date] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
+  const giftSale = { amount: 2_000, currency: 'EUR', tenders: [{ method: 'cash' }] };
+  const gift = await api(house, 'POST', '/api/v1/gift-vouchers', giftSale);
+  return restoreToBefore(cluster, async () => {
+    const [, lostDate] = await eventWithDates(house, 'Macbeth', ['2099-07-01T18:00:00Z']);
+    const restorable = await buyByCard(buyer, house, date, 'Wanda Sedge');
+    const refundable = await buyByCard(buyer, house, lostDate, 'Otis Yarrow');
+    for (const name of ['Juno Hazel', 'Milo Bracken', 'Ivo Juniper']) await sellAtDesk(house, date, name);
+    await api(house, 'POST', `/api/v1/gift-vouchers/${gift.id}/block`, { reason: 'Stolen' });
+    return { date, restorable, refundable };
+  });
 }
 
 async function confirm(page, opener, action) {
@@ -192,7 +201,79 @@ async function recover(cluster) {
   await bringOldNodeBack(page, cluster);
 }
 
+const readOrder = (house, { id }) => api(house, 'GET', `/api/v1/orders/${id}`);
+
+/** Exchanges all valid tickets of an order. */
+async function exchange(house, placed, date, quantity, more = {}) {
+  const hold = await api(house, 'POST', `/api/v1/showtimes/${date}/holds`, { areas: [{ area: 'Standing', quantity }] });
+  const tickets = (await readOrder(house, placed)).tickets.filter(({ state }) => state === 'valid').map(({ id }) => id);
+  await api(house, 'POST', `/api/v1/orders/${placed.id}/exchanges`, { tickets, holds: [hold.id], ...more });
+}
+
+/** Petra's cheaper exchange frees the places that Saul buys. Milo's order is lost with two exchanges. */
+async function exchangeAndRestore(cluster, house) {
+  const [, first, second] = await eventWithDates(house, 'Twelfth Night', [
+    '2099-06-01T18:00:00Z',
+    '2099-06-02T18:00:00Z',
+  ]);
+  const petra = await buyByCard(await visitor(), house, first, 'Petra Alder');
+  const rosa = await sellAtDesk(house, second, 'Rosa Linden');
+  for (let n = 0; n < 12; n++) await sellAtDesk(house, first, `Guest${n}`, 4);
+  const key = await api(house, 'POST', '/api/v1/keys', { name: 'Website', scopes: ['read'] });
+  return restoreToBefore(cluster, async () => {
+    await exchange(house, petra, second, 1);
+    await until(
+      'the difference is back',
+      async () => (await readOrder(house, petra)).refunds[0].state === 'done',
+      SLOW_MS,
+    );
+    const saul = await sellAtDesk(house, first, 'Saul Rowan');
+    const milo = await sellAtDesk(house, second, 'Milo Bracken', 1);
+    const payment = { method: 'box_office', tenders: [{ method: 'cash' }] };
+    for (const quantity of [2, 3]) await exchange(house, milo, second, quantity, { payment });
+    await api(house, 'POST', `/api/v1/orders/${rosa.id}/refunds`, {});
+    await api(house, 'DELETE', `/api/v1/keys/${key.id}`);
+    await api(house, 'POST', '/api/v1/events', { title: 'Macbeth' });
+    return { petra, rosa, saul, milo };
+  });
+}
+
+async function recoverExchanges(cluster) {
+  const { house, owner } = await newOperator(cluster);
+  const page = await clerk(cluster, '/healthz', owner);
+  const { petra, rosa, saul, milo } = await exchangeAndRestore(cluster, house);
+  await page.goto(`${cluster.url}/admin/lost-sales`);
+  await page.getByText('7 sales', { exact: true }).waitFor({ timeout: SLOW_MS });
+  await page.locator('[data-report=missing]').getByText('Changes to events and venues').waitFor();
+  await page.locator('[data-report=repeated]').getByText('Keys, sessions, roles and passwords').waitFor();
+  await rowOf(page, 'Exchange of 2 tickets').getByText('-€10.00').waitFor();
+  await rowOf(page, 'Petra').getByText('has an exchange in this list').waitFor();
+  await rowOf(page, 'Saul').getByText('may free them').waitFor();
+  await rowOf(page, 'Milo').getByText('is lost too').first().waitFor();
+  await look(page, 'lost-exchanges');
+
+  await rowOf(page, 'Rosa').getByText('none of it had been paid').waitFor();
+  await confirm(page, button(page, /^Restore this refund/), 'Restore this refund');
+  await button(page, 'Restore all').click();
+  await look(page, 'lost-restore-exchanges');
+  await button(page.getByRole('dialog'), 'Restore 5 entries').click();
+  await page.getByText('5 entries restored').waitFor();
+  await page.getByText('nothing to decide').waitFor({ timeout: SLOW_MS });
+  const orders = await Promise.all([petra, rosa, saul, milo].map((placed) => readOrder(house, placed)));
+  const valid = orders.map(({ tickets }) => tickets.filter(({ state }) => state === 'valid').length);
+  assert.deepEqual(valid, [1, 0, 2, 3]);
+  assert.deepEqual(
+    orders[0].refunds.map(({ amount, state }) => [amount.amount, state]),
+    [[1_000, 'done']],
+  );
+  await page.goto(`${cluster.url}/admin/order/${petra.id}`);
+  await page.getByText('Exchange recovered from lost sales').waitFor({ state: 'attached' });
+  await clean(page);
+}
+
 export const lostSales = () => ({
   'lost sales: staff restore and refund what a backup lacks, and the old node finds itself replaced': () =>
-    withProvider((settings) => withOwnNode({ port: NODE_PORT, settings }, recover)),
+    withNodeAndProvider(PORT + 86, recover),
+  'lost sales: exchanges are restored after their orders, and a report says what else was lost': () =>
+    withNodeAndProvider(PORT + 76, recoverExchanges),
 });

@@ -7,7 +7,7 @@
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import Effects from './Effects.svelte';
-  import { decide, type Decision, labelOf, refundAmount, type Sale } from './sales';
+  import { amountOf, decide, type Decision, labelOf, refundAmount, refundKey, restoreKey, type Sale } from './sales';
   import { word } from './words';
 
   type Props = {
@@ -18,6 +18,7 @@
   };
   let { sale, decision, ondone, onno }: Props = $props();
   const [work, once] = [new Work(), new Once()];
+  const key = $derived(decision === 'restore' ? restoreKey([sale]) : (`lost.${decision}` as const));
 
   /** It takes the props as arguments, because they are gone if the dialog is closed meanwhile. */
   const submit = (chosen: Sale, choice: Decision) =>
@@ -28,15 +29,15 @@
 </script>
 
 <Confirm
-  title={word(`lost.${decision}.title`, { n: 1 })}
-  does={word(decision === 'refund' ? 'lost.refund.do' : `lost.${decision}`)}
+  title={word(`${decision === 'refund' ? refundKey([sale]) : key}.title`, { n: 1 })}
+  does={word(decision === 'refund' ? 'lost.refund.do' : key)}
   amount={money(refundAmount(sale))}
   grave={decision === 'refund' || decision === 'dismiss'}
   busy={work.busy}
   onyes={() => submit(sale, decision)}
   {onno}
 >
-  <p class="strong"><Exact text="{labelOf(sale)} · {money(sale.kind === 'refund' ? sale.refunded : sale.total)}" /></p>
+  <p class="strong"><Exact text="{labelOf(sale)} · {money(amountOf(sale))}" /></p>
   <Effects sales={[sale]} {decision} />
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

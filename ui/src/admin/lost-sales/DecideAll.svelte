@@ -1,6 +1,7 @@
 <!-- Restores or refunds many lost sales after listing them, with one request each. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
   import { problemOf } from '../../api/problem';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
@@ -9,41 +10,55 @@
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import Effects from './Effects.svelte';
-  import { type BulkDecision, decide, isWorthTrying, labelOf, refundAmount, type Sale, totals } from './sales';
+  import { planOf, Queue } from './plan';
+  import {
+    amountOf,
+    type BulkDecision,
+    decide,
+    labelOf,
+    readSales,
+    refundAmount,
+    refundKey,
+    restoreKey,
+    type Sale,
+    totals,
+  } from './sales';
   import { word } from './words';
 
   type Props = {
     sales: Sale[];
     decision: BulkDecision;
-    ondone: (decision: BulkDecision, done: Sale[], left: number) => Promise<void>;
+    ondone: (decision: BulkDecision, done: Sale[], asked: Sale[]) => Promise<void>;
     onno: () => void;
   };
   let { sales, decision, ondone, onno }: Props = $props();
   const [work, once] = [new Work(), new Once()];
-  const planned = untrack(() => sales.filter((sale) => isWorthTrying(sale, decision)));
-  const done: Sale[] = [];
-  let tried = $state(0);
-  let decidedElsewhere = 0;
+  const plan = untrack(() => planOf(sales, decision));
+  const { planned, waits, skipped } = plan;
+  const queue = new Queue(plan, () => readSales('open'));
+  const tried = new SvelteSet<string>();
   let isStopped = false;
-  const amountOf = (sale: Sale) => (decision === 'refund' ? refundAmount(sale) : sale.total);
-  const finish = () => work.do(() => ondone(decision, done, sales.length - done.length - decidedElsewhere));
+  const shownAmount = (sale: Sale) => (decision === 'refund' ? refundAmount(sale) : amountOf(sale));
+  const finish = () => work.do(() => ondone(decision, queue.done, sales));
 
   /** A refusal of this sale alone is passed over. Anything else pauses the run, and the button resumes it. */
-  async function attempt(sale: Sale): Promise<void> {
+  async function attempt(sale: Sale): Promise<boolean> {
     try {
       await once.send((headers) => decide(sale, decision, headers));
-      done.push(sale);
+      return true;
     } catch (error) {
       const { status, reason } = problemOf(error);
-      if (status === 404) decidedElsewhere++;
-      else if (!reason?.startsWith('lost-sale-')) throw error;
+      if (status === 404 || reason?.startsWith('lost-sale-')) return false;
+      throw error;
     }
-    tried++;
   }
 
   async function submit(): Promise<void> {
     await work.do(async () => {
-      for (const sale of planned.slice(tried)) if (!isStopped) await attempt(sale);
+      for (let sale = await queue.peek(); sale && !isStopped; sale = await queue.peek()) {
+        queue.advance(await attempt(sale));
+        tried.add(sale.id);
+      }
     });
     if (isStopped || !work.problem) await finish();
   }
@@ -52,17 +67,17 @@
   function stop(): void {
     isStopped = true;
     if (work.busy) return;
-    if (tried) void finish();
+    if (tried.size) void finish();
     else onno();
   }
   onDestroy(() => (isStopped = true));
-  const rest = $derived(work.busy ? planned : planned.slice(tried));
+  const rest = $derived(work.busy ? planned : planned.filter(({ id }) => !tried.has(id)));
 </script>
 
 <Confirm
-  title={word(`lost.${decision}.title`, { n: planned.length })}
-  does={word(`lost.${decision}.do`, { n: rest.length })}
-  amount={totals(rest.map(amountOf))}
+  title={word(`${decision === 'refund' ? refundKey(planned) : restoreKey(planned)}.title`, { n: planned.length })}
+  does={word(decision === 'refund' ? 'lost.refund.do' : `${restoreKey(planned)}.do`, { n: rest.length })}
+  amount={totals(rest.map(shownAmount))}
   grave={decision === 'refund'}
   busy={work.busy}
   onyes={submit}
@@ -71,25 +86,25 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, also by keyboard) -->
   <ul class="plain" tabindex="0" aria-labelledby="confirm-title">
     {#each planned as sale (sale.id)}
+      {@const wait = waits.get(sale.id)}
       <li>
         <span>
           <Exact text={labelOf(sale)} />
-          {#if decision === 'restore' && sale.obstacle}<span class="small dim">
-              {word('lost.restore.if_gift')}
-            </span>{/if}
+          {#if sale.exchange}<span class="tag">{word('lost.exchange.tag')}</span>{/if}
+          {#if wait}<span class="small dim">{word(`lost.restore.if_${wait}`)}</span>{/if}
         </span>
-        <strong class="num"><Exact text={money(amountOf(sale))} /></strong>
+        <strong class="num"><Exact text={money(shownAmount(sale))} /></strong>
       </li>
     {/each}
   </ul>
   <Effects sales={planned} {decision} />
-  {#if planned.length < sales.length}<p class="note warn">
-      {word('lost.skipped', { n: sales.length - planned.length })}
+  {#if skipped}<p class="note warn">
+      {word('lost.skipped', { n: skipped })}
     </p>{/if}
-  {#if work.busy || tried}
+  {#if work.busy || tried.size}
     <p class="row">
-      <progress aria-labelledby="lost-progress" max={planned.length} value={tried}></progress>
-      <span id="lost-progress">{word('lost.progress', { tried, all: planned.length })}</span>
+      <progress aria-labelledby="lost-progress" max={planned.length} value={tried.size}></progress>
+      <span id="lost-progress">{word('lost.progress', { tried: tried.size, all: planned.length })}</span>
     </p>
   {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}

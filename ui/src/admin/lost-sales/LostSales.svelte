@@ -9,15 +9,20 @@
   import { repeat } from '../repeat.svelte';
   import Decide from './Decide.svelte';
   import DecideAll from './DecideAll.svelte';
+  import { exchangedOrders, planOf } from './plan';
+  import Report from './Report.svelte';
   import Row from './Row.svelte';
   import {
     type BulkDecision,
     type Decision,
     isFoundBy,
+    isUnbooked,
     labelOf,
+    orderOf,
     progressOf,
     readSales,
     readSearch,
+    restoreKey,
     type Sale,
     type Search,
     totals,
@@ -43,6 +48,8 @@
   let latest = 0;
   const found = $derived(sales.filter((sale) => isFoundBy(sale, filter)));
   const scope = $derived(found.length < sales.length ? 'found' : 'all');
+  const { waits } = $derived(planOf(sales, 'restore'));
+  const exchanged = $derived(exchangedOrders(sales));
 
   async function load(): Promise<void> {
     const request = ++latest;
@@ -58,8 +65,11 @@
     if (!asksAll) await load();
   });
 
-  async function finish(decision: Decision, done: Sale[], left = 0): Promise<void> {
+  async function finish(decision: Decision, done: Sale[], asked: Sale[] = []): Promise<void> {
     await load();
+    // Usher books some entries along with others, so only a fresh list tells what is left.
+    const listed = new Set(sales.map((sale) => sale.id));
+    const left = problem ? 0 : asked.filter((sale) => listed.has(sale.id)).length;
     [asks, asksAll, outcome] = [undefined, undefined, { decision, done, left }];
     await tick();
     // The button that had the focus has gone with its row.
@@ -78,7 +88,10 @@
 </Head>
 {#if problem}<Refusal {problem} retry={load} />{/if}
 {#if search}
-  {#if search.since}<Sources {search} reload={load} />{/if}
+  {#if search.since}
+    <Sources {search} reload={load} />
+    <Report {search} />
+  {/if}
   <nav class="tabs" aria-label={word('lost')}>
     <a href="/admin/lost-sales" aria-current={isDismissed ? undefined : 'page'}>
       {word('lost.tab.open')} <span class="tag">{count(search.open)}</span>
@@ -100,12 +113,18 @@
         />
         <span class="dim" role="status">{word('lost.count', { n: found.length })}</span>
         <span class="dim" translate="no">
-          {totals(found.flatMap((sale) => (sale.kind === 'refund' ? [] : sale.total)))}
+          {totals(found.flatMap((sale) => (isUnbooked(sale) ? [] : sale.total)))}
         </span>
       </div>
       <ul class="plain">
         {#each found.slice(0, shown) as sale (sale.id)}
-          <Row {sale} {isDismissed} onask={(decision: Decision) => (asks = { sale, decision })} />
+          <Row
+            {sale}
+            {isDismissed}
+            wait={waits.get(sale.id)}
+            hasExchange={exchanged.has(sale.id)}
+            onask={(decision: Decision) => (asks = { sale, decision })}
+          />
         {/each}
       </ul>
       {#if found.length > shown}
@@ -126,9 +145,11 @@
   {@const only = done.length === 1 ? done[0] : undefined}
   <div class="note pinned {left ? 'warn' : 'good'}" role="status" tabindex="-1" bind:this={note}>
     <p>
-      <strong>{word(`lost.${decision}.done`, { n: done.length })}</strong>
+      <strong>
+        {word(decision === 'restore' ? `${restoreKey(done)}.done` : `lost.${decision}.done`, { n: done.length })}
+      </strong>
       {#if only?.booking_reference && (decision === 'restore' || decision === 'refund')}
-        <a href="/admin/order/{only.id}">{labelOf(only)}</a>
+        <a href="/admin/order/{decision === 'restore' ? orderOf(only) : only.id}">{labelOf(only)}</a>
       {:else if only}{labelOf(only)}{/if}
     </p>
     {#if left}<p>{word('lost.left', { n: left })}</p>{/if}

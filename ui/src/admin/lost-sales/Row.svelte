@@ -5,20 +5,36 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { dateTime } from '../books/format';
-  import { type Decision, isChange, labelOf, listPlaces, type Sale } from './sales';
+  import Advice from './Advice.svelte';
+  import type { Wait } from './plan';
+  import { amountOf, type Decision, isSale, isUnbooked, labelOf, listPlaces, restoreKey, type Sale } from './sales';
   import { may } from '../session.svelte';
   import { word } from './words';
 
-  type Props = { sale: Sale; isDismissed: boolean; onask: (decision: Decision) => void };
-  let { sale, isDismissed, onask }: Props = $props();
+  type Props = {
+    sale: Sale;
+    isDismissed: boolean;
+    wait: Wait | undefined;
+    hasExchange: boolean;
+    onask: (decision: Decision) => void;
+  };
+  let { sale, isDismissed, wait, hasExchange, onask }: Props = $props();
   const SHOWTIME_ID = / \(sht_\w+\)/g;
-  const isRefund = $derived(sale.kind === 'refund');
-  const changedGift = $derived(isChange(sale.kind) && sale.gift_voucher_sold);
-  const contested = $derived(sale.showtimes.filter(({ taken }) => taken.length));
+  const amount = $derived(amountOf(sale));
+  /** The amounts besides the main one. */
+  const details = $derived(
+    (
+      [
+        ['lost.refunded', sale.refunded],
+        ['lost.promised', sale.refunds_promised],
+        ['lost.invoice', sale.invoice_paid],
+      ] as const
+    ).filter(([, part]) => part.amount && !(isUnbooked(sale) && part.amount === Math.abs(amount.amount))),
+  );
 </script>
 
 {#snippet act(decision: Decision)}
-  {@const label = word(`lost.${decision}`)}
+  {@const label = word(decision === 'restore' ? restoreKey([sale]) : `lost.${decision}`)}
   <button type="button" aria-label="{label}: {labelOf(sale)}" onclick={() => onask(decision)}>{label}</button>
 {/snippet}
 
@@ -31,13 +47,16 @@
     </p>
   </div>
   <div class="what">
+    {#if sale.exchange}<p class="strong">{word('lost.exchange', { n: sale.exchange.old_tickets })}</p>{/if}
     {#each sale.showtimes as { title, starts_at: startsAt, zone, places }, index (index)}
       <p>{title}, <Exact text={dateTime(startsAt, zone)} /></p>
       <p class="small"><Exact text={listPlaces(places)} /></p>
     {/each}
     {#if sale.places_text}<p><Exact text={sale.places_text.replace(SHOWTIME_ID, '')} /></p>{/if}
-    {#if isRefund}
-      <span class="tag warn">{word('lost.unbooked')}</span>
+    {#if isUnbooked(sale)}
+      {#if sale.refunded.amount}<span class="tag warn">{word('lost.unbooked')}</span>{/if}
+      {#if sale.refunds_promised.amount}<span class="tag warn">{word('lost.promised.tag')}</span>{/if}
+      {#if sale.invoice_paid.amount}<span class="tag warn">{word('lost.invoice.tag')}</span>{/if}
     {:else if sale.kind.startsWith('gift_voucher')}
       <p>{word('lost.gift')} <Exact text={sale.gift_voucher_sold ?? ''} /></p>
     {:else if sale.kind === 'tickets'}
@@ -45,48 +64,31 @@
         {word(sale.blocked ? 'lost.blocked' : 'lost.blocked.not')}
       </span>
     {/if}
-    {#each sale.gift_vouchers_spent as { code, amount }, index (index)}
+    {#if sale.disputed}<span class="tag bad">{word('lost.disputed')}</span>{/if}
+    {#if sale.exchange && !sale.obstacle}<p class="small">
+        <a href="/admin/order/{sale.exchange.order}">{word('lost.order')}</a>
+      </p>{/if}
+    {#each sale.gift_vouchers_spent as { code, amount: spent }, index (index)}
       <p class="small dim">
-        <Filled text={word(code ? 'lost.gift.spent' : 'lost.gift.spent.lost')} amount={money(amount)} {code} />
+        <Filled text={word(code ? 'lost.gift.spent' : 'lost.gift.spent.lost')} amount={money(spent)} {code} />
       </p>
     {/each}
   </div>
   <div class="amount">
-    <strong class="num">
-      <Exact text={money(isRefund ? { ...sale.refunded, amount: -sale.refunded.amount } : sale.total)} />
-    </strong>
-    {#if !changedGift}
+    <strong class="num"><Exact text={money(amount)} /></strong>
+    {#if sale.exchange}
+      <p class="small dim">
+        {word(`lost.exchange.${amount.amount > 0 ? 'more' : amount.amount < 0 ? 'less' : 'even'}`)}
+      </p>
+    {:else if (isSale(sale) || !sale.gift_voucher_sold) && sale.kind !== 'invoice_payment'}
       <p class="small dim">{sale.paid ? sayIf(`lost.paid.${sale.payment}`) : word('lost.unpaid')}</p>
     {/if}
-    {#if sale.refunded.amount && !isRefund}
-      <p class="small dim"><Filled text={word('lost.refunded')} amount={money(sale.refunded)} /></p>
-    {/if}
+    {#each details as [key, part] (key)}
+      <p class="small dim"><Filled text={word(key)} amount={money(part)} /></p>
+    {/each}
   </div>
-  {#if sale.obstacle && !isDismissed}
-    <p class="note warn small">
-      {#if isRefund}
-        <Filled text={word('lost.unbooked.more')} amount={money(sale.refunded)} />
-      {:else if isChange(sale.kind)}
-        {sayIf(`lost.change.${sale.kind}`)}
-      {:else}
-        <Filled
-          text={sayIf(`lost.obstacle.${sale.obstacle}`) ?? ''}
-          places={contested.map(({ taken }) => listPlaces(taken)).join('; ')}
-        />
-        {#if sale.obstacle !== 'already_booked' && sale.obstacle !== 'exchange'}
-          {word(sale.can_refund ? 'lost.way.refund' : sale.paid ? 'lost.way.by_hand' : 'lost.way.unpaid')}
-        {/if}
-      {/if}
-      {#if sale.obstacle === 'already_booked' && sale.booking_reference}
-        <a href="/admin/order/{sale.id}">{word('lost.order')}</a>
-      {:else if changedGift}
-        <a href="/admin/gifts?code={encodeURIComponent(changedGift)}">{word('lost.change.gift')}</a>
-      {:else if sale.obstacle === 'places_taken'}
-        {#each contested as { id, title }, index (index)}
-          <a href="/admin/house/{id}">{word('lost.performance', { title })}</a>
-        {/each}
-      {/if}
-    </p>
+  {#if !isDismissed && (sale.obstacle || (isUnbooked(sale) && sale.refunds_promised.amount))}
+    <p class="note warn small"><Advice {sale} {wait} {hasExchange} /></p>
   {/if}
   {#if may('manage')}<div class="acts">
       {#if isDismissed}
@@ -123,9 +125,6 @@
   .note,
   .acts {
     grid-column: 1 / -1;
-  }
-  .note a {
-    margin-inline-end: var(--s2);
   }
   .acts {
     flex-wrap: wrap;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isFoundBy, isWorthTrying, progressOf, refundAmount, type Sale, type Search } from './sales';
+import { amountOf, isFoundBy, progressOf, refundAmount, type Sale, type Search } from './sales';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 const sale = (obstacle: string | null = null) =>
@@ -15,7 +15,7 @@ const sale = (obstacle: string | null = null) =>
 
 test('a search is complete only when it has sources and all have been read', () => {
   const since = '2027-01-01T10:00:00Z';
-  const of = (...sources: Search['sources']) => progressOf({ since, open: 0, dismissed: 0, sources });
+  const of = (...sources: Search['sources']) => progressOf({ since, open: 0, dismissed: 0, log_read: false, sources });
   const read = { kind: 'backup', read_at: since };
   expect(of()).toBe('no_source');
   expect(of(read, { kind: 'provider' })).toBe('reading');
@@ -28,9 +28,13 @@ test('a refund leaves out earlier refunds, and gift vouchers that cannot be book
   expect(refundAmount(sale('gift_voucher_unavailable'))).toEqual(euros(6_000));
 });
 
-test('restoring all tries a sale whose gift voucher is missing', () => {
-  expect(isWorthTrying(sale('gift_voucher_unavailable'), 'restore')).toBe(true);
-  expect(isWorthTrying(sale('places_taken'), 'restore')).toBe(false);
+test('the refund of an exchange leaves its gift vouchers alone', () => {
+  const exchange = { order: 'ord_1', old_tickets: 1, difference: euros(9_000) };
+  expect(refundAmount({ ...sale(), exchange })).toEqual(euros(6_000));
+});
+
+test('a lost refund counts what has been paid and what has been promised', () => {
+  expect(amountOf({ ...sale(), kind: 'refund', refunds_promised: euros(500) })).toEqual(euros(-1_500));
 });
 
 test.each(['ash zoe', 'zoe@', 'k7tm4qxp', 'K7TM-4'])('the filter %s finds a sale', (filter) => {

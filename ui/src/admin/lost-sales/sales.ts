@@ -11,7 +11,7 @@ export type BulkDecision = 'restore' | 'refund';
 
 export const readSearch = (): Promise<Search> => given(client.GET('/api/v1/lost-sales-search'));
 
-/** The oldest come first, because a later order may have spent the gift voucher that an earlier one bought. */
+/** The oldest come first, because a later sale may need the gift voucher, the order or the seats of an earlier one. */
 export const readSales = (state: 'open' | 'dismissed'): Promise<Sale[]> =>
   every((page) => given(client.GET('/api/v1/lost-sales', { params: { query: { ...page, state, sort: 'oldest' } } })));
 
@@ -28,18 +28,37 @@ export function progressOf({ since, sources }: Search): 'unrestored' | 'no_sourc
   return sources.every((source) => source.read_at) ? 'complete' : 'reading';
 }
 
-/** Whether the entry is a later change to an order or gift voucher that the box office has. */
-export const isChange = (kind: Sale['kind']): boolean => !['tickets', 'gift_voucher', 'refund'].includes(kind);
+/** Whether the entry has tickets or a voucher of its own. The others are about something that the box office has. */
+export const isSale = ({ kind }: Sale): boolean => kind === 'tickets' || kind === 'gift_voucher';
 
-/** A missing gift voucher may have been restored by the time it is this sale's turn. */
-export const isWorthTrying = ({ obstacle, can_refund: canRefund }: Sale, decision: BulkDecision): boolean =>
-  decision === 'refund' ? canRefund : !obstacle || obstacle === 'gift_voucher_unavailable';
+/** Whether the entry is money that the books of an existing order lack. */
+export const isUnbooked = ({ kind }: Sale): boolean => kind === 'refund' || kind === 'invoice_payment';
+
+export const orderOf = (sale: Sale): string => sale.exchange?.order ?? sale.id;
+
+/** What the entry is about; negative for money that goes back. */
+export function amountOf(sale: Sale): Money {
+  if (sale.kind === 'invoice_payment') return sale.invoice_paid;
+  if (sale.kind !== 'refund') return sale.exchange?.difference ?? sale.total;
+  return { ...sale.total, amount: 0 - sale.refunded.amount - sale.refunds_promised.amount };
+}
+
+/** The start of the keys of the texts that call these entries by their name. */
+export function restoreKey(sales: Sale[]): 'lost.restore' | `lost.restore.${'exchange' | 'refund' | 'entry'}` {
+  if (sales.every((sale) => isSale(sale) && !sale.exchange)) return 'lost.restore';
+  if (sales.every((sale) => sale.exchange)) return 'lost.restore.exchange';
+  return sales.every((sale) => sale.kind === 'refund') ? 'lost.restore.refund' : 'lost.restore.entry';
+}
+
+/** Of an exchange, only the payment is refunded, and not its order. */
+export const refundKey = (sales: Sale[]): 'lost.refund' | 'lost.refund.payments' =>
+  sales.some((sale) => sale.exchange) ? 'lost.refund.payments' : 'lost.refund';
 
 /** With these the tickets cannot be booked, so a refund leaves the gift vouchers alone. */
 const ONLY_CARD_REFUNDED = ['contents_unknown', 'showtime_changed', 'gift_voucher_unavailable', 'exchange'];
 
-export function refundAmount({ total, refunded, obstacle, gift_vouchers_spent: gifts }: Sale): Money {
-  const untouched = ONLY_CARD_REFUNDED.includes(obstacle ?? '') ? gifts.map(({ amount }) => amount) : [];
+export function refundAmount({ total, refunded, obstacle, exchange, gift_vouchers_spent: gifts }: Sale): Money {
+  const untouched = exchange || ONLY_CARD_REFUNDED.includes(obstacle ?? '') ? gifts.map(({ amount }) => amount) : [];
   return { ...total, amount: Math.max(0, total.amount - sum([refunded, ...untouched], total.currency).amount) };
 }
 
