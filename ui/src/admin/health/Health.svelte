@@ -85,7 +85,12 @@
     {#if backup?.replaced}
       <Replaced by={backup.replaced} {reload} />
     {:else if backup?.restore?.sales_closed}
-      <Restored restore={backup.restore} lostSales={backup.lost_sales} {reload} />
+      <Restored
+        restore={backup.restore}
+        lostSales={backup.lost_sales}
+        unblocked={backup.lost_sales_unblocked}
+        {reload}
+      />
     {/if}
     {#if health.conditions.length}
       <section class="card" aria-labelledby="attention">

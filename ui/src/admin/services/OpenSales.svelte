@@ -7,8 +7,14 @@
   import LostSalesLink from './LostSalesLink.svelte';
   import { word } from './words';
 
-  type Props = { restore: Schemas['LastRestore']; lostSales: number; reload: () => Promise<void>; onclose: () => void };
-  let { restore, lostSales, reload, onclose }: Props = $props();
+  type Props = {
+    restore: Schemas['LastRestore'];
+    lostSales: number;
+    unblocked: number;
+    reload: () => Promise<void>;
+    onclose: () => void;
+  };
+  let { restore, lostSales, unblocked, reload, onclose }: Props = $props();
   const PURPOSES = ['successor', 'copy'] as const;
   const work = new Work();
   let purpose: (typeof PURPOSES)[number] | undefined = $state();
@@ -47,6 +53,7 @@
   </div>
   {#if purpose === 'successor'}
     <p>{word('services.restored.open.more')}</p>
+    {#if unblocked}<p class="note warn" role="alert">{word('services.restored.unblocked', { n: unblocked })}</p>{/if}
     <LostSalesLink count={lostSales} />
   {/if}
   {#if stopsOther}

@@ -9,8 +9,8 @@
   import { when } from './standing';
   import { word } from './words';
 
-  type Props = { restore: Schemas['LastRestore']; lostSales: number; reload: () => Promise<void> };
-  let { restore, lostSales, reload }: Props = $props();
+  type Props = { restore: Schemas['LastRestore']; lostSales: number; unblocked: number; reload: () => Promise<void> };
+  let { restore, lostSales, unblocked, reload }: Props = $props();
   const work = new Work();
   const period = $derived({ from: when(restore.as_of, 'medium'), to: when(restore.at, 'medium') });
   let asks: 'open' | 'send' | undefined = $state();
@@ -45,6 +45,7 @@
         {word('services.restored.lost')}
         <LostSalesLink count={lostSales} />
       </li>
+      {#if unblocked}<li class="strong">{word('services.restored.unblocked', { n: unblocked })}</li>{/if}
       <li>{word('services.restored.unknown')}</li>
       <li>{word('services.restored.statements')}</li>
       <li>{word('services.restored.again', { series: restore.invoice_series })}</li>
@@ -60,7 +61,7 @@
   <div class="note">{@render setAside()}</div>
 {/if}
 {#if asks === 'open'}
-  <OpenSales {restore} {lostSales} {reload} onclose={() => (asks = undefined)} />
+  <OpenSales {restore} {lostSales} {unblocked} {reload} onclose={() => (asks = undefined)} />
 {:else if asks}
   {@const does = word('services.restored.send')}
   <Confirm title={does} {does} busy={work.busy} onyes={confirm} onno={() => (asks = undefined)}>

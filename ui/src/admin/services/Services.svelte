@@ -31,7 +31,12 @@
     {#if status.backup.replaced}
       <Replaced by={status.backup.replaced} reload={status.load} />
     {:else if status.backup.restore}
-      <Restored restore={status.backup.restore} lostSales={status.backup.lost_sales} reload={status.load} />
+      <Restored
+        restore={status.backup.restore}
+        lostSales={status.backup.lost_sales}
+        unblocked={status.backup.lost_sales_unblocked}
+        reload={status.load}
+      />
     {/if}
     {#if !status.backup.restore?.sales_closed}<LostSalesLink count={status.backup.lost_sales} isNote />{/if}
     <Mail status={status.mail} reload={status.load} />

@@ -25,7 +25,12 @@
 {#if status.backup?.replaced}
   <Replaced by={status.backup.replaced} reload={status.load} />
 {:else if status.backup?.restore?.sales_closed}
-  <Restored restore={status.backup.restore} lostSales={status.backup.lost_sales} reload={status.load} />
+  <Restored
+    restore={status.backup.restore}
+    lostSales={status.backup.lost_sales}
+    unblocked={status.backup.lost_sales_unblocked}
+    reload={status.load}
+  />
 {/if}
 {#if missing.length}
   <section class="card" aria-labelledby="services-to-do">
