@@ -201,7 +201,7 @@
   li.paper > div { align-content: end; gap: var(--s2); padding: var(--s5); }
   li.paper .title { min-inline-size: 0; font-size: var(--t-xl); line-height: 1.05; letter-spacing: -0.02em; }
   li.paper .when { font-weight: 650; }
-  .blank { display: grid; align-items: end; padding: var(--s4); background: var(--soft); font: 750 var(--t-xl)/1.05 var(--display); letter-spacing: -0.02em; overflow: hidden; }
+  .blank { display: grid; align-items: end; padding: var(--s4); background: var(--soft); font: 750 var(--t-xl)/1.05 var(--display); letter-spacing: -0.02em; overflow: hidden; overflow-wrap: anywhere; }
   .more { margin-block-start: var(--s6); }
   @media (min-width: 56rem) {
     .bill { gap: var(--s7) var(--s5); }
