@@ -7,6 +7,7 @@
   import { save } from '../parts/download';
   import { Work } from '../parts/work.svelte';
   import { go, here } from '../router.svelte';
+  import ArchiveGap from './archive/ArchiveGap.svelte';
   import { startOf } from './days';
   import Head from './frame/Head.svelte';
   import Waiting from './frame/Waiting.svelte';
@@ -100,6 +101,7 @@
     </details>
   </form>
 {:else}<p class="lead">{word(`orders.tab.${tab}.more`)}</p>{/if}
+{#if tab === 'all'}<ArchiveGap />{/if}
 {#if list.items && list.isFilling && !list.problem}<Waiting text={tell('orders.searching')} />{/if}
 {#if saving.problem}<Refusal problem={saving.problem} />{/if}
 {#if list.problem}<Refusal problem={list.problem} retry={() => list.load()} />

@@ -153,6 +153,7 @@ const GROUP_OF: Record<Schemas['Deed']['action'], Group> = {
   backup_set_up: 'system',
   backup_turned_off: 'system',
   backup_restored: 'system',
+  archive_given_up: 'system',
   sales_opened: 'system',
   set_aside_sent: 'system',
   cluster_replaced: 'system',

@@ -6,6 +6,7 @@
   import { save } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import { dateTime } from '../books/format';
+  import ArchiveGap from '../archive/ArchiveGap.svelte';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
   import { tell } from '../words';
@@ -81,6 +82,7 @@
     {/if}
   {/if}
 </Head>
+<ArchiveGap />
 {#if work.problem}<Refusal problem={work.problem} retry={month ? undefined : load} />{/if}
 {#if month}
   <div class="stack">

@@ -12,7 +12,7 @@
     isDisputed?: boolean;
   };
   let { returned, hidesDeducted, isStale, isDisputed }: Props = $props();
-  const WAYS = ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
+  const WAYS = ['already_paid', 'to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
 </script>
 
 {#each WAYS.filter((way) => way !== 'deducted' || !hidesDeducted) as way (way)}

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { type Problem, problemOf } from '../../api/problem';
   import { here } from '../../router.svelte';
+  import ArchiveGap from '../archive/ArchiveGap.svelte';
   import { localZone } from '../books/format';
   import { organizationName } from '../books/organization';
   import '../books/print.css';
@@ -68,6 +69,7 @@
   {@const { report, filter: made } = shown}
   <div class="stack for-paper" aria-busy={loading}>
     <Source filter={pinned(made, report)} refresh={made.index ? undefined : load} />
+    <ArchiveGap />
     {#each report.sections as section (section.currency)}
       {@const suffix = report.sections.length > 1 ? ` (${section.currency})` : ''}
       {#if section.rows.length}<Takings {section} filter={made} {suffix} />{/if}

@@ -11,6 +11,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { go, here } from '../../router.svelte';
   import { events as readEvents } from '../dates/reading';
+  import ArchiveGap from '../archive/ArchiveGap.svelte';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
   import { tell } from '../words';
@@ -77,6 +78,7 @@
 <Head title={word('sales')} sub={report && `${named(report.current[0])} – ${named(report.current.at(-1))}`}>
   <span class="either" role="group" aria-label={word('sales.period')}>{#each PERIODS as days (days)}<a href={to({ days })} aria-current={days === filter.days ? 'true' : undefined}>{word('sales.days', { n: days })}</a>{/each}</span>
 </Head>
+<ArchiveGap />
 {#if events?.length}
   <div class="above">
     <select class="input" aria-label={word('sales.event')} value={filter.event} onchange={(e) => go(to({ event: e.currentTarget.value, showtime: '' }), true)}>

@@ -11,7 +11,7 @@
 
   let { preview }: { preview: Schemas['ExchangePreview'] } = $props();
   const { old_value, new_value, fee, kept, difference, returned } = $derived(preview);
-  const WAYS = ['to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
+  const WAYS = ['already_paid', 'to_card', 'to_gift_vouchers', 'deducted', 'to_pay_out'] as const;
 </script>
 
 <p class="figure" role="status" data-difference>
