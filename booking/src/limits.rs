@@ -536,6 +536,8 @@ pub const BACKUP_KEEP_DAYS_MAX: u16 = 3_650;
 pub const SET_ASIDE_SENT_MAX: usize = 2_000;
 /// A restored order by transfer keeps its places for at least this long, so that its statement can be imported again.
 pub const RESTORED_TRANSFER_KEPT_MS: u64 = 7 * DAY_MS;
+/// How long a card payment that was under way in a backup keeps its places, unless sales are opened before.
+pub const RESTORED_PAYMENT_KEPT_MS: u64 = 7 * DAY_MS;
 /// The length of each text of a payment's reference, which is Stripe's limit for a metadata value.
 pub const PAYMENT_REFERENCE_CHARS_MAX: usize = 500;
 

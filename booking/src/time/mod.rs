@@ -81,13 +81,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetTime) -> Result<()
     for id in holds {
         holds::shift_deadline(state, cx, id, c.by_ms);
     }
-    for id in payments {
-        orders::change(state, cx, id, |order, _| {
-            if let Some(online) = order.online_mut() {
-                shift(&mut online.pays_until_ms, c.by_ms);
-            }
-        });
-    }
+    change_payment_deadlines(state, cx, |at_ms| at_ms.saturating_add_signed(c.by_ms));
     queues::admitting::shift_times(state, cx, c.by_ms);
     crate::catalogue::changes::pending::shift_deadlines(state, cx, c.by_ms);
 
@@ -118,6 +112,16 @@ impl Leap {
 fn running_payments(state: &State) -> impl Iterator<Item = OrderId> {
     let pending = state.payment_deadlines().all().iter().map(|((.., id), ())| *id);
     pending.filter(|id| state.order(*id).is_some_and(|order| order.online().is_some()))
+}
+
+pub(crate) fn change_payment_deadlines(state: &mut State, cx: &mut Context, change: impl Fn(u64) -> u64) {
+    for id in running_payments(state).collect::<BTreeSet<_>>() {
+        orders::change(state, cx, id, |order, _| {
+            if let Some(online) = order.online_mut() {
+                online.pays_until_ms = change(online.pays_until_ms);
+            }
+        });
+    }
 }
 
 /// Runs `purge` at the time that it would be without a leap that is on trial.

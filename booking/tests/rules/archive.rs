@@ -135,7 +135,7 @@ fn past_showtimes_do_not_count_against_the_limit() {
     for (rules, now_ms, fits) in
         [(10, SHOW_START_MS, false), (9, SHOW_START_MS + 1, false), (10, SHOW_START_MS + 1, true)]
     {
-        let mut later = Fixture { state: fixture.state.clone(), now_ms, ..fixture };
+        let mut later = Fixture { now_ms, ..fixture.clone() };
         later.must(Command::RaiseRulesVersion(rules));
         assert_eq!(later.apply(one_more.clone(), None).reply.is_ok(), fits);
     }

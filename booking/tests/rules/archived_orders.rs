@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use booking::command::rejection::Conflict;
-use booking::command::{ArchiveOrders, EraseBuyer, SetRetention};
+use booking::command::{ArchiveOrders, EraseBuyer, GiveUpSegment, SetRetention};
 use booking::finance::books::months::{Month, MonthPeriod};
 use booking::ids::{OrderId, PlanId, ShowtimeId};
 use booking::limits::DAY_MS;
@@ -151,4 +151,28 @@ fn retention_waits_for_archived_orders_which_stay_in_memory_until_they_are_anony
     fixture.must(Command::Tick);
     assert_eq!((due(&fixture), fixture.state.customer_count(SHOP)), (vec![ADA, BEN], 0));
     assert_eq!(&*fixture.state.order(ADA).unwrap().buyer.email, "");
+}
+
+#[test]
+fn a_segment_that_was_given_up_stops_neither_lists_nor_erasures_nor_retention() {
+    let (mut fixture, showtime) = sold(30);
+    archive(&mut fixture, &[ADA]);
+    let id = fixture.state.order_segments(0..u64::MAX).next().unwrap().id;
+    fixture.must(GiveUpSegment { id }.into_command());
+    assert_eq!(fixture.apply(GiveUpSegment { id }.into_command(), None).reply, Err(Conflict::SegmentOutdated.into()));
+    let state = &fixture.state;
+    assert_eq!(state.orders_of(SHOP, OrderId::ALL).map(|order| order.id).collect::<Vec<_>>(), [BEN]);
+    assert_eq!((state.given_up_orders_len(), state.inventory(showtime).unwrap().is_free(0)), (1, false));
+
+    let recall = recall_for(&mut fixture, erase_ada(), None);
+    fixture.must(recall);
+    fixture.must(erase_ada());
+    assert!(fixture.state.customer_by_email(SHOP, "ada@x.org").is_none());
+
+    fixture.must(Command::SetRetention(SetRetention { organization: SHOP, months: Some(2) }));
+    advance_to(&mut fixture, SHOW_START_MS + 60 * DAY_MS);
+    fixture.must(fixture.state.next_recall(&fixture.state.keys_to_recall()).unwrap().into_command());
+    fixture.must(Command::Tick);
+    assert_eq!((&*fixture.state.order(BEN).unwrap().buyer.email, fixture.state.keys_to_recall()), ("", vec![]));
+    assert_invariants(&fixture);
 }

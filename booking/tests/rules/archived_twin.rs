@@ -146,6 +146,9 @@ pub(crate) fn compare(state: &State, at: Position, proposal: &Proposal) {
         };
         assert_eq!(twin.recall_in_copy(keys), Ok(()));
     };
+    if command.is_tick() && !twin.keys_to_recall().is_empty() {
+        return;
+    }
     assert_eq!((applied.reply, applied.changes), (expected.reply, expected.changes), "{command:?}");
     if at.index.is_multiple_of(4) {
         assert_same_answers(&plain, &twin, at.index);

@@ -278,6 +278,14 @@ pub(crate) struct Fixture {
     pub(crate) state: State,
     pub(crate) index: u64,
     pub(crate) now_ms: u64,
+    /// The accepted commands, if a test has asked for them.
+    pub(crate) log: Option<Vec<Arc<Entry>>>,
+}
+
+pub(crate) struct Entry {
+    pub(crate) index: u64,
+    pub(crate) before: State,
+    pub(crate) command: Command,
 }
 
 impl Fixture {
@@ -288,7 +296,7 @@ impl Fixture {
 
     /// Like `new`, but under the given rules version.
     pub(crate) fn with_rules(rules: u32) -> Self {
-        let mut fixture = Self { state: State::default(), index: 0, now_ms: MIDNIGHT_MS };
+        let mut fixture = Self { state: State::default(), index: 0, now_ms: MIDNIGHT_MS, log: None };
         fixture.must(Command::RaiseRulesVersion(rules));
         fixture.must(Command::CreateOrganization(CreateOrganization { id: SHOP, name: "Shop".into() }));
         let key = CreateApiKey {
@@ -323,7 +331,12 @@ impl Fixture {
         if env!("CARGO_CRATE_NAME") == "rules" {
             archived_twin::compare(&self.state, at, &proposal);
         }
-        self.state.apply(at, &proposal)
+        let before = self.log.is_some().then(|| self.state.clone());
+        let applied = self.state.apply(at, &proposal);
+        if let Some((log, before)) = self.log.as_mut().zip(before).filter(|_| applied.reply.is_ok()) {
+            log.push(Entry { index: self.index, before, command: proposal.request.command }.into());
+        }
+        applied
     }
 
     /// Applies a command, and panics if it is rejected.

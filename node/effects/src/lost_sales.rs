@@ -1,5 +1,5 @@
-//! After a restore, asks the provider for the payments, refunds and disputes since the backup, and lists those that are missing.
-//! It keeps asking, because an old cluster that cannot reach the backup goes on selling.
+//! After a restore, asks the provider for the payments, refunds and disputes since the backup, and lists those that are
+//! missing. It keeps asking, because an old cluster that cannot reach the backup goes on selling.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,6 +19,7 @@ use crate::payees::{PayeeError, Payees};
 use crate::provider::{Activity, CallError, MadeRefund, Provider};
 
 const TICK: Duration = Duration::from_secs(1);
+const LOG_AWAITED: Duration = Duration::from_mins(2);
 /// The interval between two readings grows with the age of the search, between these bounds.
 const INTERVAL_MIN: Duration = Duration::from_mins(1);
 const INTERVAL_MAX: Duration = Duration::from_hours(1);
@@ -43,8 +44,15 @@ enum ReadError {
 /// Returns at once if there is no search. One begins only offline, or while the workers stand by.
 pub(crate) async fn search_accounts<P: Provider>(cluster: &Cluster, payees: &Payees<P>) {
     let mut tried_at = BTreeMap::<Option<AccountId>, Instant>::new();
+    let started_at = Instant::now();
     loop {
         let Some(search) = cluster.state().lost_sales_search().cloned() else { return };
+        // The old cluster's log knows more than the provider, so what both have is booked from the log.
+        let has_backup = cluster.state().backup().is_some();
+        if has_backup && !search.checks.contains_key(&Source::Backup) && started_at.elapsed() < LOG_AWAITED {
+            tokio::time::sleep(TICK).await;
+            continue;
+        }
         let accounts: Vec<_> = match payees {
             Payees::Cluster(_) => vec![None],
             Payees::Own(_) => cluster.state().merchant_accounts().map(|(id, _)| Some(id)).collect(),

@@ -56,7 +56,8 @@ impl Cors {
             headers.insert(
             header::ACCESS_CONTROL_EXPOSE_HEADERS,
             HeaderValue::from_static(
-                "date, etag, retry-after, ratelimit, ratelimit-policy, x-log-index, x-request-id, idempotency-replayed",
+                "date, etag, retry-after, ratelimit, ratelimit-policy, x-log-index, x-request-id, idempotency-replayed, \
+                usher-archive-gap",
             ),
         );
         }

@@ -307,13 +307,16 @@ async fn transferrer(
     app: &App,
     request: &WriteRequest,
     id: TicketId,
+    unless_transferred: bool,
 ) -> Result<(OrganizationId, Transferrer), Problem> {
     let order = app.must_find(|s| s.order_of_ticket(id).cloned()).await?;
     let is_in_force = app.cluster.state().meta().rules_version >= rules_version::HOLDER_TRANSFERS;
     let generation = request.caller.ticket_generation(app, &order, id);
     match (orders::authorize_change(app, request, order.id).await, generation) {
         // The rules decide whether the caller still holds the ticket, so that a retry gets the original result.
-        (Ok((None, _)) | Err(_), Some(generation)) if is_in_force => {
+        (Err(_), Some(generation)) if is_in_force => Ok((order.organization, Transferrer::Holder(generation))),
+        // A buyer who also holds the ticket is not taking it from anybody.
+        (Ok((None, _)), Some(generation)) if is_in_force && unless_transferred => {
             Ok((order.organization, Transferrer::Holder(generation)))
         }
         (Ok((organization, tenant)), _) => Ok((tenant, Transferrer::Owner(organization))),
@@ -339,7 +342,7 @@ pub(crate) async fn transfer(
         email: people::parse_optional_email("/email", &body.email)?,
     };
     let sends_email = !holder.email.is_empty();
-    let (tenant, by) = transferrer(&app, &request, id).await?;
+    let (tenant, by) = transferrer(&app, &request, id, body.unless_transferred).await?;
     let staff = if let Transferrer::Owner(staff) = by { staff } else { None };
     if staff.is_none() && sends_email {
         request.limit_message_rate(&app)?;

@@ -163,6 +163,34 @@ async fn a_lost_file_gives_errors_instead_of_wrong_answers_and_current_orders_st
     assert_eq!(get(&node, &order).await.expect(200)["state"], "paid");
 }
 
+#[tokio::test]
+async fn a_file_that_is_lost_for_good_is_named_and_can_be_given_up() {
+    let (node, _, _, orders) = past_season().await;
+    archive(&node).await;
+    let file = hex::encode(node.cluster.state().order_segment(1).unwrap().file);
+    let operate =
+        async |method, path: &str, body: Value| node.staff(method, &format!("/api/v1/cluster/{path}"), &body).await;
+    operate("POST", "archive/give-up", json!({"file": file})).await.problem(409, "conflict");
+    storage::Disk::remove(&node.disk, &format!("files/{file}")).unwrap();
+    assert_eq!(node.cluster.file(node.cluster.state().order_segment(1).unwrap().file).await.unwrap(), None);
+    let lost = &operate("GET", "archive", Value::Null).await.expect(200)["lost"][0];
+    assert_eq!((text(&lost["file"]), &lost["orders"], &text(&lost["from"])[..10]), (&*file, &json!(6), "2027-01-15"));
+
+    operate("POST", "archive/give-up", json!({"file": file})).await.expect(204);
+    assert_eq!(operate("GET", "audit", Value::Null).await.expect(200)["items"][0]["action"], "archive_given_up");
+    assert_eq!(get(&node, "archive-gaps").await.expect(200)["items"][0]["orders"], 6);
+    let list = get(&node, "orders").await;
+    assert_eq!(list.expect(200)["items"].as_array().unwrap().iter().map(id).collect::<Vec<_>>(), [id(&orders[3])]);
+    assert!(!list.header("usher-archive-gap").is_empty());
+    for path in ["orders?buyer=ada", "orders.csv", "reports", "months/2027-01", "ledger?format=xlsx", "customer-export"]
+    {
+        assert_eq!(get(&node, path).await.status, 200, "{path}");
+    }
+    assert_eq!(get(&node, &format!("orders/{}", id(&orders[0]))).await.status, 404);
+    let erasures = format!("organizations/{}/erasures", text(&orders[0]["organization"]));
+    post(&node, &erasures, json!({"email": "ada@example.org"})).await.expect(200);
+}
+
 /// Follows the cursors of short pages in both directions, and compares the result with the export.
 async fn search(node: &Node, query: &str) -> Vec<String> {
     let mut found = [Vec::new(), Vec::new()];

@@ -26,10 +26,12 @@ pub(crate) enum Promised {
     Book,
 }
 
-/// Each step takes something off the list.
+/// Each step takes something off the list, or prepares that.
 enum Step<'a> {
     /// The books have this refund, or should stand for it with that one.
     Record(&'a LostRefund, Option<&'a Refund>),
+    /// The lost refund becomes a part of its own.
+    Split(&'a LostRefund, &'a Refund),
     Dispute(&'a Dispute),
     /// `None` once the books have all of them.
     InvoicePayment(Option<&'a DeskPayment>),
@@ -46,6 +48,9 @@ pub(crate) fn book(state: &mut State, cx: &mut Context, id: OrderId, promised: P
             Step::Record(lost, refund) => {
                 super::change(state, cx, id, |sale| sale.refunds.retain(|other| other.id != lost.id));
                 refund.into_iter().for_each(|refund| paid_parts::record(state, cx, &order, refund, lost));
+            }
+            Step::Split(lost, from) => {
+                refunds::paying_back::split_off(state, cx, &order, from.id, lost.id, lost.amount)
             }
             Step::Dispute(dispute) => {
                 super::change(state, cx, id, |sale| {
@@ -65,6 +70,11 @@ pub(crate) fn book(state: &mut State, cx: &mut Context, id: OrderId, promised: P
             }
         }
         order_postings::post_order(state, cx, order.paid_order(), None);
+    }
+    // A payout may have waited for the dispute about an exchange's payment.
+    if let Some(owner) = state.order_in_memory(id).map(|paid| paid.paid_order()).filter(|owner| is_any && *owner != id)
+    {
+        book(state, cx, owner, Promised::Wait);
     }
     is_any
 }
@@ -94,6 +104,9 @@ fn next_step<'a>(state: &State, sale: &'a LostSale, order: &'a Order, promised: 
         if paid_parts::is_booked(state, order, lost) {
             return Some(Step::Record(lost, None));
         }
+        if let Some(from) = paid_parts::split_from(state, order, lost) {
+            return Some(Step::Split(lost, from));
+        }
         let refund = paid_parts::booked_as(order, lost).or_else(|| paid_parts::repeat_of(order, lost))?;
         paid_parts::can_record(state, order, refund, lost).then_some(Step::Record(lost, Some(refund)))
     };
@@ -103,13 +116,21 @@ fn next_step<'a>(state: &State, sale: &'a LostSale, order: &'a Order, promised: 
         .or_else(|| sale.refunds.iter().find_map(|lost| new_refund(state, sale, order, lost, promised)))
 }
 
+/// Payments are told apart only by their amounts, because staff may have entered one again in other words.
+pub(super) fn first_missing<'a>(all: &'a [DeskPayment], known: &[DeskPayment]) -> Option<&'a DeskPayment> {
+    let mut left: Vec<i64> = known.iter().map(DeskPayment::amount).collect();
+    all.iter()
+        .find(|paid| left.iter().position(|amount| *amount == paid.amount()).map(|nth| left.remove(nth)).is_none())
+}
+
 fn next_invoice_payment<'a>(state: &State, order: &Order, all: &'a [DeskPayment]) -> Option<Step<'a>> {
-    let next = all.get(state.invoice_payments_at_desk(order.id).len());
+    let next = first_missing(all, &state.invoice_payments_at_desk(order.id));
     let is_covered =
         |tender: &Tender| tender.gift.is_none_or(|gift| state.available_gift_balance(gift) >= tender.amount);
-    let fits = |paid: &DeskPayment| {
-        (1..=settlement::payable(state, order)).contains(&paid.amount()) && paid.tenders.iter().all(is_covered)
-    };
+    // A refund may have been set off against the chargeback only because its repayment was not known. That is undone.
+    let balance = state.balance(order);
+    let room = if balance.unpaid > 0 { balance.unpaid } else { balance.charged_back - balance.repaid };
+    let fits = |paid: &DeskPayment| (1..=room).contains(&paid.amount()) && paid.tenders.iter().all(is_covered);
     next.is_none_or(fits).then_some(Step::InvoicePayment(next))
 }
 
@@ -122,7 +143,9 @@ fn new_refund<'a>(
     promised: Promised,
 ) -> Option<Step<'a>> {
     let parts: Vec<_> = sale.refunds.iter().filter(|other| other.whole() == lost.whole()).collect();
-    let is_wanted = promised == Promised::Book || !sale.is_only_promised(lost);
+    // The amount of a later refund that was paid may rest on this one.
+    let mut from_here = sale.refunds.iter().skip_while(|other| other.id != lost.id);
+    let is_wanted = promised == Promised::Book || from_here.any(|other| !sale.is_only_promised(other));
     let is_possible =
         order.refund_known_as(lost.whole()).is_none() && order.refunds.len() < limits::REFUNDS_PER_ORDER_MAX;
     let is_in_turn = |contents: &RefundContents| {

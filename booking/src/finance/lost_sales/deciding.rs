@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::catching_up::{self, Promised};
-use super::{LostOrder, LostRefund, LostSale, exchanges, paid_parts, places, rules_10};
+use super::{LostOrder, LostRefund, LostSale, exchanges, finding, paid_parts, places, rules_10};
 use crate::catalogue::prices::Prices;
 use crate::catalogue::{ShowtimeState, showtimes};
 use crate::command::change::Change;
@@ -101,7 +101,11 @@ pub(crate) const fn action(decision: Decision) -> Action {
 /// An order that was both sold and refunded after the backup needs no decision.
 pub(super) fn book_if_refunded(state: &mut State, cx: &mut Context, sale: &mut LostSale) {
     let Some(lost) = sale.order.as_ref().filter(|_| !sale.refunds.is_empty()) else { return };
-    let is_paid_back = sale.refunded_amount() > 0 && sale.refunded_amount() >= lost.order.due().amount;
+    // A refund that names its tickets may have left free ones, and a fuller source may still come.
+    let says_no_more = !state.follows(rules_version::LOST_CHANGES)
+        || state.obstacle(sale) == Some(Obstacle::ContentsUnknown)
+        || sale.refunds.iter().any(|lost| lost.tickets.is_empty() && lost.contents.is_none());
+    let is_paid_back = says_no_more && sale.refunded_amount() >= lost.order.due().amount.max(1);
     let has_no_tickets = state.can_book_tickets(sale) && sale.places().is_empty();
     let is_open_question = state.lost_exchanges_of(sale.id).next().is_some()
         || sale.refunds.iter().any(|lost| sale.is_only_promised(lost) || sale.follows_exchange(lost));
@@ -158,7 +162,7 @@ fn refund(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSale
             let own = super::change(state, cx, exchange.order, |other| {
                 other.refunds.extract_if(.., is_own).collect::<Vec<_>>()
             });
-            sale.refunds.extend(own.into_iter().flatten());
+            sale.refunds = finding::merge_refunds(sale.refunds.drain(..).chain(own.into_iter().flatten()));
         }
         return refund_payment(state, cx, actor, lost.order, sale);
     }
@@ -201,9 +205,9 @@ fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: 
     let order = insert(state, cx, actor, Order { state: OrderState::Failed, total, payment, ..order });
     let mut left = order.received();
     for lost in std::mem::take(&mut sale.refunds) {
-        if !lost.is_paid() {
+        if !lost.is_paid() && lost.credit().is_empty() {
             // Whatever has not gone back is refunded below.
-        } else if (1..=left).contains(&lost.amount) && lost.payment.is_none_or(|id| id == order.id) {
+        } else if lost.is_paid() && (1..=left).contains(&lost.amount) && lost.payment.is_none_or(|id| id == order.id) {
             left -= lost.amount;
             let new = NewRefund { id: lost.id, fees: Fees::Returned, reason: "" };
             refunds::request_without_tickets(state, cx, Actor::Node, &order, new, lost.amount);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::contents::ExchangeContents;
 use super::deciding::{self, Obstacle};
-use super::{LostOrder, LostSale};
+use super::{LostOrder, LostSale, finding};
 use crate::catalogue::prices::places::Line;
 use crate::command::Actor;
 use crate::finance::books::tenders::{DeskPayment, Method, Tender};
@@ -12,7 +12,9 @@ use crate::finance::gift_vouchers::shop;
 use crate::ids::{RefundId, TicketId};
 use crate::selling::exchanges::completing::{self, NewParts};
 use crate::selling::exchanges::{Exchange, ExchangeOrder, exchange_order};
-use crate::selling::orders::{self, Order, OrderPart, OrderStep, Payment, Ticket, add_step, editing};
+use crate::selling::orders::{
+    self, Order, OrderPart, OrderStep, Payment, Ticket, add_step, booking_reference, editing,
+};
 use crate::state::{Context, State};
 use crate::{Added, limits};
 
@@ -36,7 +38,7 @@ fn adapt(order: &Order, lost: &LostOrder, contents: &ExchangeContents) -> Option
     }
     let is_possible = order.tickets.len() + replaced.len() <= limits::TICKETS_PER_ORDER_MAX
         && order.total.currency == lost.order.total.currency
-        && order.refund(RefundId(lost.order.id.0)).is_none();
+        && order.refund_known_as(RefundId(lost.order.id.0)).is_none();
     let first_part = order.parts.len() as u16;
     let exchange = Exchange {
         by: Actor::Node,
@@ -96,7 +98,10 @@ pub(super) fn restore(state: &mut State, cx: &mut Context, actor: Actor, lost: &
         deciding::insert(state, cx, actor, Order { buyer, exchange_order, ..paid });
         move_refunds(state, cx, sale, &order);
     }
-    let new = NewParts { retyped: &retyped, held: &held, issued: &contents.issued };
+    // If the order has been given other ids meanwhile, the old ones could repeat a ticket number.
+    let ends = order.tickets.last().zip(contents.issued.first());
+    let fits = ends.is_some_and(|(last, next)| booking_reference::ids_to_skip(last.id, next.id) == 0);
+    let new = NewParts { retyped: &retyped, held: &held, issued: if fits { &contents.issued } else { &[] } };
     completing::complete(state, cx, &order, &exchange, new, None);
     orders::change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, OrderStep::ExchangeRestored));
 }
@@ -109,5 +114,6 @@ fn move_refunds(state: &mut State, cx: &mut Context, from: &mut LostSale, order:
         (*refund.payment, to.is_dismissed) = (Some(from.id), false);
         to.refunds.push(refund);
     }
+    to.refunds = finding::merge_refunds(to.refunds);
     super::store(state, cx, to);
 }

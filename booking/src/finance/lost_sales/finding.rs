@@ -1,6 +1,6 @@
 //! Compares what a source has with what is booked or listed, and adds the rest to the list.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{LostOrder, LostRefund, LostSale, catching_up, changes, deciding, paid_parts, places, rules_10};
 use crate::command::rejection::Rejection;
@@ -60,7 +60,7 @@ impl LostRefund {
 }
 
 /// Keeps one entry for each refund, in the order of their first entries.
-fn merge_refunds(all: impl IntoIterator<Item = LostRefund>) -> Vec<LostRefund> {
+pub(super) fn merge_refunds(all: impl IntoIterator<Item = LostRefund>) -> Vec<LostRefund> {
     let mut merged: Vec<LostRefund> = Vec::new();
     for refund in all {
         match merged.iter_mut().find(|earlier| earlier.id == refund.id) {
@@ -92,23 +92,36 @@ impl LostSale {
 
 impl State {
     /// The commands that add whatever is new in `found`. Sales and exchanges come first and oldest first, because a
-    /// place may have passed from one to the next. Payments of orders that the cluster has come last, because they
-    /// would repay a returned ticket whose refund is not booked yet.
+    /// place may have passed from one to the next. Payments of orders that the cluster has come after the refunds, or
+    /// they would repay a returned ticket again. Sales that want a seat of such an order come last, or they would end it.
     pub fn lost_sales_to_add(&self, found: impl Iterator<Item = LostSale>) -> Vec<AddLostSale> {
         let mut sales: BTreeMap<OrderId, LostSale> = BTreeMap::new();
-        for sale in found.flat_map(|sale| self.by_owner(sale)) {
+        let found: Vec<LostSale> = found.collect();
+        let ids: BTreeSet<OrderId> = found.iter().filter(|sale| sale.order.is_some()).map(|sale| sale.id).collect();
+        for sale in found.into_iter().flat_map(|sale| self.by_owner(sale, &ids)) {
             let merged = match sales.remove(&sale.id) {
                 Some(earlier) if earlier.organization != sale.organization => earlier,
                 // An exchange from the log is fuller than the one that its refund tells of.
-                Some(earlier) if earlier.order.is_some() => sale.merged_with(earlier, true),
+                Some(earlier) if earlier.order.is_some() => earlier.merged_with(LostSale { order: None, ..sale }, true),
                 Some(earlier) => earlier.merged_with(sale, true),
                 None => sale,
             };
             sales.insert(merged.id, merged);
         }
-        let mut steps: [Vec<LostSale>; 3] = Default::default();
-        let [orders, changes, payments] = &mut steps;
+        let mut steps: [Vec<LostSale>; 4] = Default::default();
+        let [orders, changes, payments, successors] = &mut steps;
+        let mut awaited = BTreeSet::new();
         for mut sale in sales.into_values().filter_map(|sale| self.unknown_part(sale)) {
+            if let Some(lost) = &sale.order {
+                let parts = lost.order.parts.iter();
+                let mut seats = parts.flat_map(|part| part.places.seats.iter().map(|one| (part.showtime, one.seat)));
+                if self.capture_report(&lost.order).is_some() {
+                    awaited.extend(seats);
+                } else if seats.any(|seat| awaited.contains(&seat)) {
+                    successors.push(sale);
+                    continue;
+                }
+            }
             if let Some(lost) = sale.order.take() {
                 let list = if self.capture_report(&lost.order).is_some() { &mut *payments } else { &mut *orders };
                 list.push(LostSale { order: Some(lost), ..LostSale::empty(sale.organization, sale.id) });
@@ -118,13 +131,17 @@ impl State {
         steps.into_iter().flatten().map(AddLostSale).collect()
     }
 
-    /// Moves each refund to the order that it belongs to, because the provider knows only the payment.
-    fn by_owner(&self, mut sale: LostSale) -> Vec<LostSale> {
+    /// Moves each refund to the order that it belongs to, because the provider knows only the payment. It stays with
+    /// the payment if that order is neither booked, nor listed, nor among those that were `found`.
+    fn by_owner(&self, mut sale: LostSale, found: &BTreeSet<OrderId>) -> Vec<LostSale> {
         let (organization, mut all) = (sale.organization, Vec::new());
         for refund in std::mem::take(&mut sale.refunds) {
             let paid = refund.payment.and_then(|id| self.order(id));
             let booked = paid.map(|paid| paid.exchange_order.as_ref().map_or(paid.id, |exchange| exchange.order));
-            let id = booked.or(refund.contents.as_ref().map(|contents| contents.order)).unwrap_or(sale.id);
+            let is_known =
+                |id: &OrderId| found.contains(id) || self.lost_sale(*id).is_some() || self.order(*id).is_some();
+            let id =
+                booked.or(refund.contents.as_ref().map(|contents| contents.order).filter(is_known)).unwrap_or(sale.id);
             if let Some(lost) = refund.contents.as_ref().and_then(|one| LostOrder::from_refund(organization, one)) {
                 let empty = LostSale::empty(organization, lost.order.id);
                 all.push(LostSale { order: Some(lost.into()), ..empty });
@@ -167,10 +184,10 @@ impl State {
         let is_new = |dispute: &Dispute| earlier.iter().all(|earlier| dispute.is_news_to(earlier));
         sale.disputes = non_empty(sale.disputes.take().into_iter().flatten().filter(is_new).collect());
         if sale.invoice_payments.is_some() {
-            let booked = self.invoice_payments_at_desk(sale.id).len();
-            let known =
-                listed.and_then(|listed| listed.invoice_payments.as_ref()).map_or(booked, |all| all.len().max(booked));
-            sale.invoice_payments.take_if(|all| all.len() <= known);
+            let booked = self.invoice_payments_at_desk(sale.id);
+            let known = listed.and_then(|listed| listed.invoice_payments.as_ref()).into_iter().chain([&booked]);
+            sale.invoice_payments
+                .take_if(|all| known.into_iter().any(|known| catching_up::first_missing(all, known).is_none()));
         }
         (sale.order.is_some() || sale.change.is_some() || (owner.is_some() && !sale.is_booked())).then_some(sale)
     }

@@ -5,15 +5,15 @@ use super::{LostRefund, RefundPaid};
 use crate::command::{Actor, NewGift, RefundEvent, ReportRefund};
 use crate::finance::books::ledger::{Posting, PostingKind};
 use crate::finance::books::tenders::Tender;
-use crate::finance::books::{order_postings, settlement};
+use crate::finance::books::{chargebacks, order_postings, settlement};
 use crate::finance::gift_vouchers::{self, credit, shop};
 use crate::finance::money::Money;
-use crate::finance::refunds::{Refund, RefundState, reports, split};
+use crate::finance::refunds::{Refund, RefundRoute, RefundState, reports, split};
 use crate::finance::tasks;
 use crate::ids::{OrderId, RefundId};
-use crate::rules_version;
 use crate::selling::orders::{self, Order};
 use crate::state::{Context, State};
+use crate::{Added, limits, rules_version};
 
 const FAILED: &str = "it failed after the backup that was restored";
 
@@ -34,6 +34,10 @@ impl LostRefund {
             RefundPaid::Promised => *self.payment,
             RefundPaid::Desk(_) | RefundPaid::WithoutMoney(_) => None,
         }
+    }
+
+    fn credit_total(&self) -> i64 {
+        self.credit().iter().map(|(_, amount)| amount).sum()
     }
 
     /// What the provider would have reported.
@@ -57,7 +61,11 @@ impl PaidParts {
         let Some(sale) = listed.filter(|_| state.follows(rules_version::LOST_CHANGES)) else { return Self::default() };
         let open = sale.refunds.iter().filter(|lost| booked_as(order, lost).is_none());
         let (own, mut others): (Vec<_>, Vec<_>) = open.partition(|lost| Some(lost.whole()) == id);
-        others.retain(|lost| lost.is_paid() && lost.amount > 0 && own.is_empty());
+        let is_only_credit = |lost: &LostRefund| {
+            lost.contents.as_ref().is_some_and(|whole| whole.total > 0 && whole.total == lost.credit_total())
+                && lost.amount == 0
+        };
+        others.retain(|lost| lost.is_paid() && (lost.amount > 0 || is_only_credit(lost)) && own.is_empty());
         others.sort_by_key(|lost| lost.amount != amount);
         let mut paid = Self { are_own: !own.is_empty(), ..Self::default() };
         for (gift, credit) in own.iter().map(|lost| lost.credit()).max_by_key(|all| all.len()).unwrap_or_default() {
@@ -68,6 +76,13 @@ impl PaidParts {
         let unpaid = state.unpaid(order.organization, order.id);
         for lost in own.into_iter().chain(others) {
             let left = amount - paid.total();
+            if !paid.are_own && lost.amount == 0 {
+                if lost.credit_total() > left || !lost.credit().iter().all(|(gift, _)| can_receive(state, order, gift))
+                {
+                    continue;
+                }
+                paid.credit.extend_from_slice(lost.credit());
+            }
             // A refund has to reduce an unpaid invoice before anything is paid out.
             let room = lost.source(order).map_or(left - if lost.is_paid() { unpaid } else { 0 }, |payment| {
                 split::unrefunded(state, order, payment) - paid.by_provider(order, payment)
@@ -101,6 +116,12 @@ impl PaidParts {
         let mut parts: Vec<_> = self.parts.iter().collect();
         parts.sort_by_key(|lost| (!lost.is_paid(), !matches!(lost.paid, RefundPaid::Desk(_))));
         for lost in parts {
+            // Credit has no part of its own that could remember it.
+            if !self.are_own && lost.amount == 0 {
+                orders::change(state, cx, id, |order, _| {
+                    order.refunds.last_mut().into_iter().for_each(|new| new.stand_for(lost.id))
+                });
+            }
             order_postings::post_order(state, cx, id, None);
             let Some(order) = state.order(id).cloned() else { return };
             let news = booked_as(&order, lost).filter(|refund| has_news(state, &order, refund, lost));
@@ -151,13 +172,16 @@ pub(super) fn is_booked(state: &State, order: &Order, lost: &LostRefund) -> bool
     let Some(contents) = lost.contents.as_ref().filter(|_| lost.amount == 0 || !lost.is_paid()) else { return false };
     // Nothing has been paid for it, so it is of no interest once its tickets have been refunded in another way.
     let tickets = order.tickets_by_origin(&contents.tickets).unwrap_or_default();
-    let has_gone = order.place_state().is_none() || tickets.iter().any(|ticket| !ticket.is_paid_for());
+    let has_gone = (order.place_state().is_none() && (order.was_paid() || order.received() > 0))
+        || tickets.iter().any(|ticket| !ticket.is_paid_for());
     order.refund(contents.id).is_some() || (has_gone && contents.credit.is_empty())
 }
 
 fn has_news(state: &State, order: &Order, refund: &Refund, lost: &LostRefund) -> bool {
     match lost.report(order, refund.id) {
         Some(report) if order.refunded_payment(refund) != Some(report.order) => lost.is_paid(),
+        // A chargeback has covered it since.
+        Some(_) if !lost.is_paid() && state.refund_money_amount(order.id, refund) == 0 => false,
         Some(report) => report.attempt > refund.attempt || !reports::is_redundant(state, &report),
         None => {
             let mut by_hand = state.manual_postings_of(order.id).filter(|manual| !manual.is_reversed);
@@ -167,28 +191,64 @@ fn has_news(state: &State, order: &Order, refund: &Refund, lost: &LostRefund) ->
     }
 }
 
-/// Whether the lost refund has paid exactly what the booked one owes.
+/// Whether the lost refund has paid what the booked one owes.
 pub(super) fn can_record(state: &State, order: &Order, refund: &Refund, lost: &LostRefund) -> bool {
     let due = state.refund_money_amount(order.id, refund);
+    // A chargeback may have taken another share of it then, which `record` puts right.
+    let is_other_share = refund.id == lost.id
+        && state.disputes_of_order(order).next().is_some()
+        && (1..=due + state.refund_charged_back(order.id, refund.id)).contains(&lost.amount);
     let RefundPaid::Desk(paid) = &lost.paid else {
-        return lost.source(order) == order.refunded_payment(refund)
-            && due > 0
-            && (due == lost.amount || !lost.is_paid());
+        let is_same_way = lost.source(order) == order.refunded_payment(refund);
+        if !lost.is_paid() {
+            return is_same_way && due > 0;
+        }
+        // An appeal may have sent it another way.
+        let can_reroute = (matches!(refund.state, RefundState::Due | RefundState::Failed) || due == 0)
+            && lost.source(order).is_some_and(|payment| split::unrefunded(state, order, payment) >= lost.amount);
+        let is_unpaid = due == 0 || !matches!(refund.state, RefundState::Sent | RefundState::Done);
+        return (is_same_way || can_reroute) && ((due > 0 && due == lost.amount) || (is_other_share && is_unpaid));
     };
     let is_usable = |tender: &Tender| {
         tender.method.is_money() || voucher_of(tender).is_some_and(|gift| can_receive(state, order, &gift))
     };
     // The provider's refund may have failed after it was done, but a later attempt is this cluster's own.
     let has_failed_since = refund.reference.is_some() && Some(refund.attempt) <= *lost.attempt;
-    paid.amount() == -due
+    paid.amount() == -lost.amount
+        && (due == lost.amount || is_other_share)
         && paid.tenders.iter().all(is_usable)
-        && (refund.state != RefundState::Done || has_failed_since)
+        && (refund.state != RefundState::Done || has_failed_since || due == 0)
+}
+
+/// The unpaid refund from which an appeal had split the lost one off.
+pub(super) fn split_from<'a>(state: &State, order: &'a Order, lost: &LostRefund) -> Option<&'a Refund> {
+    let is_new_part = lost.is_paid() && lost.amount > 0 && booked_as(order, lost).is_none();
+    let has_room = |part: &&Refund| {
+        matches!(part.state, RefundState::Due | RefundState::Failed)
+            && state.refund_money_amount(order.id, part) > lost.amount
+    };
+    order
+        .refund_parts(lost.whole())
+        .find(has_room)
+        .filter(|_| is_new_part && order.refunds.len() < limits::REFUNDS_PER_ORDER_MAX)
 }
 
 /// The caller has checked [`can_record`].
 pub(super) fn record(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, lost: &LostRefund) {
-    let attempt = lost.attempt.unwrap_or(0);
-    if attempt > refund.attempt && order.refunded_payment(refund).is_some() {
+    let (attempt, due) = (lost.attempt.unwrap_or(0), state.refund_money_amount(order.id, refund));
+    // At the end of the command, the order's set-offs are brought into line with its chargebacks.
+    let is_other_share = lost.is_paid() && due != lost.amount;
+    if is_other_share {
+        chargebacks::set_off(state, cx, Actor::Node, order, refund.id, due - lost.amount);
+    }
+    let is_changed = |payment: &OrderId| is_other_share || Some(*payment) != order.refunded_payment(refund);
+    if let Some(payment) = lost.source(order).filter(|payment| lost.is_paid() && is_changed(payment)) {
+        let route = Added((payment != order.id).then_some(RefundRoute::ExchangeOrder(payment)));
+        orders::change(state, cx, order.id, |order, _| {
+            order.refunds.iter_mut().filter(|own| own.id == refund.id).for_each(|own| own.route = route);
+        });
+        reports::skip_to_attempt(state, cx, order, &Refund { route, ..refund.clone() }, attempt);
+    } else if attempt > refund.attempt && order.refunded_payment(refund).is_some() {
         reports::skip_to_attempt(state, cx, order, refund, attempt);
     } else if matches!(lost.paid, RefundPaid::Desk(_)) && refund.state == RefundState::Done {
         reports::skip_to_attempt(state, cx, order, refund, refund.attempt);

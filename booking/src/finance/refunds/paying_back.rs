@@ -1,7 +1,7 @@
 //! Sends a refund's money on its way: to gift vouchers at once, and otherwise with one record for each payment.
 
 use super::split::{Part, RefundSplit};
-use super::{Refund, RefundCause, RefundState};
+use super::{Refund, RefundCause, RefundRoute, RefundState};
 use crate::command::{Actor, NewGift};
 use crate::finance::books::{chargebacks, order_postings};
 use crate::finance::gift_vouchers::credit;
@@ -86,6 +86,17 @@ pub(crate) fn pay_back_after_all(state: &mut State, cx: &mut Context, order: &Or
     if !credits.is_empty() {
         order_postings::post_gift_credit(state, cx, Actor::Node, order, earlier.id, credits);
     }
+}
+
+/// Moves an amount of an unpaid refund into a new part, which is left for staff to pay out.
+pub(crate) fn split_off(state: &mut State, cx: &mut Context, order: &Order, from: RefundId, id: RefundId, amount: i64) {
+    let (cause, route) =
+        (Added(Some(RefundCause::PartOf(order.whole_refund(from)))), Added(order.online().map(|_| RefundRoute::Desk)));
+    let part = Refund { cause, route, state: RefundState::Due, ..Refund::new(id, amount, cx.now_ms) };
+    change(state, cx, order.id, |order, now_ms| {
+        order.refunds.iter_mut().filter(|refund| refund.id == from).for_each(|refund| refund.amount -= amount);
+        add_part(order, now_ms, Actor::Node, part);
+    });
 }
 
 /// Gives each way that the money takes a record, and returns the new ones. If `is_unused`, `refund` takes the first.

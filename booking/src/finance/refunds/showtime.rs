@@ -99,7 +99,9 @@ fn next_showtime(state: &State) -> Option<(ShowtimeId, usize)> {
     let room = |id: ShowtimeId| {
         // Only valid tickets are told of the cancellation, so that comes first.
         let is_told = |showtime: &&Arc<Showtime>| showtime.notifying.is_none() || !state.follows(SHOWTIME_CHANGES);
-        let organization = state.showtime(id).filter(is_told)?.organization;
+        let showtime = state.showtime(id).filter(is_told)?;
+        showtime.refunding.as_ref().filter(|progress| !state.is_paused_by_restore(progress.since_ms))?;
+        let organization = showtime.organization;
         // Throttled per organization. Refunds that the provider has accepted do not count.
         let room = limits::REFUNDS_PENDING_MAX.saturating_sub(state.refunds_pending(organization) as usize);
         (room > 0).then_some((id, room))

@@ -14,7 +14,7 @@ use crate::messages::{self, DeliveryStatus};
 use crate::selling::orders::OrderPart;
 use crate::selling::waitlist::allocation;
 use crate::state::{Context, State};
-use crate::{limits, rules_version};
+use crate::{limits, rules_version, time};
 
 /// The failure that a message is given if it waited in a backup, and nothing says whether it was sent afterwards.
 pub const SET_ASIDE: &str = "set aside by a restore, because it may have been sent already";
@@ -57,6 +57,11 @@ pub(crate) fn mark(state: &mut State, cx: &mut Context, c: &MarkRestored) {
         state.backups.succession.remove(&mut cx.journal, ());
         lost_sales::search::begin(state, cx, cx.now_ms, restore.restored_at_ms);
     }
+    if restore.sales_closed && state.follows(rules_version::LOST_CHANGES) {
+        // These may have been paid in time. If they lapsed before the search finds that out, they would be refunded.
+        let until_ms = restore.restored_at_ms.max(cx.now_ms).saturating_add(limits::RESTORED_PAYMENT_KEPT_MS);
+        time::change_payment_deadlines(state, cx, |at_ms| at_ms.max(until_ms));
+    }
     state.backups.restore.insert(&mut cx.journal, (), Arc::new(restore));
     restart_verification(state, cx);
 }
@@ -82,6 +87,10 @@ pub(super) fn check_closed(state: &State) -> Result<(), Rejection> {
 }
 
 pub(super) fn resume_sales(state: &mut State, cx: &mut Context) {
+    if state.awaits_opening() && state.follows(rules_version::LOST_CHANGES) {
+        let until_ms = cx.now_ms + limits::PAYMENT_TIME_MS;
+        time::change_payment_deadlines(state, cx, |at_ms| at_ms.min(until_ms));
+    }
     state.backups.restore.update(&mut cx.journal, (), |restore| restore.sales_closed = false);
     lost_sales::block_freed_places(state, cx);
     restart_verification(state, cx);
@@ -146,6 +155,12 @@ impl State {
     /// Whether the cluster was restored, and no operator has opened sales since.
     pub fn awaits_opening(&self) -> bool {
         self.last_restore().is_some_and(|restore| restore.sales_closed)
+    }
+
+    /// Whether work that began at this time has to wait until sales are opened. The old cluster may have done it.
+    pub(crate) fn is_paused_by_restore(&self, since_ms: u64) -> bool {
+        self.last_restore().is_some_and(|restore| restore.sales_closed && since_ms <= restore.as_of_ms)
+            && self.follows(rules_version::LOST_CHANGES)
     }
 
     /// Whether a genuine ticket code is newer than what a restore has kept: the ticket was sold after the backup, or

@@ -89,7 +89,7 @@ impl State {
 }
 
 /// How many ids after `next` lies the one whose ticket number follows that of `last`.
-pub(super) fn ids_to_skip(last: TicketId, next: TicketId) -> usize {
+pub(crate) fn ids_to_skip(last: TicketId, next: TicketId) -> usize {
     let count = u128::from(SUFFIX_COUNT);
     ((last.0 % count + 1 + count - next.0 % count) % count) as usize
 }

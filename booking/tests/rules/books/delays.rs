@@ -18,7 +18,7 @@ use booking::selling::orders::OrderState;
 
 use super::transfers::bank_credit;
 use super::{BoxOffice, SHOW, TICKET_PRICE, all_by, paying};
-use crate::fixture::{Fixture, SHOP};
+use crate::fixture::SHOP;
 
 const VOUCHER: i64 = 753;
 const DUE: i64 = TICKET_PRICE - VOUCHER;
@@ -56,9 +56,7 @@ impl World {
     }
 
     fn fork(&self) -> Self {
-        let Fixture { state, index, now_ms } = &self.office.fixture;
-        let fixture = Fixture { state: state.clone(), index: *index, now_ms: *now_ms };
-        Self { office: BoxOffice { fixture, ..self.office }, path: self.path.clone(), ..*self }
+        Self { office: self.office.clone(), path: self.path.clone(), ..*self }
     }
 
     fn gift(&self) -> GiftId {

@@ -13,7 +13,6 @@ use booking::command::{
 use booking::finance::books::invoices::TaxRounding;
 use booking::finance::books::report::{GroupBy, RowKey};
 use booking::finance::books::tenders::Method::{Card, Cash, Invoice};
-use booking::finance::lost_sales::Obstacle;
 use booking::finance::payments::OnlineState;
 use booking::finance::refunds::RefundState;
 use booking::ids::{EntryId, EventId, HoldId, OrderId, PaymentId, RefundId, ShowtimeId, TicketId, VoucherId};
@@ -97,7 +96,7 @@ impl BoxOffice {
         )
     }
 
-    fn sold(&self) -> [u32; 2] {
+    pub(super) fn sold(&self) -> [u32; 2] {
         [SHOW, FRIDAY].map(|id| self.fixture.state.inventory(id).unwrap().total().get(PlaceState::Sold))
     }
 
@@ -106,7 +105,7 @@ impl BoxOffice {
     }
 }
 
-fn self_service(friday: i64, rule: ExchangeRule) -> (BoxOffice, Arc<Order>) {
+pub(super) fn self_service(friday: i64, rule: ExchangeRule) -> (BoxOffice, Arc<Order>) {
     let mut office = BoxOffice::with_friday_at(friday);
     office.change_event(|event| *event.exchanges = Some(rule));
     let order = office.bought_online(2);
@@ -333,17 +332,6 @@ fn the_same_command_offers_the_old_seats_to_the_waitlist() {
     waitlist::join(&mut office.fixture, 1, SHOW, waitlist::preferences(2));
     office.change_date(order.id, FRIDAY).unwrap();
     assert!(matches!(office.fixture.state.entry(EntryId(1)).unwrap().state, EntryState::Offered(_)));
-}
-
-#[test]
-fn the_seats_of_an_exchange_that_a_restore_has_lost_are_blocked() {
-    let (mut old, order) = self_service(4_500, EXCHANGE_RULE);
-    let mut new = old.successor();
-    old.change_date(order.id, FRIDAY).unwrap();
-    new.read_log_of(&old);
-    let state = &new.fixture.state;
-    assert_eq!(state.lost_sales().map(|sale| state.obstacle(sale)).collect::<Vec<_>>(), [Some(Obstacle::Exchange)]);
-    assert_eq!(state.inventory(FRIDAY).unwrap().total().get(PlaceState::Blocked), 2);
 }
 
 #[test]

@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use booking::command::LostSaleDecision::{self, Dismiss, Refund, Reopen, Restore};
 use booking::command::rejection::Conflict;
-use booking::command::{AddLostSale, DecideLostSale, EraseBuyer, GiftChange, NewGift, Pay, PayRest};
+use booking::command::{
+    AddLostSale, ChangeLostSalesSearch, DecideLostSale, EraseBuyer, GiftChange, NewGift, Pay, PayRest, SearchChange,
+};
 use booking::finance::books::tenders::Method::{Cash, Online};
 use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::finance::lost_sales::{LostOrder, LostRefund, LostSale, Obstacle, RefundPaid};
@@ -12,13 +14,14 @@ use booking::finance::refunds::RefundState;
 use booking::ids::{GiftId, OrderId, RefundId, TaskId};
 use booking::limits::DAY_MS;
 use booking::messages::MessageKind;
+use booking::operations::backups::lost_commands::LostCommands;
 use booking::selling::inventory::PlaceState::{self, Blocked, Free, Held, Sold};
 use booking::selling::orders::{Order, OrderState};
-use booking::{Command, Rejection};
+use booking::{Added, Command, Payload, Rejection};
 
 use super::transfers::bank_credit;
 use super::{BoxOffice, SHOW, TICKET_PRICE, all_by};
-use crate::fixture::SHOP;
+use crate::fixture::{Entry, SHOP};
 
 impl BoxOffice {
     /// A restored copy, whose ids differ from those that this office goes on to use.
@@ -33,6 +36,19 @@ impl BoxOffice {
         for command in self.fixture.state.lost_sales_in(&old.fixture.state) {
             self.apply(Command::AddLostSale(command.into())).unwrap();
         }
+    }
+
+    /// Like `read_log_of`, with the commands that are repeated or counted.
+    pub(super) fn read_log(&mut self, entries: &[Arc<Entry>], old: &Self) {
+        let mut lost = LostCommands::default();
+        entries.iter().for_each(|entry| lost.add(entry.index, entry.command.classify(&entry.before)));
+        let LostCommands { history, repeats, counts, has_gap } = lost;
+        for repeat in repeats {
+            self.apply(repeat.into_command()).unwrap();
+        }
+        self.read_log_of(old);
+        let counted = SearchChange::HistoryCounted { history, index: old.fixture.index, counts, has_gap };
+        self.apply(ChangeLostSalesSearch(counted).into_command()).unwrap();
     }
 
     pub(super) fn decide_lost(&mut self, order: OrderId, decision: LostSaleDecision) -> Result<(), Rejection> {
@@ -56,7 +72,7 @@ impl BoxOffice {
         }
     }
 
-    fn sell_by_card(&mut self, count: usize, gifts: &[&str]) -> CapturedPayment {
+    pub(super) fn sell_by_card(&mut self, count: usize, gifts: &[&str]) -> CapturedPayment {
         let card = self.by_card();
         let order = self.buy_with(count, gifts, card).unwrap();
         self.captured(&order)
@@ -70,17 +86,20 @@ impl BoxOffice {
             tickets: tickets.iter().copied().collect(),
             keeps_fees: false,
             paid: RefundPaid::Provider { reference: Some(format!("re_{id}").into()), is_done: true },
+            payment: Added(None),
+            attempt: Added(None),
+            contents: Added(None),
         });
         let order = Some(LostOrder::from_payment(paid.clone(), None).into());
         let sale = LostSale { order, refunds: refunds.collect(), ..LostSale::empty(SHOP, paid.order) };
         self.apply(Command::AddLostSale(AddLostSale(sale).into())).unwrap();
     }
 
-    fn first_seats(&self) -> [PlaceState; 3] {
+    pub(super) fn first_seats(&self) -> [PlaceState; 3] {
         [0, 1, 2].map(|seat| self.fixture.state.inventory(SHOW).unwrap().seat(seat).unwrap().state())
     }
 
-    fn obstacles(&self) -> Vec<Option<Obstacle>> {
+    pub(super) fn obstacles(&self) -> Vec<Option<Obstacle>> {
         self.fixture.state.open_lost_sales().map(|sale| self.fixture.state.obstacle(sale)).collect()
     }
 
@@ -89,7 +108,7 @@ impl BoxOffice {
     }
 
     /// The card money in the books, and how many calls to the provider are waiting.
-    fn at_provider(&self) -> (i64, usize) {
+    pub(super) fn at_provider(&self) -> (i64, usize) {
         let postings = self.fixture.state.postings(SHOP, 0..u64::MAX, u64::MAX);
         (postings.map(|(_, posting)| posting.by_method(Online)).sum(), self.fixture.state.tasks(TaskId(0)).count())
     }

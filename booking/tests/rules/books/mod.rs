@@ -1,5 +1,6 @@
 //! Tests of box office sales and accounting, and the `BoxOffice` fixture that they share.
 
+mod archived;
 mod balance;
 mod chargebacks;
 mod choice;
@@ -14,6 +15,7 @@ mod gift_changes;
 mod invoice_details;
 mod invoices;
 mod laws;
+mod lost_changes;
 mod lost_sales;
 mod months;
 mod random;

@@ -565,7 +565,10 @@ fn the_books_balance_when_an_evening_is_lost_and_booked_again() {
             assert!(state.order(order.id).is_some_and(is_booked) || state.lost_sale(order.id).is_some(), "{order:?}");
         }
         // Only the changes to gift vouchers that have just come back can be new.
-        assert!(state.lost_sales_in(later).iter().all(|found| found.0.order.is_none() && found.0.refunds.is_empty()));
+        assert_eq!(
+            state.lost_sales_in(later).iter().find(|new| new.0.order.is_some() || !new.0.refunds.is_empty()),
+            None
+        );
         live(&mut new, 30);
     }
     assert!(restored > 50 && refunded > 20, "too little was tried: {restored} restored, {refunded} refunded");

@@ -37,7 +37,7 @@ impl BoxOffice {
         self.apply(block.into_command()).unwrap();
     }
 
-    fn set_resale(&mut self, ticket: TicketId, is_returned: bool) -> Result<Arc<Order>, Rejection> {
+    pub(super) fn set_resale(&mut self, ticket: TicketId, is_returned: bool) -> Result<Arc<Order>, Rejection> {
         self.apply_for_order(
             SetResale { organization: None, ticket, is_returned, more_tickets: Added(None) }.into_command(),
         )

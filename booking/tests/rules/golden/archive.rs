@@ -1,16 +1,16 @@
 //! Golden samples for the archive.
 
-use booking::command::{ArchiveOrders, ArchiveRecords, RecallOrders};
+use booking::command::{ArchiveOrders, ArchiveRecords, GiveUpSegment, RecallOrders};
 use booking::finance::books::daily_totals::Totals;
-use booking::finance::books::ledger::PostingId;
+use booking::finance::books::ledger::{PostingId, PostingKind};
 use booking::finance::books::report::Balances;
-use booking::ids::{CustomerId, OrderId, PlanId, TicketId, TillId, VoucherId};
+use booking::ids::{CustomerId, GiftId, OrderId, PlanId, TicketId, TillId, VoucherId};
 use booking::operations::archive::{
-    ArchiveKey, ArchiveSegment, ArchivedDay, ArchivedOrder, ArchivedReferences, ArchivedShowtime, ArchivedUses,
-    OrderArchive, SegmentId, Stream, Sums,
+    ArchiveKey, ArchiveSegment, ArchivedDay, ArchivedGift, ArchivedOrder, ArchivedReferences, ArchivedShowtime,
+    ArchivedUses, GiftEntry, OrderArchive, SegmentId, Stream, Sums,
 };
 use booking::selling::door::Presence;
-use booking::{Payload, Record, RecordKey};
+use booking::{Added, Payload, Record, RecordKey};
 
 use super::{ORG, Pinned, SHOW, VENUE, order};
 
@@ -28,6 +28,9 @@ pub(super) fn pin(pinned: &mut Pinned) {
         orders: 8,
         recalled: [OrderId(9)].into(),
     };
+    pinned.pin_command(&GiveUpSegment { id }.into_command());
+    pinned.pin("RecordKey", &RecordKey::ArchiveGap(id));
+    pinned.pin("Record", &Record::ArchiveGap(segment.as_gap().into()));
     pinned.pin("RecordKey", &RecordKey::ArchiveSegment(id));
     pinned.pin("Record", &Record::ArchiveSegment(segment.into()));
     pin_orders(pinned);
@@ -53,8 +56,11 @@ fn pin_orders(pinned: &mut Pinned) {
         // Segments list their keys by these hashes.
         pinned.pin_with("ArchiveKey", key, &key.index_hash().to_string());
     }
-    let orders = vec![ArchivedOrder { segment: 1, order: order().into(), postings: Vec::new() }];
+    let orders =
+        vec![ArchivedOrder { segment: 1, order: order().into(), postings: Vec::new(), exchange_orders: Added(None) }];
     pinned.pin_command(&ArchiveOrders::new(&orders, [2; 32], 3).into_command());
+    let with_exchange = vec![ArchivedOrder { exchange_orders: Added(Some(vec![order().into()])), ..orders[0].clone() }];
+    pinned.pin_command(&RecallOrders { orders: with_exchange, keys: Vec::new(), complete_up_to: None }.into_command());
     pinned.pin_command(&RecallOrders { orders, keys, complete_up_to: Some(4) }.into_command());
 }
 
@@ -77,11 +83,18 @@ fn pin_summaries(pinned: &mut Pinned) {
         plans: Sums(vec![(PlanId(8), 9)]),
         types: Sums(vec![((10, 11, 12), 13)]),
         attendance: Sums(vec![(Presence { tier: Some(14), gate: Some("g".into()), is_inside: true }, 15)]),
+        given_up: Added(None),
     };
     let totals = Totals { postings: 1, balances: Balances { refunds: 2, gifts: 3, invoices: 4 }, online: 5 };
     let day =
         ArchivedDay { orders: 6, postings: Sums(vec![(7, 8)]), totals: [((9, order().total.currency), totals)].into() };
+    let id = PostingId { organization: ORG, at_ms: 1, index: 2, nth: (3, 4) };
+    let entries = vec![GiftEntry { id, kind: PostingKind::GiftSold(GiftId(5)), spent: 6 }];
+    let gift = ArchivedGift { entries, purchase: Some((ORG, 7, OrderId(8))) };
+    let given_up = ArchivedShowtime { given_up: Added(Some(1)), ..showtime.clone() };
     for (key, record) in [
+        (RecordKey::ArchivedGift(GiftId(5)), Record::ArchivedGift(gift.into())),
+        (RecordKey::ArchivedShowtime(SHOW), Record::ArchivedShowtime(given_up.into())),
         (RecordKey::OrderArchive(()), Record::OrderArchive(progress.into())),
         (RecordKey::ArchivedShowtime(SHOW), Record::ArchivedShowtime(showtime.into())),
         (RecordKey::ArchivedDay(ORG, 1), Record::ArchivedDay(day.into())),

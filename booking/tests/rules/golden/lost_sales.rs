@@ -8,8 +8,8 @@ use booking::command::{
 };
 use booking::finance::books::tenders::DeskPayment;
 use booking::finance::books::tills::Till;
+use booking::finance::lost_sales::contents::OrderContents;
 use booking::finance::lost_sales::search::{LostSalesSearch, Source, SourceCheck};
-use booking::finance::lost_sales::sources::OrderContents;
 use booking::finance::lost_sales::{LostChange, LostOrder, LostRefund, LostSale, RefundPaid};
 use booking::finance::merchants::AccountId;
 use booking::finance::payments::PaymentReference;
@@ -30,28 +30,36 @@ fn successor() -> Successor {
     Successor { since_ms: 4, nodes: vec!["n".into()] }
 }
 
-fn sale() -> LostSale {
+pub(super) fn sale() -> LostSale {
     let paid = [
         RefundPaid::Provider { reference: Some("r".into()), is_done: true },
         RefundPaid::Desk(DeskPayment { tenders: [].into(), rounding: 1 }),
         RefundPaid::WithoutMoney(Some(gift())),
     ];
-    let refunds =
-        paid.map(|paid| LostRefund { id: RefundId(5), amount: 6, tickets: [1].into(), keeps_fees: true, paid });
+    let refunds = paid.map(|paid| LostRefund {
+        id: RefundId(5),
+        amount: 6,
+        tickets: [1].into(),
+        keeps_fees: true,
+        paid,
+        payment: Added(None),
+        attempt: Added(None),
+        contents: Added(None),
+    });
     let lost = LostOrder {
         order: order(),
         is_from_log: true,
         prices: vec![Arc::default()],
         places: "p".into(),
         desk_gift: Some(gift()),
+        exchange: Added(None),
     };
     LostSale {
-        id: OrderId(7),
-        organization: ORG,
         order: Some(lost.into()),
         refunds: refunds.into(),
         change: Some(LostChange::GiftVoided),
         is_dismissed: true,
+        ..LostSale::empty(ORG, OrderId(7))
     }
 }
 
@@ -84,6 +92,7 @@ pub(super) fn records() -> Vec<(RecordKey, Record)> {
         checks: [(source, SourceCheck { read_at_ms: Some(3), problem: Some("p".into()) })].into(),
         histories: [("h".into(), 4)].into(),
         has_seen_other_cluster: true,
+        report: Added(None),
     };
     vec![
         (RecordKey::Succession(()), Record::Succession(Arc::new(Succession::Successor(TAKEOVER)))),
@@ -99,6 +108,7 @@ pub(super) fn order_with_contents() -> Record {
         gifts: vec![(GiftId(1), 2)],
         bought_gift: Some(GiftId(3)),
         language: Some("de".into()),
+        exchange: Added(None),
     };
     let mut online = super::orders::online();
     *online.reference =

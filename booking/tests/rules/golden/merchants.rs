@@ -18,7 +18,7 @@ fn sealed(byte: u8) -> Sealed {
     Sealed([byte].into())
 }
 
-fn dispute(state: DisputeState) -> Dispute {
+pub(super) fn dispute(state: DisputeState) -> Dispute {
     Dispute {
         reference: "d".into(),
         state,

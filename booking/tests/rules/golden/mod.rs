@@ -55,6 +55,7 @@ mod images;
 mod imports;
 mod issuer;
 mod ledger;
+mod lost_changes;
 mod lost_sales;
 mod mail_server;
 mod mailings;
@@ -541,6 +542,7 @@ fn bytes_that_reach_the_disk_never_change() {
         pinned.pin("Record", &record);
     }
     archive::pin(&mut pinned);
+    lost_changes::pin(&mut pinned);
     customers::pin(&mut pinned);
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {
         let idempotency = Idempotency { key: 1, fingerprint: 2, minted: true };

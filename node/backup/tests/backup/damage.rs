@@ -137,3 +137,39 @@ async fn a_gap_in_the_log_is_bridged_and_verification_says_from_when_all_is_soun
     let report = site.verify().await;
     assert_eq!((site.orders_at(None).await, report.problems.len(), report.sound_from_ms), (3, 1, Some(found.at_ms)));
 }
+
+#[tokio::test]
+async fn a_damaged_archive_is_found_by_verification_and_shipped_again() {
+    let site = Site::new().await;
+    let mut node = site.shipping_node().await;
+    node.archive_two_orders(&site).await;
+    std::mem::take(&mut node.shipping).abort_all();
+    site.files("pictures").iter().for_each(|file| flip_a_bit(file));
+    let problems = site.verify().await.problems.concat();
+    assert!(problems.contains("of the archive, with 2 orders from"), "{problems}");
+    node.ship(&site, FAST);
+    wait_for("all of it is sound again", async || site.verify().await.problems.is_empty().then_some(())).await;
+    node.wait_until_shipped().await;
+}
+
+#[tokio::test]
+async fn a_file_that_no_node_has_comes_back_from_the_backup_or_else_the_backup_says_so() {
+    let (site, disk) = (Site::new().await, Arc::new(MemDisk::new()));
+    let mut node = site.found(&MemNetwork::default(), disk.clone(), 64 << 20).await;
+    node.ship(&site, FAST);
+    node.archive_two_orders(&site).await;
+    wait_for("the archive is shipped", async || site.verify().await.problems.is_empty().then_some(())).await;
+    let path = format!("files/{}", storage::file_name(&node.cluster.state().order_segment(1).unwrap().file));
+    let sound = disk.contents(&path);
+    assert!(disk.flip_bit(&path, 20, 0));
+    node.cluster.check_files();
+    wait_for("the file is back", async || (disk.contents(&path) == sound).then_some(())).await;
+
+    std::mem::take(&mut node.shipping).abort_all();
+    assert!(disk.flip_bit(&path, 20, 0));
+    site.files("pictures").iter().for_each(|file| flip_a_bit(file));
+    node.ship(&site, FAST);
+    let is_final = |why: &String| why.contains("2 orders") && why.contains("no node has sent");
+    wait_for("a report", async || node.progress().filter(|now| now.is_unusable)?.error.filter(is_final)).await;
+    assert_eq!(node.cluster.lost_segments().len(), 1);
+}

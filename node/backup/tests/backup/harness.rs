@@ -10,7 +10,7 @@ use backup::{ClusterSecrets, Depth, Error, Intervals, Keys, Period, Progress, Re
 use backup::{Shipper, ShipperStatus, Store};
 use booking::command::{BackupChange, ChangeBackup, CreateEvent, CreateOrganization, CreateShowtime, CreateVenue};
 use booking::finance::merchants::Sealed;
-use booking::ids::{EventId, PlanId, ShowtimeId, VenueId};
+use booking::ids::{EventId, OrderId, PlanId, ShowtimeId, VenueId};
 use booking::operations::backups::{BackupSettings, BackupTarget};
 use booking::{Added, Command, RULES_VERSION, Request};
 use raft::network::MemNetwork;
@@ -207,6 +207,20 @@ impl Node {
         let at_ms = self.cluster.state().now_ms();
         wait_for("time passes", async || (self.cluster.now_ms() > at_ms + 10).then_some(())).await;
         at_ms
+    }
+
+    /// Sells two orders, and waits until they are in the archive and that is shipped.
+    pub(crate) async fn archive_two_orders(&self, site: &Site) -> [OrderId; 2] {
+        let orders = [0, 1].map(|nth| OrderId::mint(self.cluster.now_ms(), nth));
+        for (seat, order) in (0..).zip(orders) {
+            self.must(fixture::place_hold(order.0, SHOW, PLAN, &[seat])).await;
+            self.must(fixture::sell(order.0, order.0)).await;
+        }
+        site.clock.advance(140 * booking::limits::DAY_MS);
+        self.next_day(site).await;
+        self.cluster.archive_now().await.unwrap();
+        self.wait_until_shipped().await;
+        orders
     }
 
     /// Waits until the shipper claims that everything up to now can be restored.

@@ -4,17 +4,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backup::Intervals;
-use backup::restore::{WaitingMessages, commands, copy_files, later_orders, recall_differences};
+use backup::later::{self, Known, Later, recall_differences};
+use backup::restore::{WaitingMessages, commands, copy_files};
 use booking::Command;
 use booking::catalogue::images::ImageFile;
 use booking::command::{AddImage, MarkRestored, RefundOrder, ReportMessage};
-use booking::ids::{ImageId, MessageId, OrderId, PlanId, RefundId, ShowtimeId};
+use booking::ids::{ImageId, MessageId, OrderId, RefundId};
 use booking::limits::DAY_MS;
 use booking::operations::backups::restore::SET_ASIDE;
 use raft::network::MemNetwork;
 use storage::{Files, MemDisk};
 
-use crate::fixture::{self, SHOP};
+use crate::fixture::SHOP;
 use crate::harness::{FAST, Node, Site, wait_for};
 
 async fn add_picture(node: &Node, site: &Site, bytes: &'static [u8]) -> [u8; 32] {
@@ -25,6 +26,11 @@ async fn add_picture(node: &Node, site: &Site, bytes: &'static [u8]) -> [u8; 32]
         .await;
     wait_for("the picture is shipped", async || (site.files("pictures").len() > before).then_some(())).await;
     hash
+}
+
+async fn read_after(site: &Site, at_ms: u64) -> Later {
+    let history = site.repository.choose_history(None, None).await.unwrap();
+    Box::pin(later::read(&site.repository, &history, Known::TimeMs(at_ms), site.home.path(), &|_| {})).await.unwrap()
 }
 
 #[tokio::test]
@@ -41,7 +47,8 @@ async fn any_moment_is_restored_with_its_pictures_and_later_sales_are_listed() {
     let (early, last) = (site.rebuild(Some(early_ms)).await.unwrap().state, site.rebuild(None).await.unwrap().state);
     let (early, last) = (early.state(), last.state());
     assert_eq!((early.orders_len(), last.orders_len()), (3, 5));
-    let later: Vec<OrderId> = later_orders(early, last).iter().map(|later| later.order.id).collect();
+    let later: Vec<OrderId> =
+        read_after(&site, early_ms).await.orders(early).iter().map(|later| later.order.id).collect();
     assert_eq!(later, [OrderId(4), OrderId(5)]);
 
     let reports = |waiting| {
@@ -57,7 +64,7 @@ async fn any_moment_is_restored_with_its_pictures_and_later_sales_are_listed() {
 
     let history = site.repository.choose_history(None, None).await.unwrap();
     let files = Files::open(Arc::new(MemDisk::new())).unwrap();
-    assert_eq!(copy_files(&site.repository, &history, last, &files, &|_| {}).await.unwrap(), 0);
+    assert_eq!(copy_files(&site.repository, last, &files, &|_| {}).await.unwrap().len(), 0);
     assert_eq!(files.get(&hash).unwrap().unwrap(), b"a poster");
     assert!(site.rebuild(Some(history.from_ms - 1)).await.err().unwrap().to_string().contains("does not reach back"));
     let report = site.verify().await;
@@ -154,6 +161,26 @@ async fn pruning_keeps_every_moment_of_the_last_days_whatever_the_clock_says() {
 }
 
 #[tokio::test]
+async fn a_snapshot_from_a_wrong_time_does_not_stop_pruning() {
+    let site = Site::new().await;
+    let node = site.shipping_node().await;
+    let leap = i64::try_from(400 * DAY_MS).unwrap();
+    for by_ms in [leap, -leap] {
+        let set_time = node.cluster.state().set_time_command(by_ms);
+        let before = site.files("snapshots");
+        node.must(Command::SetTime(set_time)).await;
+        wait_for("a snapshot", async || (site.files("snapshots").last() != before.last()).then_some(())).await;
+    }
+    for _ in 0..6 {
+        node.next_day(&site).await;
+    }
+    node.stop().await;
+    let history = site.repository.choose_history(None, None).await.unwrap();
+    backup::prune(&site.repository, &history.id, 2, node.cluster.now_ms(), &[]).await.unwrap();
+    assert_eq!((site.files("snapshots").len(), site.verify().await.problems), (3, vec![]));
+}
+
+#[tokio::test]
 async fn the_archive_is_shipped_once_and_restored_and_its_loss_is_found() {
     let site = Site::new().await;
     let node = site.shipping_node().await;
@@ -168,29 +195,21 @@ async fn the_archive_is_shipped_once_and_restored_and_its_loss_is_found() {
     node.stop().await;
     assert_eq!(site.files("pictures"), shipped);
 
-    let (last, history) =
-        (site.rebuild(None).await.unwrap().state, site.repository.choose_history(None, None).await.unwrap());
+    let last = site.rebuild(None).await.unwrap().state;
     let files = Files::open(Arc::new(MemDisk::new())).unwrap();
-    assert_eq!(copy_files(&site.repository, &history, last.state(), &files, &|_| {}).await.unwrap(), 0);
+    assert_eq!(copy_files(&site.repository, last.state(), &files, &|_| {}).await.unwrap().len(), 0);
     assert_eq!(files.list().unwrap().len(), shipped.len());
     assert_eq!(site.verify().await.problems, [""; 0]);
     std::fs::remove_file(&shipped[0]).unwrap();
-    assert!(site.verify().await.problems.concat().contains("a file of the archive is missing"));
+    assert!(site.verify().await.problems.concat().contains("it lacks 1 file of the archive"));
+    assert_eq!(copy_files(&site.repository, last.state(), &files, &|_| {}).await.unwrap().len(), 1);
 }
 
 #[tokio::test]
 async fn a_later_refund_of_an_archived_order_is_listed_and_its_neighbours_are_not() {
     let site = Site::new().await;
     let node = site.shipping_node().await;
-    let orders = [0, 1].map(|nth| OrderId::mint(node.cluster.now_ms(), nth));
-    for (seat, order) in (0..).zip(orders) {
-        node.must(fixture::place_hold(order.0, ShowtimeId(1), PlanId(1), &[seat])).await;
-        node.must(fixture::sell(order.0, order.0)).await;
-    }
-    site.clock.advance(140 * DAY_MS);
-    node.next_day(&site).await;
-    node.cluster.archive_now().await.unwrap();
-    node.wait_until_shipped().await;
+    let orders = node.archive_two_orders(&site).await;
     let archived_ms = node.sell(0..0).await;
     let (id, order, organization) = (RefundId(1), orders[0], Some(SHOP));
     let (tickets, keeps_fees, reason, gift) = Default::default();
@@ -198,13 +217,12 @@ async fn a_later_refund_of_an_archived_order_is_listed_and_its_neighbours_are_no
         .await;
     node.wait_until_shipped().await;
 
-    let history = site.repository.choose_history(None, None).await.unwrap();
     let (mut early, mut last) =
-        (site.rebuild(Some(archived_ms)).await.unwrap().state, site.rebuild(None).await.unwrap().state);
+        (site.rebuild(Some(archived_ms)).await.unwrap().state, read_after(&site, archived_ms).await);
     assert_eq!(early.state().archived_orders_len(), 2);
-    recall_differences(&site.repository, &history, &mut last, early.state()).await.unwrap();
-    recall_differences(&site.repository, &history, &mut early, last.state()).await.unwrap();
-    let later = later_orders(early.state(), last.state());
-    assert_eq!(later.iter().map(|later| (later.order.id, later.is_sale_lost)).collect::<Vec<_>>(), [(order, false)]);
+    assert!(recall_differences(&site.repository, &mut last.state, early.state()).await.unwrap());
+    assert!(recall_differences(&site.repository, &mut early, last.state.state()).await.unwrap());
+    let later = last.orders(early.state());
+    assert_eq!(later.iter().map(|later| (later.order.id, later.paid)).collect::<Vec<_>>(), [(order, 0)]);
     assert_eq!(site.verify().await.problems, [""; 0]);
 }

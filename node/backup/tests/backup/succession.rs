@@ -1,10 +1,12 @@
 //! A cluster stops when its successor opens sales, and only then.
 
 use booking::command::rejection::Conflict;
-use booking::command::{ChangeSuccession, SuccessionChange};
-use booking::{Rejection, Request};
+use booking::command::{ChangeSuccession, EraseBuyer, SetRetention, SuccessionChange};
+use booking::ids::OrderId;
+use booking::operations::backups::lost_commands::{LossCount, LossTopic};
+use booking::{Payload, Rejection, Request};
 
-use crate::fixture;
+use crate::fixture::{self, SHOP};
 use crate::harness::{FAST, Node, PLAN, SHOW, Site, wait_for};
 use crate::histories::restore;
 
@@ -48,6 +50,24 @@ async fn an_old_cluster_looks_before_it_sells_and_hands_over_its_last_sales() {
     assert!(!old.sells_after_a_start(&site).await);
     new.wait_for_lost_sales(3).await;
     assert_eq!(site.orders_at(None).await, 2, "the successor's history is chosen");
+}
+
+#[tokio::test]
+async fn the_later_log_is_repeated_or_counted_once_however_often_it_grows() {
+    let site = Site::new().await;
+    let (old, new) = old_and_restored(&site).await;
+    let erase = EraseBuyer { organization: SHOP, email: "ada.lovelace@example.org".into(), after: OrderId(0) };
+    old.must(erase.into_command()).await;
+    for missing in 1..=2 {
+        old.must(SetRetention { organization: SHOP, months: Some(24) }.into_command()).await;
+        let expected = [
+            (LossTopic::Erasures, LossCount { repeated: 1, missing: 0 }),
+            (LossTopic::Settings, LossCount { repeated: 0, missing }),
+        ];
+        let report = || new.cluster.state().lost_sales_search()?.report.0.clone();
+        wait_for("the report", async || report().filter(|now| now.counts == expected.into() && !now.has_gap)).await;
+    }
+    assert_eq!(&*new.cluster.state().order(OrderId(1)).unwrap().buyer.email, "");
 }
 
 #[tokio::test]

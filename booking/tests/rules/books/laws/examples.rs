@@ -8,7 +8,7 @@ use booking::catalogue::prices::{Fee, FeeAmount, Per, Prices};
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{ChangeHold, ExchangeTickets, LostSaleDecision, PlaceHold, SetResale, UpdateVoucher};
 use booking::finance::books::report::{GroupBy, RowKey};
-use booking::finance::lost_sales::sources::OrderContents;
+use booking::finance::lost_sales::contents::OrderContents;
 use booking::ids::{HoldId, OrderId, TicketId, VoucherId};
 use booking::selling::exchanges::{ExchangeRule, ExchangeSearch, LowerPrice, ProposedPlaces};
 use booking::selling::orders::Waiver;

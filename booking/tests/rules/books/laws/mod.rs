@@ -2,13 +2,16 @@
 //!
 //! - `reference`: what a ticket should cost, worked out without the product's code
 //! - `story`, `random`: customers, staff and time act, and the laws are checked after each step
-//! - `money`, `world`: the actions that only move money, and what the provider and the customers really have
+//! - `money`, `provider`, `world`: the actions that only move money, and what the provider and the customers really have
+//! - `restore`: the story goes back to a backup, and staff work through the lost sales
 //! - `examples`: single cases with their fair amounts
 
 mod examples;
 mod money;
+mod provider;
 mod random;
 mod reference;
+mod restore;
 mod story;
 mod world;
 
@@ -23,6 +26,7 @@ use booking::command::{
     PlaceHold, PlaceOrder, RefundOrder, Replaced, Reserve, SeatType,
 };
 use booking::finance::books::tenders::Method;
+use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::finance::refunds::choice::{BuyerChoice, ChoiceDefault};
 use booking::ids::{EventId, HoldId, OrderId, RefundId, ShowtimeId, TicketId, VenueId, VoucherId};
 use booking::selling::exchanges::ExchangeRule;
@@ -68,6 +72,8 @@ struct House {
     next_seat: u32,
     /// The code of a gift voucher that pays as much as it can of every order and exchange.
     voucher: Option<Box<str>>,
+    /// What the provider has stored with the payments.
+    payments: Vec<Arc<CapturedPayment>>,
 }
 
 impl House {
@@ -97,7 +103,7 @@ impl House {
             let (id, event) = (showtime(date), EventId(if date == DATES - 1 { 2 } else { 1 }));
             office.fixture.must(CreateShowtime { id, organization: SHOP, event, details, plan: None }.into_command());
         }
-        Self { office, next_seat: 0, voucher: None }
+        Self { office, next_seat: 0, voucher: None, payments: Vec::new() }
     }
 
     fn state(&self) -> &State {
@@ -169,7 +175,7 @@ impl House {
         let waiver = Added(waiver.map(Box::new));
         self.apply(by, PlaceOrder { organization, waiver, ..plain_order(id, holds, buyer(customer), pay) })?;
         if self.office.latest(id).online().is_some() {
-            self.office.capture(id, self.office.latest(id).due().amount)?;
+            self.payments.push(self.office.captured(&self.office.latest(id)).into());
         }
         Ok(id)
     }
@@ -210,7 +216,7 @@ impl House {
 
     fn pay_difference(&mut self, order: OrderId) {
         if let Some(unpaid) = self.state().pending_exchange_order(order).cloned() {
-            self.office.capture(unpaid.id, unpaid.due().amount).unwrap();
+            self.payments.push(self.office.captured(&unpaid).into());
         }
     }
 

@@ -1,8 +1,6 @@
 //! What customers, staff, the provider and the bank do with money, apart from buying and exchanging.
 
-use booking::command::{
-    ChangeCustomer, CustomerChange, NewGift, PlaceHold, RefundEvent, RefundOrder, ReportRefund, UndoMerge,
-};
+use booking::command::{ChangeCustomer, CustomerChange, NewGift, PlaceHold, RefundOrder, UndoMerge};
 use booking::finance::books::tenders::Method;
 use booking::finance::merchants::disputes::DisputeState;
 use booking::finance::refunds::RefundState;
@@ -46,7 +44,9 @@ impl Story {
             MoneyAction::RefundAsCredit => {
                 any(rng, all.into_iter()).filter(|id| self.refund_as_credit(*id, rng).is_ok()).into_iter().collect()
             }
-            MoneyAction::AnswerRefunds => all.into_iter().filter(|id| self.answer_refunds(*id)).collect(),
+            MoneyAction::AnswerRefunds => {
+                all.into_iter().filter(|id| self.world.provider.answer_refunds(&mut self.house.office, *id)).collect()
+            }
             MoneyAction::PayOut => all.into_iter().filter(|id| self.pay_out(*id)).collect(),
             MoneyAction::Dispute => self.report_dispute(DisputeState::NeedsResponse, rng).into_iter().collect(),
             MoneyAction::LoseDispute => self.report_dispute(DisputeState::Lost, rng).into_iter().collect(),
@@ -103,27 +103,6 @@ impl Story {
         Ok(())
     }
 
-    /// Like Stripe, the provider refuses to refund a payment that is disputed.
-    fn answer_refunds(&mut self, id: OrderId) -> bool {
-        let order = self.house.office.latest(id);
-        let pending: Vec<_> = order.refunds.iter().filter(|refund| refund.state == RefundState::Pending).collect();
-        for refund in &pending {
-            let (paid, refund) = (
-                order.refunded_payment(refund).unwrap(),
-                self.house.office.latest(id).refund(refund.id).unwrap().clone(),
-            );
-            let (amount, card) =
-                (self.house.state().refund_money_amount(id, &refund), self.world.cards.get_mut(&paid).unwrap());
-            let is_refused = card.dispute.is_some_and(|(state, _)| state != DisputeState::Won);
-            card.refunded += if is_refused { 0 } else { amount };
-            let event = if is_refused { RefundEvent::Failed { reason: "disputed".into() } } else { RefundEvent::Done };
-            let (reference, attempt) = (Some(format!("re_{}", self.house.office.next_id()).into()), refund.attempt);
-            let report = ReportRefund { organization: SHOP, order: paid, refund: refund.id, attempt, reference, event };
-            self.house.apply(Actor::Node, report).unwrap();
-        }
-        !pending.is_empty()
-    }
-
     fn pay_out(&mut self, id: OrderId) -> bool {
         let order = self.house.office.latest(id);
         let open = order.refunds.iter().find(|refund| matches!(refund.state, RefundState::Due | RefundState::Failed));
@@ -139,9 +118,9 @@ impl Story {
 
     fn report_dispute(&mut self, state: DisputeState, rng: &mut Rng) -> Option<OrderId> {
         let follows = |before: Option<DisputeState>| before.map_or(state != DisputeState::Won, |before| before < state);
-        let cards = self.world.cards.iter().filter(|(_, card)| follows(card.dispute.map(|(state, _)| state)));
+        let cards = self.world.provider.cards.iter().filter(|(_, card)| follows(card.dispute.map(|(state, _)| state)));
         let paid = any(rng, cards.map(|(paid, _)| *paid))?;
-        let card = self.world.cards.get_mut(&paid)?;
+        let card = self.world.provider.cards.get_mut(&paid)?;
         let amount = card.dispute.map_or_else(|| card.captured / rng.choose(&[1, 1, 2]), |(_, amount)| amount);
         card.dispute = Some((state, amount));
         let id = card.order;

@@ -8,11 +8,14 @@ use booking::{RULES_VERSION, rules_version};
 use seeded::Rng;
 
 use super::money::MoneyAction;
+use super::restore::{Sources, Tally};
 use super::story::{Action, Story};
 use crate::random::env_number;
 
 const STORIES: u64 = 1_500;
 const STEPS: usize = 50;
+/// In these seeds, appeals and returns meet lost refunds in ways that few others do.
+const RARE_RESTORES: [u64; 6] = [444, 814, 1_406, 1_802, 1_900, 2_506];
 /// An order begins with exactly one of these.
 const SALES: [Action; 4] = [Action::Buy, Action::SellToGroup, Action::Reserve, Action::BuyWithCredit];
 const LATER: [Action; 28] = [
@@ -67,16 +70,51 @@ fn tell(rules: u32, seed: u64, steps: &[Step]) -> Story {
     story
 }
 
-/// Leaves out steps for as long as the law stays broken.
-fn shrink(rules: u32, seed: u64, law: u8) -> (Vec<Action>, String) {
-    let mut steps = steps(seed);
-    loop {
-        let mut shorter = (0..steps.len()).rev().map(|nth| [&steps[..nth], &steps[nth + 1..]].concat());
-        let Some(found) = shorter.find(|steps| tell(rules, seed, steps).broken.contains_key(&law)) else {
-            return (steps.iter().map(|step| step.0).collect(), tell(rules, seed, &steps).broken[&law].clone());
-        };
-        steps = found;
+/// Goes back to each of these moments of the story, and returns the first breach of law 9.
+fn restore(
+    story: &Story,
+    moments: impl IntoIterator<Item = usize>,
+    sources: &[Sources],
+    tally: &mut Tally,
+) -> Option<(Sources, String)> {
+    let cases = moments.into_iter().flat_map(|moment| sources.iter().map(move |sources| (moment, *sources)));
+    cases.into_iter().find_map(|(moment, sources)| {
+        Some((sources, format!("{} (from entry {moment})", story.check_restore(moment, sources, tally).err()?)))
+    })
+}
+
+fn entries(story: &Story) -> usize {
+    story.house.office.fixture.log.iter().flatten().count()
+}
+
+/// Leaves out steps for as long as `breach` finds one.
+fn shrink(rules: u32, seed: u64, breach: impl Fn(&Story) -> Option<String>) -> (Vec<Action>, String) {
+    let (mut steps, breach) = (steps(seed), |steps: &[Step]| breach(&tell(rules, seed, steps)));
+    let mut length = 0;
+    while length != steps.len() {
+        length = steps.len();
+        for nth in (0..length).rev() {
+            let shorter = [&steps[..nth], &steps[nth + 1..]].concat();
+            if breach(&shorter).is_some() {
+                steps = shorter;
+            }
+        }
     }
+    (steps.iter().map(|step| step.0).collect(), breach(&steps).unwrap())
+}
+
+#[test]
+fn a_restore_changes_nothing_once_staff_have_done_what_the_pages_ask() {
+    let mut tally = Tally::default();
+    for seed in (0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES / 4)).chain(RARE_RESTORES) {
+        let (story, mut rng) = (tell(RULES_VERSION, seed, &steps(seed)), Rng::new(seed, 2));
+        let moments = [rng.index(entries(&story)), rng.index(entries(&story))];
+        if let Some((sources, _)) = restore(&story, moments, &Sources::ALL, &mut tally) {
+            let breach = |story: &Story| Some(restore(story, 0..entries(story), &[sources], &mut Tally::default())?.1);
+            panic!("seed {seed} breaks law 9 with {sources:?}: {:?}", shrink(RULES_VERSION, seed, breach));
+        }
+    }
+    tally.assert_enough();
 }
 
 #[test]
@@ -85,7 +123,10 @@ fn the_laws_of_prices_and_money_hold() {
     for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
         let story = tell(RULES_VERSION, seed, &steps(seed));
         if let Some(law) = story.broken.keys().next() {
-            panic!("seed {seed} breaks law {law}: {:?}", shrink(RULES_VERSION, seed, *law));
+            panic!(
+                "seed {seed} breaks law {law}: {:?}",
+                shrink(RULES_VERSION, seed, |story| story.broken.get(law).cloned())
+            );
         }
         assert_eq!(invariants::check(story.house.state()), [""; 0], "seed {seed}");
         let report = story.house.office.report(GroupBy::Tax);
@@ -104,7 +145,7 @@ fn rules_10_break_each_law_within_a_few_steps() {
     let (rules, mut found) = (rules_version::TERMS - 1, BTreeMap::new());
     for seed in 0..STORIES / 10 {
         for law in tell(rules, seed, &steps(seed)).broken.into_keys() {
-            found.entry(law).or_insert_with(|| shrink(rules, seed, law));
+            found.entry(law).or_insert_with(|| shrink(rules, seed, |story| story.broken.get(&law).cloned()));
         }
     }
     assert!(

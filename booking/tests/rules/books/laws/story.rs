@@ -145,6 +145,7 @@ impl Story {
         house.add_code("CLUB", None, |code| code.unlocks = true);
         let (cancelled, bookings, tickets, charges, requested, broken) = Default::default();
         let world = World::new(&mut house);
+        house.office.fixture.log = Some(Vec::new());
         Self { house, world, tariff, cancelled, bookings, tickets, charges, requested, broken }
     }
 

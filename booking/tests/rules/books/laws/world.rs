@@ -20,6 +20,7 @@ use booking::selling::inventory::PlaceState;
 use booking::selling::orders::Order;
 use booking::selling::orders::Payment;
 
+use super::provider::{Card, Provider};
 use super::story::{CUSTOMERS, Story};
 use super::{DATES, House, showtime};
 use crate::books::all_by;
@@ -27,14 +28,6 @@ use crate::books::all_by;
 /// The value of a voucher that was bought as a present. Amounts are in cents.
 const PRESENT: i64 = 6_000;
 const FLOAT: i64 = 1_000_000;
-
-/// A payment at the provider.
-pub(super) struct Card {
-    pub(super) order: OrderId,
-    pub(super) captured: i64,
-    pub(super) refunded: i64,
-    pub(super) dispute: Option<(DisputeState, i64)>,
-}
 
 /// What has passed between one order and one voucher.
 #[derive(Default, Clone, Copy)]
@@ -49,8 +42,7 @@ struct Flow {
 
 #[derive(Default)]
 pub(super) struct World {
-    /// By the order that the provider knows.
-    pub(super) cards: BTreeMap<OrderId, Card>,
+    pub(super) provider: Provider,
     pub(super) paid_out: BTreeMap<OrderId, i64>,
     /// In cash, for chargebacks.
     pub(super) repaid: BTreeMap<OrderId, i64>,
@@ -86,7 +78,7 @@ impl World {
     }
 
     fn cards_of(&self, order: OrderId) -> impl Iterator<Item = (&OrderId, &Card)> {
-        self.cards.iter().filter(move |(_, card)| card.order == order)
+        self.provider.cards.iter().filter(move |(_, card)| card.order == order)
     }
 
     pub(super) fn in_disputes(&self, order: OrderId, wanted: DisputeState) -> i64 {
@@ -139,7 +131,7 @@ impl Story {
         let (state, customer) = (self.house.state().clone(), self.bookings[&order.id].customer);
         for paid in state.exchange_orders_of(order.id).chain([order]) {
             if let Some(captured) = paid.online().map(OnlinePayment::captured).filter(|sum| *sum > 0) {
-                self.world.cards.entry(paid.id).or_insert(Card {
+                self.world.provider.cards.entry(paid.id).or_insert(Card {
                     order: order.id,
                     captured,
                     refunded: 0,

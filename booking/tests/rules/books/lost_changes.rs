@@ -1,0 +1,180 @@
+//! Exchanges, erasures and other changes from after the backup. `laws::restore` has their combinations.
+
+use std::collections::BTreeMap;
+
+use booking::catalogue::ShowtimeState;
+use booking::command::LostSaleDecision::Restore;
+use booking::command::{
+    ChangeCustomer, CustomerChange, EraseBuyer, MarkRestored, OpenSales, RefundShowtime, RevokeApiKey,
+};
+use booking::customers::consent::{Channel, ConsentAnswer, Source};
+use booking::finance::books::tenders::Method::Cash;
+use booking::finance::lost_sales::Obstacle;
+use booking::finance::lost_sales::sources::CapturedPayment;
+use booking::ids::OrderId;
+use booking::limits::{DAY_MS, PAYMENT_TIME_MS};
+use booking::operations::backups::lost_commands::{LossCount, LossTopic};
+use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
+use booking::{Command, Payload};
+
+use super::exchanges::{FRIDAY, self_service};
+use super::{BoxOffice, SHOW, TICKET_PRICE, all_by};
+use crate::fixture::{EXCHANGE_RULE, KEY, SHOP};
+
+const ADA: &str = "ada@example.org";
+
+impl BoxOffice {
+    fn blocked_on_friday(&self) -> u32 {
+        self.fixture.state.inventory(FRIDAY).unwrap().total().get(Blocked)
+    }
+
+    /// Returns a restored copy that has read the log of what `change` did here.
+    fn losing(&mut self, change: impl FnOnce(&mut Self)) -> Self {
+        let mut new = self.successor();
+        self.fixture.log = Some(Vec::new());
+        change(self);
+        // A new leader reads the same entries again.
+        for _ in 0..2 {
+            new.read_log(self.fixture.log.as_ref().unwrap(), self);
+        }
+        new
+    }
+
+    fn losses(&self) -> BTreeMap<LossTopic, (u32, u32)> {
+        let counts = &self.fixture.state.lost_sales_search().unwrap().report.as_ref().unwrap().counts;
+        counts.iter().map(|(topic, LossCount { repeated, missing })| (*topic, (*repeated, *missing))).collect()
+    }
+
+    fn consent(&self, is_granted: bool) -> Command {
+        let id = self.fixture.state.customer_by_email(SHOP, ADA).unwrap().id;
+        let answer =
+            ConsentAnswer { channel: Channel::Email, is_granted, wording: "News".into(), source: Source::Staff };
+        ChangeCustomer { organization: SHOP, id, change: CustomerChange::Consent(answer) }.into_command()
+    }
+}
+
+#[test]
+fn an_exchange_without_money_is_blocked_and_restored_from_the_log() {
+    let (mut old, order) = self_service(4_500, EXCHANGE_RULE);
+    let mut new = old.losing(|old| drop(old.change_date(order.id, FRIDAY).unwrap()));
+    assert_eq!((new.obstacles(), new.blocked_on_friday(), new.sold()), (vec![None], 2, [2, 0]));
+    let id = new.fixture.state.lost_sales().next().unwrap().id;
+    new.decide_lost(id, Restore).unwrap();
+    assert_eq!((new.obstacles(), new.blocked_on_friday(), new.sold()), (vec![], 0, [0, 2]));
+    assert_eq!(new.latest(order.id).tickets, old.latest(order.id).tickets, "the buyer's codes still admit");
+}
+
+#[test]
+fn the_provider_alone_is_enough_to_restore_a_dearer_exchange() {
+    let (mut old, order) = self_service(5_500, EXCHANGE_RULE);
+    let mut new = old.successor();
+    old.change_date(order.id, FRIDAY).unwrap();
+    let paid = old.captured(&old.fixture.state.pending_exchange_order(order.id).unwrap().clone());
+    new.read_provider(&paid, &[]);
+    assert_eq!((new.obstacles(), new.blocked_on_friday()), (vec![None], 2));
+    new.decide_lost(paid.order, Restore).unwrap();
+    assert_eq!((new.sold(), new.at_provider()), ([0, 2], (2 * TICKET_PRICE + 2_000, 0)));
+}
+
+#[test]
+fn a_lower_price_is_refunded_once_although_the_buyer_repeats_the_exchange() {
+    let (mut old, order) = self_service(3_500, EXCHANGE_RULE);
+    let mut new = old.successor();
+    old.change_date(order.id, FRIDAY).unwrap();
+    let paid = old.sell_by_card(1, &[]);
+    // The refund of an earlier version has no contents, so it does not tell of the exchange.
+    new.read_provider(&CapturedPayment { order: order.id, ..paid }, &[(2_000, &[])]);
+    assert_eq!(new.obstacles(), [Some(Obstacle::AlreadyBooked)]);
+    new.change_date(order.id, FRIDAY).unwrap();
+    assert_eq!((new.obstacles(), new.sold(), new.at_provider()), (vec![], [0, 2], (2 * TICKET_PRICE - 2_000, 0)));
+}
+
+#[test]
+fn a_seat_that_becomes_free_is_blocked_for_the_lost_sale_that_wants_it() {
+    let mut old = BoxOffice::new();
+    let mut new = old.successor();
+    let paid = old.sell_by_card(1, &[]);
+    let other = new.sell(1, all_by(Cash)).unwrap();
+    new.read_provider(&paid, &[]);
+    assert_eq!(new.first_seats(), [Sold, Free, Free]);
+    new.refund(&other, &[], false).unwrap();
+    assert_eq!((new.first_seats(), new.obstacles()), ([Blocked, Free, Free], vec![None]));
+}
+
+#[test]
+fn an_erasure_and_a_revoked_key_are_repeated_once_and_the_rest_is_counted() {
+    let mut old = BoxOffice::new();
+    let order = old.sell(1, all_by(Cash)).unwrap();
+    let new = old.losing(|old| {
+        old.reprice(SHOW, |prices| prices.tiers[0].fees = 0);
+        old.apply(EraseBuyer { organization: SHOP, email: ADA.into(), after: OrderId(0) }.into_command()).unwrap();
+        old.apply(RevokeApiKey { organization: SHOP, id: KEY }.into_command()).unwrap();
+    });
+    let state = &new.fixture.state;
+    assert_eq!((&*new.latest(order.id).buyer.email, state.customer_count(SHOP)), ("", 0));
+    assert!(state.api_key(KEY).is_none());
+    let expected = [(LossTopic::Erasures, (1, 0)), (LossTopic::Access, (1, 0)), (LossTopic::Performances, (0, 1))];
+    assert_eq!(new.losses(), expected.into());
+}
+
+#[test]
+fn a_refusal_is_repeated_and_a_consent_is_not() {
+    for is_granted in [false, true] {
+        let mut old = BoxOffice::new();
+        old.sell(1, all_by(Cash)).unwrap();
+        old.apply(old.consent(!is_granted)).unwrap();
+        let new = old.losing(|old| drop(old.apply(old.consent(is_granted)).unwrap()));
+        let state = &new.fixture.state;
+        assert!(!state.may_market(state.customer_by_email(SHOP, ADA).unwrap().id, Channel::Email));
+        let expected = if is_granted { (LossTopic::Customers, (0, 1)) } else { (LossTopic::Refusals, (1, 0)) };
+        assert_eq!(new.losses(), [expected].into());
+    }
+}
+
+#[test]
+fn somebody_who_bought_and_was_erased_after_the_backup_comes_back_without_a_name() {
+    let mut old = BoxOffice::new();
+    let mut new = old.successor();
+    old.fixture.log = Some(Vec::new());
+    let paid = old.sell_by_card(1, &[]);
+    old.apply(EraseBuyer { organization: SHOP, email: ADA.into(), after: OrderId(0) }.into_command()).unwrap();
+    new.read_log(old.fixture.log.as_ref().unwrap(), &old);
+    new.read_provider(&paid, &[]);
+    new.decide_lost(paid.order, Restore).unwrap();
+    assert_eq!((&*new.latest(paid.order).buyer.email, new.fixture.state.customer_count(SHOP)), ("", 0));
+}
+
+#[test]
+fn the_refunds_of_a_cancelled_date_wait_until_those_that_were_made_are_known() {
+    let mut old = BoxOffice::new();
+    let paid = old.sell_by_card(1, &[]);
+    old.update_showtime(SHOW, |details| details.state = ShowtimeState::Cancelled);
+    old.advance(1_000);
+    old.apply(
+        RefundShowtime { organization: SHOP, showtime: SHOW, keeps_fees: false, reason: "".into() }.into_command(),
+    )
+    .unwrap();
+    for refunds in [&[][..], &[(TICKET_PRICE, &[0][..])]] {
+        let mut new = old.successor();
+        new.apply(MarkRestored { restored_at_ms: 0, close_sales: true }.into_command()).unwrap();
+        new.advance(60_000);
+        assert_eq!(new.at_provider(), (TICKET_PRICE, 0));
+        new.read_provider(&paid, refunds);
+        new.apply(OpenSales.into_command()).unwrap();
+        new.advance(1_000);
+        assert_eq!(new.at_provider(), if refunds.is_empty() { (TICKET_PRICE, 1) } else { (0, 0) });
+    }
+}
+
+#[test]
+fn a_payment_that_was_under_way_keeps_its_seat_until_sales_are_opened() {
+    let mut office = BoxOffice::new();
+    let card = office.by_card();
+    office.buy_with(1, &[], card).unwrap();
+    office.apply(MarkRestored { restored_at_ms: 0, close_sales: true }.into_command()).unwrap();
+    office.advance(DAY_MS);
+    assert_eq!(office.first_seats()[0], Held);
+    office.apply(OpenSales.into_command()).unwrap();
+    office.advance(PAYMENT_TIME_MS);
+    assert_eq!(office.first_seats()[0], Free);
+}
