@@ -47,6 +47,8 @@ impl GapJson {
 struct LostFileJson {
     /// Its name in `files/`.
     file: String,
+    /// True until this node has seen that the continuous backup lacks it too. It cannot be given up before.
+    may_be_in_backup: bool,
     #[serde(flatten)]
     contents: GapJson,
 }
@@ -97,8 +99,12 @@ pub(crate) fn describe_lost(app: &App) -> Option<String> {
 pub(crate) async fn read(AxumState(app): AxumState<App>) -> Result<ApiResponse, Problem> {
     let (check, missing) = (app.cluster.file_check(), app.cluster.metrics().segments_missing);
     let lost = app.cluster.lost_segments().into_iter();
-    let lost: Vec<_> =
-        lost.map(|one| LostFileJson { file: hex::encode(one.file), contents: GapJson::new(&one.as_gap()) }).collect();
+    let lost = lost.map(|one| LostFileJson {
+        file: hex::encode(one.file),
+        may_be_in_backup: app.cluster.may_be_in_backup(&one.file),
+        contents: GapJson::new(&one.as_gap()),
+    });
+    let lost: Vec<_> = lost.collect();
     let state = app.cluster.state();
     ApiResponse::ok(&ArchiveJson {
         orders: state.archived_orders_len(),
@@ -121,7 +127,8 @@ pub(crate) async fn check(AxumState(app): AxumState<App>, request: WriteRequest)
 
 #[utoipa::path(post, path = "/api/v1/cluster/archive/give-up", tag = "Cluster", summary = "Give up a lost file of the archive",
     description = "Lists, exports and erasures then work without its contents. This cannot be undone. Orders that can \
-        still be read in this node's copy are saved. 409 unless every node says that it has no sound copy.",
+        still be read in this node's copy are saved. 409 unless every node and the continuous backup are \
+        known to have no sound copy.",
     request_body = GiveUpBody, responses((status = 204, description = "Given up")))]
 pub(crate) async fn give_up(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let GiveUpBody { file } = request.json()?;
@@ -134,6 +141,11 @@ pub(crate) async fn give_up(AxumState(app): AxumState<App>, request: WriteReques
     let segment = segment.ok_or_else(|| Kind::NotFound.detail("the archive has no such file"))?;
     if !is_supported {
         return Err(Kind::Conflict.detail("a file can be given up once all nodes have been upgraded"));
+    } else if app.cluster.may_be_in_backup(&segment.file) {
+        return Err(Kind::Conflict.detail(
+            "the continuous backup may still have this file: try again in a minute, see `usher backup status`, or turn \
+             the backup off if it is lost too",
+        ));
     } else if !app.cluster.prepare_to_give_up(&segment).await? {
         return Err(Kind::Conflict.detail("a node has this file, or has not answered"));
     }

@@ -114,7 +114,7 @@ pub struct LaterOrder<'a> {
 }
 
 impl Later {
-    /// The commands that bring this to the restored cluster. Erasures come first, because a lost sale is already erased.
+    /// The commands that bring this to the restored cluster. Erasures come first: a lost sale is already erased.
     pub fn commands(&self, restored: &State) -> Vec<Command> {
         let LostCommands { history, repeats, counts, has_gap } = self.lost.clone();
         let read = SearchChange::HistoryCounted { history, index: self.state.index(), counts, has_gap };

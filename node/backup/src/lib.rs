@@ -11,6 +11,8 @@
 //! - `shipper`: what the leader does, and the weekly verification
 //! - `prune`: deleting what is no longer needed
 //! - `histories`, `replay`: choosing a history, and replaying its log
+//! - `files`: reading pictures and the archive
+//! - `later`: what a history has after the moment that was restored
 //! - `takeovers`: which cluster has replaced which
 //! - `restore`, `verify`: the commands of those names
 //! - `blocking`, `error`: work on other threads, and errors

@@ -14,13 +14,12 @@ use raft::{DetachedState, FileHash};
 use crate::names::Snapshot;
 use crate::replay::{Replay, Stop, Until};
 use crate::repository::digest_text;
-use crate::{Error, History, Intervals, OnProgress, Repository};
+use crate::{Error, History, OnProgress, Repository};
 
 /// One fault can show in every later check.
 const PROBLEMS_MAX: usize = 20;
 /// Pictures are shipped beside the log, so the newest may still be on their way.
 const PICTURE_DELAY_MAX_MS: u64 = 3_600_000;
-const IDLE_MS: u64 = Intervals::DEFAULT.ship_idle.as_secs() * 1_000;
 
 #[derive(Debug, Clone, Copy)]
 pub struct Period {
@@ -119,8 +118,6 @@ pub async fn verify(
         let stop = replay_checking(&replay, state, until, &mut report).await;
         (report.to_ms, report.last_index) = (state.state().now_ms(), state.index());
         match (report.unless_damaged(stop)?, next) {
-            // Ticks are shipped only every few minutes, so the log often ends before a snapshot that was just taken.
-            (Some(Stop::End), Some(next)) if snapshots.last() == Some(next) && next.at_ms < report.to_ms + IDLE_MS => {}
             (Some(Stop::Gap | Stop::End), Some(next)) => report.gaps.push((report.to_ms, next.at_ms)),
             (Some(Stop::Gap), None) => report.gaps.push((report.to_ms, history.until_ms)),
             _ => {}

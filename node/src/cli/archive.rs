@@ -4,26 +4,35 @@ use std::time::Duration;
 
 use client::{NegativeResult, RestClient, items, table, text};
 use serde_json::{Value, json};
+use tokio::time::Instant;
 
 use super::{Globals, progress_printer};
 
 const ARCHIVE: &str = "/api/v1/cluster/archive";
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
+const FILES_AWAITED: Duration = Duration::from_secs(20);
 
 fn number(value: &Value, name: &str) -> u64 {
     value.get(name).and_then(Value::as_u64).unwrap_or(0)
 }
 
-/// Returns the condition of the archive once the node has read all its files.
+/// Returns the condition of the archive once the node has read all its files, and looked for lost ones in the backup.
 async fn check(rest: &mut RestClient) -> anyhow::Result<Value> {
     let (wanted, progress) =
         (number(&rest.post_empty(&format!("{ARCHIVE}/check")).await?, "number"), progress_printer());
+    let mut deadline = None;
     loop {
         let status = rest.get(ARCHIVE).await?;
-        if number(&status, "checks_finished") >= wanted {
+        let lost = items(&status, "lost");
+        let may_come = number(&status, "missing") > lost.len() as u64
+            || lost.iter().any(|file| file.get("may_be_in_backup") == Some(&Value::Bool(true)));
+        if number(&status, "checks_finished") < wanted {
+            progress(&format!("read {} of {} files", number(&status, "files_read"), number(&status, "files")));
+        } else if may_come && Instant::now() < *deadline.get_or_insert(Instant::now() + FILES_AWAITED) {
+            progress("looking for the missing files on the other nodes and in the backup");
+        } else {
             return Ok(status);
         }
-        progress(&format!("read {} of {} files", number(&status, "files_read"), number(&status, "files")));
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
@@ -44,7 +53,7 @@ pub(super) async fn run(give_up: bool, globals: &Globals) -> anyhow::Result<()> 
 }
 
 fn describe(status: &Value, missing: u64) -> String {
-    let list = |name: &str, head: &[&str]| {
+    let table_of = |name: &str, head: &[&str]| {
         let cell = |one: &Value, key: &str| if key == "orders" { number(one, key).to_string() } else { text(one, key) };
         let rows: Vec<Vec<_>> =
             items(status, name).iter().map(|one| head.iter().map(|key| cell(one, key)).collect()).collect();
@@ -52,8 +61,8 @@ fn describe(status: &Value, missing: u64) -> String {
     };
     let (files, orders) = (number(status, "files"), number(status, "orders"));
     let mut lines = vec![format!("Files read on this node, with pictures: {files}. Orders in the archive: {orders}.")];
-    lines.extend(list("given_up", &["kind", "from", "to", "orders"]).map(|gaps| format!("\nGiven up:\n{gaps}")));
-    lines.push(match list("lost", &["kind", "from", "to", "orders", "file"]) {
+    lines.extend(table_of("given_up", &["kind", "from", "to", "orders"]).map(|gaps| format!("\nGiven up:\n{gaps}")));
+    lines.push(match table_of("lost", &["kind", "from", "to", "orders", "file"]) {
         Some(lost) => format!(
             "\nNo node has these files:\n{lost}\nUsher fetches them from the continuous backup within a minute, if that \
              has them. Otherwise copy them into files/ on any node, from a backup file or an old data folder.\nIf they \

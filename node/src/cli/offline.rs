@@ -37,6 +37,7 @@ pub(super) fn open_empty(config: &Config) -> anyhow::Result<Arc<dyn Disk>> {
 
 /// The arguments of `usher cluster restore`.
 #[derive(Debug, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "these are flags")]
 pub(crate) struct RestoreArgs {
     /// The backup file.
     #[arg(long, value_name = "FILE")]

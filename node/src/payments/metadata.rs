@@ -148,12 +148,14 @@ pub(super) fn made_refund(object: &Value, amount: i64, since_ms: u64) -> Result<
     Ok(Some(MadeRefund { order, intent: intent.into(), refund, is_older }))
 }
 
-#[cfg(test)]
+// The fuzzers include this file, and have the fixture already.
+#[cfg(all(test, not(feature = "fuzz")))]
 #[path = "../../../booking/tests/rules/fixture.rs"]
 #[expect(dead_code, reason = "only its builders are used")]
 mod fixture;
 
 #[cfg(test)]
+#[cfg(not(feature = "fuzz"))]
 mod tests {
     use booking::Payload as _;
     use booking::command::{CreateShowtime, Pay};

@@ -1,10 +1,12 @@
 //! Segments that no node has: finding them, and saving what is left of them before they are given up.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use booking::State;
 use booking::command::RecallOrders;
 use booking::operations::archive::{ArchiveSegment, Stream};
+use storage::FileHash;
 
 use crate::cluster::Cluster;
 use crate::error::Error;
@@ -26,6 +28,15 @@ impl Cluster {
             return Vec::new();
         }
         self.state().archive_segments().filter(|segment| lost.contains(&segment.file)).cloned().collect()
+    }
+
+    pub fn set_files_not_in_backup(&self, files: BTreeSet<FileHash>) {
+        *lock(&self.node().files_not_in_backup) = files;
+    }
+
+    /// Whether there is a continuous backup, and this node has not seen that it lacks the file.
+    pub fn may_be_in_backup(&self, file: &FileHash) -> bool {
+        self.state().backup().is_some() && !lock(&self.node().files_not_in_backup).contains(file)
     }
 
     /// Makes this node read all its files now, and returns the number of the check that will have done so.

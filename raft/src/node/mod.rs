@@ -179,6 +179,8 @@ pub(crate) struct Node {
     pub(crate) lacks_file: AtomicBool,
     /// The files that this node lacks, and that all others have said they lack too.
     pub(crate) lost_files: Mutex<BTreeSet<FileHash>>,
+    /// Those of them that the continuous backup lacked too, when this node last looked.
+    pub(crate) files_not_in_backup: Mutex<BTreeSet<FileHash>>,
     pub(crate) file_check: Mutex<FileCheck>,
     pub(crate) file_check_wanted: tokio::sync::Notify,
     pub(crate) order_store: OnceLock<Arc<OrderStore>>,
@@ -232,6 +234,7 @@ impl Node {
             file_source: AtomicU64::default(),
             lacks_file: AtomicBool::default(),
             lost_files: Mutex::default(),
+            files_not_in_backup: Mutex::default(),
             file_check: Mutex::default(),
             file_check_wanted: tokio::sync::Notify::new(),
             order_store: OnceLock::new(),

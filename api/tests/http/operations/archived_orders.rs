@@ -167,21 +167,22 @@ async fn a_lost_file_gives_errors_instead_of_wrong_answers_and_current_orders_st
 async fn a_file_that_is_lost_for_good_is_named_and_can_be_given_up() {
     let (node, _, _, orders) = past_season().await;
     archive(&node).await;
-    let file = hex::encode(node.cluster.state().order_segment(1).unwrap().file);
+    let hash = node.cluster.state().order_segment(1).unwrap().file;
+    let file = hex::encode(hash);
     let operate =
         async |method, path: &str, body: Value| node.staff(method, &format!("/api/v1/cluster/{path}"), &body).await;
     operate("POST", "archive/give-up", json!({"file": file})).await.problem(409, "conflict");
     storage::Disk::remove(&node.disk, &format!("files/{file}")).unwrap();
-    assert_eq!(node.cluster.file(node.cluster.state().order_segment(1).unwrap().file).await.unwrap(), None);
+    assert_eq!(node.cluster.file(hash).await.unwrap(), None);
     let lost = &operate("GET", "archive", Value::Null).await.expect(200)["lost"][0];
     assert_eq!((text(&lost["file"]), &lost["orders"], &text(&lost["from"])[..10]), (&*file, &json!(6), "2027-01-15"));
 
     operate("POST", "archive/give-up", json!({"file": file})).await.expect(204);
     assert_eq!(operate("GET", "audit", Value::Null).await.expect(200)["items"][0]["action"], "archive_given_up");
     assert_eq!(get(&node, "archive-gaps").await.expect(200)["items"][0]["orders"], 6);
-    let list = get(&node, "orders").await;
-    assert_eq!(list.expect(200)["items"].as_array().unwrap().iter().map(id).collect::<Vec<_>>(), [id(&orders[3])]);
-    assert!(!list.header("usher-archive-gap").is_empty());
+    let page = get(&node, "orders").await;
+    assert_eq!(page.expect(200)["items"].as_array().unwrap().iter().map(id).collect::<Vec<_>>(), [id(&orders[3])]);
+    assert!(!page.header("usher-archive-gap").is_empty());
     for path in ["orders?buyer=ada", "orders.csv", "reports", "months/2027-01", "ledger?format=xlsx", "customer-export"]
     {
         assert_eq!(get(&node, path).await.status, 200, "{path}");

@@ -192,6 +192,11 @@ async fn a_holder_transfers_the_ticket_and_sees_nothing_of_the_order() {
         assert!(problem["detail"].as_str().unwrap().contains("transferred to somebody else"), "{problem}");
     }
     sold.node.with_token(bens, "POST", &transfer, &to("dan")).await.problem(409, "conflict");
+
+    // A buyer who also holds the ticket gets the order, as any buyer does.
+    let bearer = format!("Bearer {cleos}");
+    let both = [("authorization", bearer.as_str()), ("x-hold-token", &sold.token)];
+    assert_eq!(sold.node.request("POST", &transfer, &both, &to("dan")).await.expect(200)["id"], sold.order["id"]);
 }
 
 #[tokio::test]

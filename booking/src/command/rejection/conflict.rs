@@ -260,4 +260,5 @@ reasons! {
     NotBookedSinceMerge => "only what was booked since the merge can be moved to the other customer",
     GiftAlreadyRepaid => "the gift voucher that made this payment has already got it back",
     OrdersGivenUp => "the seating plan cannot be changed, because orders of this showtime are lost from the archive",
+    LostExchange => "an exchange of this order is listed under lost sales: the box office has to settle that first",
 }

@@ -47,10 +47,12 @@ pub(crate) fn book(state: &mut State, cx: &mut Context, id: OrderId, promised: P
         match step {
             Step::Record(lost, refund) => {
                 super::change(state, cx, id, |sale| sale.refunds.retain(|other| other.id != lost.id));
-                refund.into_iter().for_each(|refund| paid_parts::record(state, cx, &order, refund, lost));
+                if let Some(refund) = refund {
+                    paid_parts::record(state, cx, &order, refund, lost);
+                }
             }
             Step::Split(lost, from) => {
-                refunds::paying_back::split_off(state, cx, &order, from.id, lost.id, lost.amount)
+                refunds::paying_back::split_off(state, cx, &order, from.id, lost.id, lost.amount);
             }
             Step::Dispute(dispute) => {
                 super::change(state, cx, id, |sale| {
@@ -152,14 +154,14 @@ fn new_refund<'a>(
         contents.exchange.is_none() && !state.awaits_exchange(order.id, contents.tickets_issued)
     };
     (is_wanted && is_possible && lost.contents.as_deref().is_none_or(is_in_turn)).then_some(())?;
-    let (refund, tickets) = match lost.contents.as_deref().filter(|contents| !contents.tickets.is_empty()) {
-        Some(contents) => as_it_was(state, order, contents)?,
-        None => {
-            let command = command_for(state, order, lost)?;
-            let tickets = refunds::paid_for_tickets(order, &command.tickets).ok()?;
-            let new = NewRefund { id: lost.whole(), fees: Fees::kept_if(command.keeps_fees), reason: "" };
-            (refunds::new_record(state, order, &tickets, new), tickets)
-        }
+    let contents = lost.contents.as_deref().filter(|contents| !contents.tickets.is_empty());
+    let (refund, tickets) = if let Some(contents) = contents {
+        as_it_was(state, order, contents)?
+    } else {
+        let command = command_for(state, order, lost)?;
+        let tickets = refunds::paid_for_tickets(order, &command.tickets).ok()?;
+        let new = NewRefund { id: lost.whole(), fees: Fees::kept_if(command.keeps_fees), reason: "" };
+        (refunds::new_record(state, order, &tickets, new), tickets)
     };
     let paid = PaidParts::select(state, order, Some(refund.id), refund.amount);
     let gift = if let RefundPaid::WithoutMoney(gift) = &lost.paid { gift.as_ref() } else { None };

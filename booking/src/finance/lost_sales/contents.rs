@@ -1,5 +1,5 @@
-//! What is needed to book an order, an exchange or a refund again. The provider stores these bytes with each payment and
-//! refund, so they must be the same in every attempt of a call.
+//! What is needed to book an order, an exchange or a refund again. The provider stores these bytes with each payment
+//! and refund, so they must be the same in every attempt of a call.
 //!
 //! A ticket is named by its *origin*: the position in its order of the first ticket in its chain of exchanges. Unlike
 //! an id, that stays the same if the order is booked again, even if one of its exchanges cannot be found.
@@ -51,6 +51,9 @@ pub struct ExchangeContents {
     pub issued: Vec<Ticket>,
 }
 
+/// [`Refund::returned`], with origins for tickets.
+pub type ReturnedByOrigin = (BTreeMap<OrderCharge, i64>, Box<[u16]>);
+
 /// The whole refund that a payment to the buyer is a part of.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct RefundContents {
@@ -61,8 +64,7 @@ pub struct RefundContents {
     /// The origins of its tickets.
     pub tickets: Box<[u16]>,
     pub keeps_fees: bool,
-    /// [`Refund::returned`], with origins for tickets.
-    pub returned: Option<(BTreeMap<OrderCharge, i64>, Box<[u16]>)>,
+    pub returned: Option<ReturnedByOrigin>,
     pub is_resale: bool,
     /// How many tickets the order had been issued by then, which tells the exchanges that came before.
     pub tickets_issued: u16,

@@ -93,7 +93,7 @@ impl LostSale {
 impl State {
     /// The commands that add whatever is new in `found`. Sales and exchanges come first and oldest first, because a
     /// place may have passed from one to the next. Payments of orders that the cluster has come after the refunds, or
-    /// they would repay a returned ticket again. Sales that want a seat of such an order come last, or they would end it.
+    /// they would repay a returned ticket again. Sales that want such an order's seat would end it, so they are last.
     pub fn lost_sales_to_add(&self, found: impl Iterator<Item = LostSale>) -> Vec<AddLostSale> {
         let mut sales: BTreeMap<OrderId, LostSale> = BTreeMap::new();
         let found: Vec<LostSale> = found.collect();

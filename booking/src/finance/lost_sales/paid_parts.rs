@@ -119,7 +119,9 @@ impl PaidParts {
             // Credit has no part of its own that could remember it.
             if !self.are_own && lost.amount == 0 {
                 orders::change(state, cx, id, |order, _| {
-                    order.refunds.last_mut().into_iter().for_each(|new| new.stand_for(lost.id))
+                    if let Some(new) = order.refunds.last_mut() {
+                        new.stand_for(lost.id);
+                    }
                 });
             }
             order_postings::post_order(state, cx, id, None);
@@ -127,7 +129,9 @@ impl PaidParts {
             let news = booked_as(&order, lost).filter(|refund| has_news(state, &order, refund, lost));
             if news.is_none_or(|refund| can_record(state, &order, refund, lost)) {
                 super::change(state, cx, id, |sale| sale.refunds.retain(|other| other.id != lost.id));
-                news.into_iter().for_each(|refund| record(state, cx, &order, refund, lost));
+                if let Some(refund) = news {
+                    record(state, cx, &order, refund, lost);
+                }
             }
         }
     }

@@ -153,7 +153,9 @@ fn lost_exchange(later: &State, order: &Order, exchange: &Exchange) -> LostSale 
     let by_hand = (!exchange.paid.tenders.is_empty()).then(|| Payment::Desk(exchange.paid.clone().into()));
     let payment = paid.map(|paid| paid.payment.clone()).or(by_hand).unwrap_or(Payment::Free);
     let OrderContents { parts, exchange: Added(mut contents), .. } = OrderContents::of_exchange(order, exchange);
-    contents.iter_mut().for_each(|contents| contents.issued = exchange.new_tickets(order).cloned().collect());
+    if let Some(contents) = &mut contents {
+        contents.issued = exchange.new_tickets(order).cloned().collect();
+    }
     let total = Money { amount: exchange.paid.amount(), ..order.total };
     let mut lost =
         paid_order(OrderDraft { id, organization, buyer: &order.buyer, total, parts }, exchange.at_ms, payment);

@@ -254,6 +254,10 @@ impl State {
     /// What an exchange would come to, or why it would be refused. Its payment is not checked.
     pub fn quote_exchange(&self, c: &ExchangeTickets, by: Actor, now_ms: u64) -> Result<ExchangeQuote, Rejection> {
         let order = refunds::find(self, c.order, c.staff.map(|staff| staff.organization))?;
+        // Whoever repeats it would pay for it again.
+        if self.lost_exchanges_of(order.id).next().is_some() {
+            return Err(Conflict::LostExchange.into());
+        }
         let mut types = c.ticket_types.clone();
         if self.follows(rules_version::TERMS) {
             // Places in an area are issued by part and type, and each must meet its own old ticket.

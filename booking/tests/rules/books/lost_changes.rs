@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use booking::catalogue::ShowtimeState;
 use booking::command::LostSaleDecision::Restore;
+use booking::command::rejection::Conflict;
 use booking::command::{
     ChangeCustomer, CustomerChange, EraseBuyer, MarkRestored, OpenSales, RefundShowtime, RevokeApiKey,
 };
@@ -72,6 +73,7 @@ fn the_provider_alone_is_enough_to_restore_a_dearer_exchange() {
     let paid = old.captured(&old.fixture.state.pending_exchange_order(order.id).unwrap().clone());
     new.read_provider(&paid, &[]);
     assert_eq!((new.obstacles(), new.blocked_on_friday()), (vec![None], 2));
+    assert_eq!(new.change_date(order.id, FRIDAY), Err(Conflict::LostExchange.into()), "it would be paid for twice");
     new.decide_lost(paid.order, Restore).unwrap();
     assert_eq!((new.sold(), new.at_provider()), ([0, 2], (2 * TICKET_PRICE + 2_000, 0)));
 }

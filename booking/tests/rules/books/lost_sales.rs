@@ -41,7 +41,9 @@ impl BoxOffice {
     /// Like `read_log_of`, with the commands that are repeated or counted.
     pub(super) fn read_log(&mut self, entries: &[Arc<Entry>], old: &Self) {
         let mut lost = LostCommands::default();
-        entries.iter().for_each(|entry| lost.add(entry.index, entry.command.classify(&entry.before)));
+        for entry in entries {
+            lost.add(entry.index, entry.command.classify(&entry.before));
+        }
         let LostCommands { history, repeats, counts, has_gap } = lost;
         for repeat in repeats {
             self.apply(repeat.into_command()).unwrap();

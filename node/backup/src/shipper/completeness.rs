@@ -1,6 +1,6 @@
-//! Checks that the repository has the snapshot and the log that a restore of the present needs. It goes by their names, which is
-//! cheap enough to repeat every minute. From a folder, where reading costs no money, it also reads one part of the
-//! snapshot. The weekly verification reads everything.
+//! Checks that the repository has the snapshot and the log that a restore of the present needs. It goes by their names,
+//! which is cheap enough to repeat every minute. From a folder, where reading costs no money, it also reads one part of
+//! the snapshot. The weekly verification reads everything.
 
 use crate::names::{self, Snapshot};
 use crate::store::Listing;

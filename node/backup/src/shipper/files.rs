@@ -5,7 +5,7 @@ use std::convert::Infallible;
 
 use booking::{FileSet, State};
 use raft::{Cluster, FileHash};
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 
 use super::Shipper;
 use crate::names::ShippedFile;
@@ -62,30 +62,41 @@ pub(super) async fn ship_again(
     repository.get(&name).await.map(|_| true)
 }
 
-/// While this node leads, it brings back the segments that no node has, if the backup has them.
+/// Brings back the segments that no node has, if the backup has them. Every node does so, because a file can be given
+/// up on any of them, and only after it has looked.
 pub(super) async fn recover_lost_segments(shipper: &Shipper) -> Infallible {
     let Shipper { cluster, intervals, .. } = shipper;
+    let (mut tried, mut due_at) = (BTreeSet::new(), Instant::now());
     loop {
         sleep(intervals.ship).await;
-        cluster.wait_for_leadership(true).await;
-        if !cluster.lost_segments().is_empty() {
-            if let Err(error) = Box::pin(recover(shipper)).await {
-                tracing::warn!(%error, "cannot bring back the lost files of the archive from the backup; will retry");
-            }
-            sleep(intervals.check).await;
+        let lost: BTreeSet<FileHash> = cluster.lost_segments().iter().map(|segment| segment.file).collect();
+        if lost == tried && Instant::now() < due_at {
+            continue;
         }
+        let lacking = Box::pin(recover(shipper, &lost)).await.unwrap_or_else(|error| {
+            tracing::warn!(%error, "cannot bring back the lost files of the archive from the backup; will retry");
+            BTreeSet::new()
+        });
+        cluster.set_files_not_in_backup(lacking);
+        (tried, due_at) = (lost, Instant::now() + intervals.check);
     }
 }
 
-async fn recover(shipper: &Shipper) -> Result<(), Error> {
-    let Some(backup) = shipper.cluster.state().backup().cloned() else { return Ok(()) };
+/// Returns those of the files that the backup lacks.
+async fn recover(shipper: &Shipper, lost: &BTreeSet<FileHash>) -> Result<BTreeSet<FileHash>, Error> {
+    let mut lacking = BTreeSet::new();
+    let Some(backup) = shipper.cluster.state().backup().cloned().filter(|_| !lost.is_empty()) else {
+        return Ok(lacking);
+    };
     let repository = shipper.open(&backup.settings).await?;
-    let shipped = repository.files_of_all_histories().await?;
-    for segment in shipper.cluster.lost_segments() {
-        if let Some(bytes) = shipped.read(segment.file).await? {
+    let copies = repository.files_of_all_histories().await?;
+    for file in lost {
+        if let Some(bytes) = copies.read(*file).await? {
             shipper.cluster.store_file(bytes.into()).await?;
-            tracing::info!(orders = segment.orders, "brought a lost file of the archive back from the backup");
+            tracing::info!("brought a lost file of the archive back from the backup");
+        } else {
+            lacking.insert(*file);
         }
     }
-    Ok(())
+    Ok(lacking)
 }

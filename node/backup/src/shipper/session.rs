@@ -75,7 +75,10 @@ impl Session<'_> {
             let began = Instant::now();
             // The successor replays whatever a replaced cluster ships, which is not worth it for ticks.
             let has_idled = began >= shipped_at + intervals.ship_idle && cluster.state().replaced_by().is_none();
-            let is_due = cluster.last_activity_index() > shipped || has_idled;
+            // A log that ends before a snapshot looks interrupted.
+            let snapshot = self.chain().snapshot;
+            let needed = cluster.last_activity_index().max(snapshot.map_or(0, |snapshot| snapshot.index));
+            let is_due = needed > shipped || has_idled;
             let mut is_complete = true;
             if is_due {
                 is_complete = status.record(Job::Log, self.ship_new_entries(&mut shipped).await).is_some();
@@ -84,7 +87,7 @@ impl Session<'_> {
             {
                 let (mut chain, mut tracked) = (self.chain(), status.lock());
                 chain.shipped = shipped;
-                tracked.snapshot_at_ms = chain.snapshot.map(|snapshot| snapshot.at_ms);
+                tracked.snapshot_at_ms = snapshot.map(|snapshot| snapshot.at_ms);
                 tracked.shipped = chain.has_snapshot().then(|| (self.history.clone(), shipped));
                 if is_complete && chain.has_snapshot() {
                     tracked.saved_until = Some(began);

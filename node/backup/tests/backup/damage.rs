@@ -159,9 +159,11 @@ async fn a_file_that_no_node_has_comes_back_from_the_backup_or_else_the_backup_s
     node.ship(&site, FAST);
     node.archive_two_orders(&site).await;
     wait_for("the archive is shipped", async || site.verify().await.problems.is_empty().then_some(())).await;
-    let path = format!("files/{}", storage::file_name(&node.cluster.state().order_segment(1).unwrap().file));
+    let file = node.cluster.state().order_segment(1).unwrap().file;
+    let path = format!("files/{}", storage::file_name(&file));
     let sound = disk.contents(&path);
     assert!(disk.flip_bit(&path, 20, 0));
+    assert!(node.cluster.may_be_in_backup(&file));
     node.cluster.check_files();
     wait_for("the file is back", async || (disk.contents(&path) == sound).then_some(())).await;
 
@@ -172,4 +174,5 @@ async fn a_file_that_no_node_has_comes_back_from_the_backup_or_else_the_backup_s
     let is_final = |why: &String| why.contains("2 orders") && why.contains("no node has sent");
     wait_for("a report", async || node.progress().filter(|now| now.is_unusable)?.error.filter(is_final)).await;
     assert_eq!(node.cluster.lost_segments().len(), 1);
+    wait_for("it can be given up", async || (!node.cluster.may_be_in_backup(&file)).then_some(())).await;
 }

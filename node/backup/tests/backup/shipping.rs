@@ -161,6 +161,17 @@ async fn pruning_keeps_every_moment_of_the_last_days_whatever_the_clock_says() {
 }
 
 #[tokio::test]
+async fn a_snapshot_after_idle_time_is_no_interruption() {
+    let site = Site::new().await;
+    let node = site.found(&MemNetwork::default(), Arc::new(MemDisk::new()), 64 << 20).await;
+    node.ship(&site, Intervals { ship_idle: Duration::from_hours(1), ..FAST });
+    node.wait_until_shipped().await;
+    node.next_day(&site).await;
+    let report = site.verify().await;
+    assert_eq!((report.snapshots, report.gaps), (2, vec![]));
+}
+
+#[tokio::test]
 async fn a_snapshot_from_a_wrong_time_does_not_stop_pruning() {
     let site = Site::new().await;
     let node = site.shipping_node().await;
@@ -202,7 +213,9 @@ async fn the_archive_is_shipped_once_and_restored_and_its_loss_is_found() {
     assert_eq!(site.verify().await.problems, [""; 0]);
     std::fs::remove_file(&shipped[0]).unwrap();
     assert!(site.verify().await.problems.concat().contains("it lacks 1 file of the archive"));
-    assert_eq!(copy_files(&site.repository, last.state(), &files, &|_| {}).await.unwrap().len(), 1);
+    for (files, missing) in [(files, 0), (Files::open(Arc::new(MemDisk::new())).unwrap(), 1)] {
+        assert_eq!(copy_files(&site.repository, last.state(), &files, &|_| {}).await.unwrap().len(), missing);
+    }
 }
 
 #[tokio::test]

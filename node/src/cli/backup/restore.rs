@@ -104,7 +104,7 @@ pub(crate) struct Restoration {
 }
 
 impl Restoration {
-    /// `scratch` needs room for a snapshot. If it is a data folder, its `files/` stand in for those that the backup lacks.
+    /// `scratch` needs room for a snapshot. If it is a data folder, its `files/` stand in for missing ones.
     pub(crate) async fn prepare(
         repository: Repository,
         history: History,

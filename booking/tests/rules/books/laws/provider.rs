@@ -62,7 +62,7 @@ impl Provider {
             let (reference, event) = match self.refunds.iter().find(|made| is_same(made)).unwrap().paid.clone() {
                 RefundPaid::Provider { reference, .. } => (reference, RefundEvent::Done),
                 RefundPaid::Failed { reference } => (reference, RefundEvent::Failed { reason: "disputed".into() }),
-                other => panic!("{other:?}"),
+                RefundPaid::Desk(_) | RefundPaid::WithoutMoney(_) | RefundPaid::Promised => unreachable!(),
             };
             let (refund, attempt) = (refund.id, refund.attempt);
             let report = ReportRefund { organization: SHOP, order: paid, refund, attempt, reference, event };

@@ -56,6 +56,7 @@ struct Restored<'a> {
     done: Vec<&'static str>,
 }
 
+#[expect(clippy::needless_pass_by_value, reason = "as `assert_eq` is called")]
 fn same<T: PartialEq + std::fmt::Debug>(what: &str, id: OrderId, restored: T, fair: T) -> Result<(), String> {
     if restored == fair { Ok(()) } else { Err(format!("{what}: {restored:?} and not {fair:?} for order {}", { id.0 })) }
 }
@@ -66,8 +67,8 @@ fn tickets(order: &Order) -> Vec<((usize, Kind), i64)> {
     all.map(|ticket| (date_and_kind(order, ticket), ticket.line(order).unwrap().unit_total())).collect()
 }
 
-/// Money that is still owed may go back by card in one house, and wait for staff in the other. A chargeback takes what it
-/// finds when it is booked, so after one only the sum of money and credit is the same.
+/// Money that is still owed may go back by card in one house, and wait for staff in the other. A chargeback takes what
+/// it finds when it is booked, so after one only the sum of money and credit is the same.
 fn balance(state: &State, order: &Order, has_dispute: bool) -> Balance {
     let mut balance = state.balance(order);
     balance.owed_to_buyer += take(&mut balance.refunded);
