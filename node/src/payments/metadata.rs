@@ -151,7 +151,7 @@ pub(super) fn made_refund(object: &Value, amount: i64, since_ms: u64) -> Result<
 // The fuzzers include this file, and have the fixture already.
 #[cfg(all(test, not(feature = "fuzz")))]
 #[path = "../../../booking/tests/rules/fixture.rs"]
-#[expect(dead_code, reason = "only its builders are used")]
+#[expect(dead_code, clippy::unwrap_used, reason = "only its builders are used, and tests may panic")]
 mod fixture;
 
 #[cfg(test)]

@@ -194,9 +194,10 @@ async fn a_holder_transfers_the_ticket_and_sees_nothing_of_the_order() {
     sold.node.with_token(bens, "POST", &transfer, &to("dan")).await.problem(409, "conflict");
 
     // A buyer who also holds the ticket gets the order, as any buyer does.
-    let bearer = format!("Bearer {cleos}");
+    let own = sold.node.with_token(&sold.token, "POST", &other, &to("ada")).await.expect(200);
+    let bearer = format!("Bearer {}", own["token"].as_str().unwrap());
     let both = [("authorization", bearer.as_str()), ("x-hold-token", &sold.token)];
-    assert_eq!(sold.node.request("POST", &transfer, &both, &to("dan")).await.expect(200)["id"], sold.order["id"]);
+    assert_eq!(sold.node.request("POST", &other, &both, &to("dan")).await.expect(200)["id"], sold.order["id"]);
 }
 
 #[tokio::test]

@@ -195,14 +195,9 @@ fn post_refund(state: &mut State, cx: &mut Context, order: &Order, refund: &Refu
     let till = till.filter(|_| refund.amount == 0 && refund.requested_at_ms == cx.now_ms);
     // Refunding the purchase of a gift voucher empties the voucher.
     let gift = order.gift_purchase().map(|ordered| state.current_gift(ordered.gift.id));
-    let tenders = gift.map(|gift| shop::tender(state, gift, refund.amount)).into_iter().collect();
-    post(
-        state,
-        cx,
-        order.organization,
-        refund.requested_at_ms,
-        Posting { till, tenders, owed: order.refund_total(refund.id), ..posting },
-    );
+    let owed = order.refund_total(refund.id);
+    let tenders = gift.map(|gift| shop::tender(state, gift, owed)).into_iter().collect();
+    post(state, cx, order.organization, refund.requested_at_ms, Posting { till, tenders, owed, ..posting });
     if let Some(gift) = gift {
         gift_changes::purchase_refunded(state, cx, gift, by, &refund.reason);
     }

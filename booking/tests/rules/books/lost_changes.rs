@@ -180,3 +180,16 @@ fn a_payment_that_was_under_way_keeps_its_seat_until_sales_are_opened() {
     office.advance(PAYMENT_TIME_MS);
     assert_eq!(office.first_seats()[0], Free);
 }
+
+#[test]
+fn refunding_a_gift_voucher_of_which_a_part_has_gone_back_empties_it() {
+    let mut office = BoxOffice::new();
+    office.open_shop();
+    let card = office.by_card();
+    let bought = office.order_gift("PRESENT", 5_000, card).unwrap();
+    let paid = office.captured(&bought);
+    let mut new = office.successor();
+    new.read_provider(&paid, &[(1_000, &[])]);
+    new.refund(&bought, &[], false).unwrap();
+    assert_eq!((new.left_on("PRESENT"), new.at_provider(), new.obstacles()), (Some((0, 0)), (4_000, 1), vec![]));
+}
