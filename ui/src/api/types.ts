@@ -827,7 +827,7 @@ export interface paths {
         put?: never;
         /**
          * Give up a lost file of the archive
-         * @description Lists, exports and erasures then work without its contents. This cannot be undone. Orders that can still be read in this node's copy are saved. 409 unless every node says that it has no sound copy.
+         * @description Lists, exports and erasures then work without its contents. This cannot be undone. Orders that can still be read in this node's copy are saved. 409 unless every node and the continuous backup are known to have no sound copy.
          */
         post: operations["post_cluster_archive_give-up"];
         delete?: never;
@@ -9023,6 +9023,8 @@ export interface components {
         LostArchiveFile: components["schemas"]["ArchiveGap"] & {
             /** @description Its name in `files/`. */
             file: string;
+            /** @description True until this node has seen that the continuous backup lacks it too. It cannot be given up before. */
+            may_be_in_backup: boolean;
         };
         LostExchange: {
             /** @description Negative if money went back. */
