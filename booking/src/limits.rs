@@ -556,5 +556,5 @@ pub const RECALLED_TICKETS_MAX: usize = 4_000;
 pub const RECALLED_KEYS_MAX: usize = 1_000;
 /// How many orders are recalled ahead of their anonymization.
 pub const RECALLED_FOR_RETENTION_MAX: usize = 2_000;
-/// So long after its showtime, a returned ticket is no longer repaid if somebody enters a sale of its place.
+/// How long after its showtime a returned ticket is still repaid if its place is sold.
 pub const RETURN_LAPSES_MS: u64 = 14 * DAY_MS;

@@ -89,7 +89,7 @@ pub(crate) struct GiveUpBody {
     file: String,
 }
 
-/// What the segments have that no node has; `None` if there are none.
+/// Describes the segments that are missing on every node; `None` if there are none.
 pub(crate) fn describe_lost(app: &App) -> Option<String> {
     describe_segments(app.cluster.lost_segments().iter(), Time)
 }

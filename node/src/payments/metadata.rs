@@ -25,7 +25,7 @@ use sha2::{Digest as _, Sha256};
 use super::error::ParseError;
 use super::wire_format;
 
-/// Over how many values the contents may be split.
+/// The maximum number of metadata values that the contents may use.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Room(usize);
 
@@ -36,7 +36,7 @@ impl Room {
     pub(super) const STRIPE: Self = Self(40);
 }
 
-/// Starts contents that are compressed. It is no letter of Base64.
+/// The prefix of compressed contents. It is not in the Base64 alphabet.
 const COMPRESSED: char = '~';
 const CONTENTS_BYTES_MAX: u64 = 1 << 20;
 

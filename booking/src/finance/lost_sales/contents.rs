@@ -1,5 +1,5 @@
-//! What is needed to book an order, an exchange or a refund again. The provider stores these bytes with each payment
-//! and refund, so they must be the same in every attempt of a call.
+//! The recovery data for an order, an exchange or a refund. The provider stores it as metadata on each payment and
+//! refund, so its bytes must not change when a call is retried.
 //!
 //! A ticket is named by its *origin*: the position in its order of the first ticket in its chain of exchanges. Unlike
 //! an id, that stays the same if the order is booked again, even if one of its exchanges cannot be found.

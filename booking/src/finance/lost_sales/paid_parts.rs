@@ -116,7 +116,7 @@ impl PaidParts {
         let mut parts: Vec<_> = self.parts.iter().collect();
         parts.sort_by_key(|lost| (!lost.is_paid(), !matches!(lost.paid, RefundPaid::Desk(_))));
         for lost in parts {
-            // Credit has no part of its own that could remember it.
+            // A refund as credit gets no part of its own, so the new refund stores its id to prevent reuse.
             if !self.are_own && lost.amount == 0 {
                 orders::change(state, cx, id, |order, _| {
                     if let Some(new) = order.refunds.last_mut() {
@@ -198,7 +198,7 @@ fn has_news(state: &State, order: &Order, refund: &Refund, lost: &LostRefund) ->
 /// Whether the lost refund has paid what the booked one owes.
 pub(super) fn can_record(state: &State, order: &Order, refund: &Refund, lost: &LostRefund) -> bool {
     let due = state.refund_money_amount(order.id, refund);
-    // A chargeback may have taken another share of it then, which `record` puts right.
+    // The old cluster may have set off a different amount against a chargeback. `record` corrects that.
     let is_other_share = refund.id == lost.id
         && state.disputes_of_order(order).next().is_some()
         && (1..=due + state.refund_charged_back(order.id, refund.id)).contains(&lost.amount);

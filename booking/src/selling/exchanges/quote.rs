@@ -254,7 +254,7 @@ impl State {
     /// What an exchange would come to, or why it would be refused. Its payment is not checked.
     pub fn quote_exchange(&self, c: &ExchangeTickets, by: Actor, now_ms: u64) -> Result<ExchangeQuote, Rejection> {
         let order = refunds::find(self, c.order, c.staff.map(|staff| staff.organization))?;
-        // Whoever repeats it would pay for it again.
+        // Repeating an exchange that is still listed as lost would charge the buyer twice.
         if self.lost_exchanges_of(order.id).next().is_some() {
             return Err(Conflict::LostExchange.into());
         }
