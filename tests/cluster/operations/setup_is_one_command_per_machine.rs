@@ -10,6 +10,7 @@ use std::process::{Command, Stdio};
 
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};
+use tests::faults::WallClock;
 use tests::fixture::text;
 use tests::harness::{Setup, WAIT_TIMEOUT, free_port, unique_key, write_private_file};
 use tests::http::Call;
@@ -93,10 +94,11 @@ async fn make_mistakes_in_joining(first: &mut Node, node: &mut Node, founded: &V
     set_up(node, &["--join", &address, &token[..token.len() - 1]]).await.refuses("mistyped");
     set_up(node, &["--join", &format!("127.0.0.1:{}", free_port()), &token]).await.refuses("this machine cannot reach");
     set_up(node, &["--join", &first.http.to_string(), &token]).await.refuses("the address in the join line");
-    let mut earlier = Command::new("faketime");
-    // Under libfaketime, jemalloc's background thread can spin.
-    earlier.env("_RJEM_MALLOC_CONF", "background_thread:false");
-    earlier.args(["--exclude-monotonic", "-f", "-61m"]).arg(binary()).args(["setup", "--json", "--config"]);
+    // The program `faketime` refuses to start if a killed process with the same process id left its semaphore behind.
+    let clock = WallClock::new();
+    clock.jump(-61 * 60);
+    let mut earlier = Command::new(binary());
+    earlier.envs(clock.environment()).args(["setup", "--json", "--config"]);
     let expired = run_command(earlier.arg(&first.config), first, "").await.json();
     join(node, &expired).await.refuses("has expired");
     assert_eq!(files(node), untouched);
