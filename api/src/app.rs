@@ -16,6 +16,7 @@ use raft::{Cluster, CommandResult};
 use crate::catalogue::CatalogueState;
 use crate::config::Config;
 use crate::customers::indexes::CustomerIndexes;
+use crate::export::progress::Exports;
 use crate::finance::FinanceState;
 use crate::http::error::Error;
 use crate::http::idempotency::{self, KeyedRequest};
@@ -55,6 +56,7 @@ pub(crate) struct Inner {
     pub(crate) finance: FinanceState,
     pub(crate) messages: MessagesState,
     pub(crate) identity: IdentityState,
+    pub(crate) exports: Exports,
     pub(crate) operations: OperationsState,
     pub(crate) site: SiteState,
 }
@@ -97,6 +99,7 @@ impl App {
             finance: FinanceState::new(),
             messages,
             identity: IdentityState::new(),
+            exports: Exports::default(),
             operations: OperationsState::default(),
             site: SiteState::default(),
             cluster,

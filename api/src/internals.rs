@@ -22,6 +22,11 @@ pub mod catalogue {
         }
     }
 }
+pub mod export {
+    pub mod contents {
+        pub use crate::export::contents::{EXCLUDED, exported_kinds};
+    }
+}
 pub mod finance {
     pub mod books {
         pub mod period {

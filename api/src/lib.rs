@@ -15,6 +15,7 @@
 //! - `messages`: the outbox, the template editor, announcements and unsubscribing.
 //! - `identity`: organizations, accounts, API keys, the OpenID provider, the audit log and privacy.
 //! - `integrations`: the change feed and webhooks.
+//! - `export`: all of an organization's data in one ZIP file.
 //! - `operations`: cluster status, backups, health checks, metrics and traces.
 //! - `site`: the web UI and the OpenAPI document.
 //!
@@ -29,6 +30,7 @@ mod app;
 mod catalogue;
 mod config;
 mod customers;
+mod export;
 mod finance;
 #[cfg(feature = "fuzz")]
 #[doc(hidden)]

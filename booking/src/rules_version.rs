@@ -132,3 +132,13 @@ pub const LOST_CHANGES: u32 = 11;
 pub const ARCHIVED_GIFTS: u32 = 11;
 /// A segment of the archive that no node has can be given up.
 pub const ARCHIVE_GAPS: u32 = 11;
+/// A refusal of marketing outlasts an erasure and a change of address, and counts even in a row that is not imported.
+pub const KEPT_REFUSALS: u32 = 11;
+/// Somebody without an e-mail address is recognised however their name and phone number are written.
+pub const CONTACT_MATCHING: u32 = 11;
+/// New contact details of a customer or an account reach their upcoming bookings.
+pub const UPDATED_BOOKINGS: u32 = 11;
+/// An erasure also reaches the replies that are recorded for idempotency keys.
+pub const ERASED_REPLIES: u32 = 11;
+/// Exports of customers and of a whole organization are audited.
+pub const AUDITED_EXPORTS: u32 = 11;

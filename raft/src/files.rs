@@ -36,6 +36,15 @@ const SCRUB_PAUSE: Duration = Duration::from_millis(50);
 /// Files may have been damaged while the node was stopped, but reading them must not slow its start.
 const FIRST_SCRUB_AFTER: Duration = Duration::from_secs(5);
 
+/// Why a file is kept although the state may not reference it.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Recent {
+    /// A command that references it may follow.
+    Stored(Instant),
+    /// A backup may still be reading it.
+    Unreferenced(Instant),
+}
+
 pub(crate) enum Fetched {
     File {
         bytes: Bytes,
@@ -67,7 +76,7 @@ impl Node {
         let stored = run_blocking(&self.deps.executor, "file-put", move || files.put(&bytes)).await;
         let hash = stored.ok_or_else(|| Error::Io("cannot start a thread to store a file".to_owned()))?;
         let hash = hash.map_err(|error| Error::Io(error.to_string()))?;
-        lock(&self.recent_files).insert(hash, Instant::now());
+        lock(&self.recent_files).insert(hash, Recent::Stored(Instant::now()));
         self.lacks_file.fetch_or(lock(&self.lost_files).remove(&hash), Ordering::Relaxed);
         Ok(hash)
     }
@@ -272,7 +281,8 @@ pub(crate) async fn run_scrub(node: Arc<Node>) {
 /// Updates `referenced`, and returns whether this node has all files that are new in it.
 async fn note_references(node: &Arc<Node>, referenced: &mut BTreeSet<FileHash>) -> bool {
     let before = std::mem::replace(referenced, node.replica.read().files().collect());
-    lock(&node.recent_files).extend(before.difference(referenced).map(|hash| (*hash, Instant::now())));
+    lock(&node.recent_files)
+        .extend(before.difference(referenced).map(|hash| (*hash, Recent::Unreferenced(Instant::now()))));
     let new: Vec<FileHash> = referenced.difference(&before).copied().collect();
     let Ok(files) = node.files() else { return false };
     let has_all = move || new.iter().all(|hash| files.open_unverified(hash).is_ok());
@@ -302,17 +312,30 @@ async fn reconcile(
     lock(&node.lost_files).retain(|hash| referenced.contains(hash) && !local.contains(hash));
     node.counters.segments_missing.store(segments_missing, Ordering::Relaxed);
     node.refresh_archive_index().await;
-    let unreferenced: Vec<FileHash> = {
-        let now = Instant::now();
-        let mut fresh = lock(&node.recent_files);
-        fresh.retain(|_, stored_at| now - *stored_at < UNREFERENCED_GRACE);
-        let grace_over = now - started >= UNREFERENCED_GRACE;
-        local
-            .union(&damaged)
-            .filter(|hash| !referenced.contains(*hash) && grace_over && !fresh.contains_key(*hash))
-            .copied()
-            .collect()
-    };
+    let now = Instant::now();
+    lock(&node.recent_files)
+        .retain(|_, (Recent::Stored(at) | Recent::Unreferenced(at))| now - *at < UNREFERENCED_GRACE);
+    if now - started >= UNREFERENCED_GRACE {
+        remove(node, local.union(&damaged).filter(|hash| !referenced.contains(*hash)).copied().collect()).await?;
+    }
+    Ok(missing)
+}
+
+/// Deletes the files that have not been referenced since `since` or since the start, without waiting for the usual
+/// grace period. The node must have caught up with the leader after its start.
+pub(crate) async fn remove_unused_since(node: &Arc<Node>, since: Instant) -> Result<(), Error> {
+    lock(&node.recent_files).retain(|_, recent| !matches!(recent, Recent::Unreferenced(at) if *at <= since));
+    let (local, damaged) = (node.local_files().await?, node.files()?.list_damaged());
+    let referenced: BTreeSet<FileHash> = node.replica.read().files().collect();
+    remove(node, local.union(&damaged).filter(|hash| !referenced.contains(*hash)).copied().collect()).await
+}
+
+/// Deletes files, except the recent ones.
+async fn remove(node: &Arc<Node>, mut unreferenced: Vec<FileHash>) -> Result<(), Error> {
+    {
+        let recent = lock(&node.recent_files);
+        unreferenced.retain(|hash| !recent.contains_key(hash));
+    }
     if !unreferenced.is_empty() {
         let (files, count) = (node.files()?, unreferenced.len());
         let removed = run_blocking(&node.deps.executor, "file-remove", move || {
@@ -321,5 +344,5 @@ async fn reconcile(
         removed.await.unwrap_or(Ok(())).map_err(|error| Error::Io(error.to_string()))?;
         tracing::info!(count, "deleted unused files");
     }
-    Ok(missing)
+    Ok(())
 }

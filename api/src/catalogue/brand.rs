@@ -126,7 +126,7 @@ pub fn parse_colour(text: &str) -> Option<[u8; 3]> {
 }
 
 impl BrandBody {
-    fn new(organization: &Organization) -> Self {
+    pub(crate) fn new(organization: &Organization) -> Self {
         let Brand { accent, logo, email, texts, poster, seller } = &organization.brand;
         Self {
             name: organization.name.clone(),

@@ -25,7 +25,7 @@ pub(crate) struct DefaultsJson {
 }
 
 impl DefaultsJson {
-    fn new(state: &State, defaults: &PriceDefaults) -> Self {
+    pub(crate) fn new(state: &State, defaults: &PriceDefaults) -> Self {
         Self { fees: prices::fees(&defaults.fees, defaults.currency), taxes: prices::taxes(state, &defaults.taxes) }
     }
 }

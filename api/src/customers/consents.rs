@@ -65,7 +65,7 @@ enum SourceJson {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = MarketingConsent)]
-pub(super) struct ConsentJson {
+pub(crate) struct ConsentJson {
     channel: ChannelJson,
     state: StateJson,
     wording: String,
@@ -74,7 +74,7 @@ pub(super) struct ConsentJson {
 }
 
 impl ConsentJson {
-    pub(super) fn new(consent: &Consent) -> Self {
+    pub(crate) fn new(consent: &Consent) -> Self {
         Self {
             channel: match consent.channel {
                 Channel::Email => ChannelJson::Email,

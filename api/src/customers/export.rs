@@ -1,10 +1,12 @@
 //! Customers as a spreadsheet. It leaves out notes and access needs, because it is meant for mailing lists.
 
 use axum::extract::{RawQuery, State as AxumState};
+use axum::http::request::Parts;
 use axum::response::Response;
-use booking::State;
+use booking::command::ReportExport;
 use booking::customers::Customer;
 use booking::customers::consent::{Channel, ConsentState};
+use booking::{State, rules_version};
 use documents::excel::ExcelWriter;
 use documents::spreadsheet::{Cell, Locale, Table};
 use documents::time::format_wall_time;
@@ -17,6 +19,8 @@ use crate::app::App;
 use crate::finance::spreadsheet::{Format, attachment, locale_in_query};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::identity::accounts::confirmation;
+use crate::identity::audit;
 
 /// All the rows of a sheet but that of the headings.
 const EXCEL_ROWS_MAX: usize = 1_048_575;
@@ -63,6 +67,7 @@ fn excel(columns: &[&str], mut rows: impl Iterator<Item = Vec<Cell>>) -> Result<
 }
 
 #[utoipa::path(get, path = "/api/v1/customer-export", tag = "Customers", summary = "Download customers as a spreadsheet",
+    description = "Recorded in the audit log. A browser has to confirm the password first.",
     params(Filter, ("format" = Option<String>, Query, description = "`csv` (the default) or `xlsx`"),
         ("language" = Option<String>, Query, description = "Language of the headings")),
     responses((status = 200, description = "One row for each customer", content((String = "text/csv"),
@@ -70,6 +75,7 @@ fn excel(columns: &[&str], mut rows: impl Iterator<Item = Vec<Cell>>) -> Result<
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
     RawQuery(text): RawQuery,
+    parts: Parts,
     request: ReadRequest,
 ) -> Result<Response, Problem> {
     let organization = request.caller.authorized()?.organization;
@@ -84,15 +90,30 @@ pub(crate) async fn read(
         vec![t.id, t.name, t.email, t.other_emails, t.phone, t.postal_address, t.tags, t.visits, t.last_visit];
     columns.extend([t.marketing_email, t.marketing_post, t.marketing_phone, t.marketing_sms]);
     app.must_have_memory()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    select(&app, organization, filter, None, move |state, found| {
-        let rows = found.map(|customer| row(state, customer, locale, now_ms));
-        if query.format == Some(Format::Xlsx) {
-            return Ok(attachment(excel(&columns, rows)?, "customers", Format::Xlsx));
+    confirmation::require(&app, &request.caller, &request.headers)?;
+    let consistency = query.consistency.unwrap_or(Consistency::Linearizable);
+    ensure_consistency(&app, consistency).await?;
+    let written = select(&app, organization, filter, None, move |state, found| {
+        let mut count = 0;
+        let rows = found.inspect(|_| count += 1).map(|customer| row(state, customer, locale, now_ms));
+        let format = query.format.unwrap_or(Format::Csv);
+        let bytes = if format == Format::Xlsx {
+            excel(&columns, rows)?
+        } else {
+            let mut text = Table { locale, columns, rows: Vec::new() }.csv();
+            text.extend(rows.map(|row| locale.csv_row(&row)));
+            text.into_bytes()
+        };
+        Ok::<_, Problem>((attachment(bytes, "customers", format), count))
+    });
+    let (response, customers) = written.await??;
+    let export = ReportExport { organization, is_whole: false, customers };
+    if let Err(problem) = audit::record_export(&app, &request.caller, &parts, export).await {
+        // This download has always worked during an upgrade, and as a local read without a majority.
+        if consistency == Consistency::Linearizable && app.cluster.state().follows(rules_version::AUDITED_EXPORTS) {
+            return Err(problem);
         }
-        let mut text = Table { locale, columns, rows: Vec::new() }.csv();
-        text.extend(rows.map(|row| locale.csv_row(&row)));
-        Ok(attachment(text.into_bytes(), "customers", Format::Csv))
-    })
-    .await?
+        tracing::warn!(%organization, customers, "customers were exported without an entry in the audit log");
+    }
+    Ok(response)
 }

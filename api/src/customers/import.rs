@@ -1,19 +1,20 @@
 //! Imports customers. The staff pages read the CSV or Excel file, and send its rows as JSON.
 
+use std::collections::BTreeMap;
+
 use axum::extract::State as AxumState;
 use booking::command::ImportCustomers;
-use booking::customers::consent::Source;
+use booking::customers::consent::{Channel, ConsentState, Source};
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
 use booking::customers::{CustomerDetails, importing};
 use booking::ids::CustomerId;
-use booking::{State, limits};
+use booking::{Added, State, limits, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::consents::AnswerBody;
+use super::consents::{AnswerBody, ChannelJson};
 use super::view::DetailsJson;
 use crate::app::App;
-use crate::http::outcome::CommandResultExt;
 use crate::http::problem::Problem;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::LargeWriteRequest;
@@ -88,23 +89,79 @@ impl RowJson {
 struct ResultJson {
     /// In the order of the request.
     rows: Vec<RowJson>,
+    /// For each channel, about the customers of the rows that were not refused.
+    consents: Vec<ConsentsJson>,
 }
 
-/// The rows that could be read, and for each of all rows its refusal if it could not.
-fn parse_rows(bodies: Vec<RowBody>) -> (Vec<ImportedCustomer>, Vec<Option<RowJson>>) {
-    let (mut rows, mut refusals) = (Vec::new(), Vec::new());
-    for RowBody { details, consents } in bodies {
-        let consents = consents.iter().map(|answer| answer.to_answer(Source::Import)).collect();
-        let parsed = details.into_details(&CustomerDetails::default());
-        refusals.push(parsed.as_ref().err().map(RowJson::refused));
-        rows.extend(parsed.map(|details| ImportedCustomer { details, consents }));
+/// Numbers of customers, by the answer that counts after the import.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = CustomerImportConsents)]
+struct ConsentsJson {
+    channel: ChannelJson,
+    granted: usize,
+    refused: usize,
+    /// Those for whom a row has a consent that does not count, because they have refused or unsubscribed.
+    overruled: usize,
+}
+
+impl ConsentsJson {
+    fn new(state: &State, json: ChannelJson, rows: &[ImportedCustomer], outcomes: &[RowOutcome]) -> Self {
+        let (channel, mut says_yes) = (Channel::from(json), BTreeMap::<CustomerId, bool>::new());
+        for (row, outcome) in rows.iter().zip(outcomes) {
+            if let RowOutcome::Created(id) | RowOutcome::Completed(id) | RowOutcome::Unchanged(id) = outcome {
+                *says_yes.entry(*id).or_default() |=
+                    row.consents.iter().any(|one| one.channel == channel && one.is_granted);
+            }
+        }
+        let count = |wanted| {
+            says_yes.keys().filter(|id| state.consent(**id, channel).is_some_and(|one| one.state == wanted)).count()
+        };
+        Self {
+            channel: json,
+            granted: count(ConsentState::Granted),
+            refused: count(ConsentState::Refused),
+            overruled: says_yes.iter().filter(|(id, says_yes)| **says_yes && !state.may_market(**id, channel)).count(),
+        }
     }
-    (rows, refusals)
+}
+
+/// The rows of a request, as the rules take them.
+struct Parsed {
+    rows: Vec<ImportedCustomer>,
+    /// For each row of the request: its refusal if it could not be read, and whether it is in `rows`.
+    unreadable: Vec<(Option<RowJson>, bool)>,
+}
+
+impl Parsed {
+    /// With `keeps_refusals`, a row that cannot be read is still passed on if it refuses marketing.
+    fn new(bodies: Vec<RowBody>, keeps_refusals: bool) -> Self {
+        let (mut rows, mut unreadable) = (Vec::new(), Vec::new());
+        for RowBody { details, consents } in bodies {
+            let consents: Vec<_> = consents.iter().map(|answer| answer.to_answer(Source::Import)).collect();
+            let partial = (keeps_refusals && consents.iter().any(|one| !one.is_granted)).then(|| details.contacts());
+            let parsed = details.into_details(&CustomerDetails::default());
+            let (refusal, is_partial) = (parsed.as_ref().err().map(RowJson::refused), parsed.is_err().then_some(true));
+            let details = parsed.ok().or(partial);
+            unreadable.push((refusal, details.is_some()));
+            rows.extend(details.map(|details| ImportedCustomer { details, consents, is_partial: Added(is_partial) }));
+        }
+        Self { rows, unreadable }
+    }
+
+    fn result(self, after: &State, outcomes: &[RowOutcome], is_preview: bool) -> ResultJson {
+        let channels = [ChannelJson::Email, ChannelJson::Post, ChannelJson::Phone, ChannelJson::Sms];
+        let consents = channels.map(|channel| ConsentsJson::new(after, channel, &self.rows, outcomes)).into();
+        let mut outcomes = outcomes.iter().map(|outcome| RowJson::new(outcome, is_preview));
+        let row =
+            |(refusal, is_sent): (Option<RowJson>, bool)| refusal.or(if is_sent { outcomes.next() } else { None });
+        ResultJson { rows: self.unreadable.into_iter().filter_map(row).collect(), consents }
+    }
 }
 
 #[utoipa::path(post, path = "/api/v1/customer-imports", tag = "Customers", summary = "Import customers",
-    description = "A row is recognised by its e-mail address or, without one, by its name with its phone number or \
-        else its postal address. It then only adds what that customer lacks. A refused row does not stop the others.",
+    description = "A row is recognised by its e-mail address or, if the row or the customer has none, by its name with \
+        its phone number or postal address. It then only adds what that customer lacks. A refused row does not stop \
+        the others, and its refusals of marketing still count.",
     request_body = ImportBody, responses((status = 200, description = "The result of each row", body = ResultJson)))]
 pub(crate) async fn create(
     AxumState(app): AxumState<App>,
@@ -117,20 +174,20 @@ pub(crate) async fn create(
     if !(1..=max).contains(&customers.len()) {
         return Err(Problem::malformed("body", "/customers", &format!("expected 1 to {max} customers")));
     }
-    let (rows, refusals) = app.finance.report_pool.run(move || parse_rows(customers)).await?;
-    let respond = |outcomes: &[RowOutcome]| {
-        let mut outcomes = outcomes.iter().map(|outcome| RowJson::new(outcome, preview));
-        ApiResponse::ok(&ResultJson {
-            rows: refusals.into_iter().filter_map(|row| row.or_else(|| outcomes.next())).collect(),
-        })
-    };
-    let command = ImportCustomers { organization, rows };
+    let keeps_refusals = app.cluster.state().follows(rules_version::KEPT_REFUSALS);
+    let parsed = app.finance.report_pool.run(move || Parsed::new(customers, keeps_refusals)).await?;
+    let command = ImportCustomers { organization, rows: parsed.rows.clone() };
     if preview {
         app.cluster.linearizable().await?;
-        let copy = State::clone(&app.cluster.state());
+        let mut copy = Box::new(State::clone(&app.cluster.state()));
         let index = app.cluster.state().index();
-        return respond(&app.finance.report_pool.run(move || importing::preview(copy, index, &command)).await?);
+        let run = move || {
+            let outcomes = importing::preview(&mut copy, index, &command);
+            parsed.result(&copy, &outcomes, true)
+        };
+        return ApiResponse::ok(&app.finance.report_pool.run(run).await?);
     }
-    let result = app.propose(&request, organization, command).await?;
-    Ok(respond(result.reply()?)?.with_result(&result))
+    let written = app.write(&request, organization, command).await?;
+    let json = parsed.result(&app.cluster.state(), &written.reply, false);
+    written.ok(&json)
 }

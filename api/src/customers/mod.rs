@@ -2,11 +2,12 @@
 //!
 //! - `view`, `activity`: a customer as JSON, and its visits, usual seats and money
 //! - `list`, `filter`, `export`, `indexes`: finding customers
-//! - `merges`, `consents`, `import`, `settings`: the other changes that staff make
+//! - `bookings`, `merges`, `consents`, `import`, `settings`: the other changes that staff make
 //! - `account`: what signed-in buyers see of their own records
 
 pub(crate) mod account;
 pub(crate) mod activity;
+pub(crate) mod bookings;
 pub(crate) mod consents;
 pub(crate) mod credit;
 pub(crate) mod export;
@@ -22,10 +23,10 @@ pub(crate) mod view;
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
-use booking::State;
 use booking::command::{ChangeCustomer, CreateCustomer, CustomerChange};
 use booking::customers::{Customer, CustomerDetails};
 use booking::ids::{CustomerId, OrderId, OrganizationId};
+use booking::{Payload, State};
 
 use crate::app::App;
 use crate::customers::view::{DetailsJson, ProfileJson};
@@ -61,8 +62,17 @@ async fn change(
     change: CustomerChange,
 ) -> Result<ApiResponse, Problem> {
     let Customer { id, organization, .. } = *find(app, &request.caller, id).await?;
+    propose(app, request, id, ChangeCustomer { organization, id, change }).await
+}
+
+async fn propose(
+    app: &App,
+    request: &WriteRequest,
+    id: CustomerId,
+    command: impl Payload<Reply = ()>,
+) -> Result<ApiResponse, Problem> {
     let if_match = conditional::expected_version(request.headers())?;
-    let written = app.write(request, organization, ChangeCustomer { organization, id, change }).await;
+    let written = app.write(request, request.caller.authorized()?.organization, command).await;
     let written = written.map_err(|problem| problem.conflict_unless_conditional(if_match))?;
     let (json, version) = profile(app, &request.caller, id)?;
     Ok(written.ok(&json)?.version_and_body(version))
@@ -95,8 +105,17 @@ pub(crate) async fn read(
     Ok(ApiResponse::ok(&json)?.at_index(index).version_and_body(version))
 }
 
+#[derive(Debug, serde::Deserialize)]
+struct UpdateQuery {
+    #[serde(default)]
+    update_bookings: bool,
+}
+
 #[utoipa::path(patch, path = "/api/v1/customers/{customer}", tag = "Customers", summary = "Update a customer",
-    description = "JSON merge patch. Orders keep their buyer as it was typed.", request_body = DetailsJson,
+    description = "JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed.",
+    params(("update_bookings" = Option<bool>, Query, description = "Also give the new name, e-mail address and phone \
+        number to the customer's upcoming orders, reservations and waitlist entries")),
+    request_body = DetailsJson,
     responses((status = 200, description = "The customer", body = ProfileJson)))]
 pub(crate) async fn update(
     AxumState(app): AxumState<App>,
@@ -106,6 +125,9 @@ pub(crate) async fn update(
     let before = find(&app, &request.caller, id).await?;
     let details = patch::merge(&request, &DetailsJson::new(&before.details))?.into_details(&before.details)?;
     let expected = conditional::expected_version(request.headers())?.unwrap_or(before.version);
+    if request.query::<UpdateQuery>()?.update_bookings {
+        return propose(&app, &request, id, bookings::command(&app, &before, expected, details)).await;
+    }
     change(&app, &request, id, CustomerChange::Edit { expected, details }).await
 }
 

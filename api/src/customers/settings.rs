@@ -19,7 +19,7 @@ use crate::http::{conditional, patch};
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(as = CustomerSettings)]
-pub(super) struct SettingsJson {
+pub(crate) struct SettingsJson {
     /// Whether the checkout has an unticked box for marketing e-mails.
     asks_for_consent: bool,
     /// Whether a tick there counts only once a link in an e-mail has been followed.
@@ -30,7 +30,7 @@ pub(super) struct SettingsJson {
 }
 
 impl SettingsJson {
-    fn new(settings: &CustomerSettings) -> Self {
+    pub(crate) fn new(settings: &CustomerSettings) -> Self {
         let CustomerSettings { hides_consent_box, double_opt_in, saved_filters, .. } = settings.clone();
         Self { asks_for_consent: !hides_consent_box, double_opt_in, segments: saved_filters }
     }

@@ -2,10 +2,10 @@
 
 use std::collections::HashSet;
 
-use booking::State;
 use booking::customers::activity::Visit;
 use booking::customers::{Customer, CustomerDetails, CustomerProfile};
 use booking::ids::CustomerId;
+use booking::{State, limits};
 use search::names::{key, tidy};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -58,6 +58,20 @@ impl DetailsJson {
             access_needs: details.profile.access_needs.to_string(),
             tags: details.profile.tags.iter().map(ToString::to_string).collect(),
             notes: details.profile.notes.to_string(),
+        }
+    }
+
+    /// Only what recognises a person, without the addresses that are not valid.
+    pub(super) fn contacts(&self) -> CustomerDetails {
+        let short = |text: &str| tidy(text).chars().take(limits::ADDRESS_CHARS_MAX).collect();
+        let emails = self.emails.iter().filter_map(|typed| people::parse_optional_email("/emails", typed).ok());
+        CustomerDetails {
+            name: short(&self.name),
+            is_institution: self.institution,
+            emails: distinct(emails.take(limits::CUSTOMER_EMAILS_MAX)).into(),
+            phone: short(&self.phone),
+            profile: CustomerProfile { postal_address: short(&self.postal_address), ..CustomerProfile::default() }
+                .into(),
         }
     }
 
@@ -116,7 +130,7 @@ impl RecordJson {
         json
     }
 
-    fn new(state: &State, record: &Customer) -> Self {
+    pub(crate) fn new(state: &State, record: &Customer) -> Self {
         let (merged_into, merged_at) =
             record.maintenance.merged.as_ref().map(|merge| (merge.into, Time(merge.at_ms))).unzip();
         let (details, consents) = (DetailsJson::new(&record.details), ConsentJson::current(state, &[record.id]));

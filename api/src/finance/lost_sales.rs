@@ -3,7 +3,6 @@
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::command::{ChangeLostSalesSearch, DecideLostSale, LostSaleDecision, SearchChange};
-use booking::finance::books::tenders::DeskPayment;
 use booking::finance::lost_sales::search::Source;
 use booking::finance::lost_sales::{LostChange, LostOrder, LostSale, Obstacle};
 use booking::finance::money::Money;
@@ -29,7 +28,7 @@ use crate::operations::continuous_backup::loss_report::ReportJson;
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = LostSale)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent fields of a response")]
-struct LostSaleJson {
+pub(crate) struct LostSaleJson {
     /// The order's id.
     id: String,
     /// `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `invoice_payment`,
@@ -187,7 +186,7 @@ fn view_gift_change(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     })
 }
 
-fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
+pub(crate) fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     let lost = sale.order.as_deref();
     let Some(order) = lost.map(|lost| &lost.order).or(state.order(sale.id).map(|order| &**order)) else {
         return view_gift_change(state, sale);
@@ -208,7 +207,6 @@ fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     let exchanged = exchange.and_then(|one| state.order(one.order).map(|order| &**order).or_else(|| listed(one.order)));
     let buyer = &exchanged.filter(|other| other.organization == sale.organization).unwrap_or(order).buyer;
     let promised = sale.refunds.iter().filter(|refund| sale.is_only_promised(refund)).map(|refund| refund.amount);
-    let payments = sale.invoice_payments.iter().flatten().skip(state.invoice_payments_at_desk(sale.id).len());
     let missing = if sale.refunds.is_empty() && sale.invoice_payments.is_some() { "invoice_payment" } else { "refund" };
     let is_listed = sold.is_some() || (!showtimes.is_empty() && showtimes.len() == order.parts.len());
     Some(LostSaleJson {
@@ -225,7 +223,7 @@ fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
         paid: !order.awaits_transfer() || sale.change.is_some(),
         refunded: money(sale.refunded_amount()),
         refunds_promised: money(promised.sum()),
-        invoice_paid: money(payments.map(DeskPayment::amount).sum()),
+        invoice_paid: money(state.unbooked_invoice_amount(sale)),
         disputed: !sale.disputes().is_empty(),
         exchange: exchange.map(|one| LostExchangeJson {
             order: one.order.to_string(),

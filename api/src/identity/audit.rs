@@ -9,9 +9,10 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use axum::extract::State as AxumState;
+use axum::http::request::Parts;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
-use booking::command::ReportAction;
+use booking::command::{ReportAction, ReportExport};
 use booking::identity::audit::{AuditEntry, AuditLog};
 use booking::ids::{ClientId, KeyId, OrganizationId, UserId};
 use booking::{Actor, Command, Record, Request, State};
@@ -22,6 +23,7 @@ use utoipa::ToSchema;
 
 use super::audit_changes::{self, ChangeJson};
 use crate::app::{App, idempotent_node_request};
+use crate::http::caller::Caller;
 use crate::http::headers::LOG_INDEX;
 use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
@@ -29,7 +31,7 @@ use crate::http::pagination::{ListQuery, Page};
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
-use crate::http::write_request::WriteRequest;
+use crate::http::write_request::{self, WriteRequest};
 use crate::json::time::Time;
 use crate::selling::orders::csv::format_line;
 
@@ -115,21 +117,14 @@ type Names = (Option<Box<str>>, Option<Box<str>>, Option<PerformanceJson>);
 /// Converts audit entries to JSON. The state is locked only to look up names; hashing happens afterwards, so that it
 /// does not delay writes.
 fn entries_json(app: &App, entries: &[Arc<AuditEntry>]) -> Vec<AuditEntryJson> {
-    let names: Vec<Names> = {
-        // An entry may name an archived order. With a copy of the state, its file is not read under the lock.
-        let state = State::clone(&app.cluster.state());
-        entries
-            .iter()
-            .map(|entry| {
-                (
-                    actor_name(&state, entry.actor),
-                    object_name(&state, &entry.object),
-                    performance(&state, &entry.object),
-                )
-            })
-            .collect()
-    };
-    entries.iter().zip(names).map(|(entry, names)| entry_json(entry, names)).collect()
+    // An entry may name an archived order. With a copy of the state, its file is not read under the lock.
+    let state = State::clone(&app.cluster.state());
+    entries.iter().map(|entry| named_json(&state, entry)).collect()
+}
+
+pub(crate) fn named_json(state: &State, entry: &AuditEntry) -> AuditEntryJson {
+    let object = &entry.object;
+    entry_json(entry, (actor_name(state, entry.actor), object_name(state, object), performance(state, object)))
 }
 
 fn entry_json(entry: &AuditEntry, (actor_name, object_name, performance): Names) -> AuditEntryJson {
@@ -302,10 +297,10 @@ async fn page_response(app: &App, log: AuditLog, query: &ListQuery) -> Result<Ap
         .at_index(matched.index))
 }
 
-const COLUMNS: &str =
+pub(crate) const COLUMNS: &str =
     "number,at,actor,actor_name,action,object,object_name,name,count,address,request_id,previous,hash,changes\r\n";
 
-fn csv_line(entry: &AuditEntryJson) -> String {
+pub(crate) fn csv_line(entry: &AuditEntryJson) -> String {
     format_line(&[
         entry.number.to_string().as_str(),
         &entry.at.to_string(),
@@ -408,6 +403,19 @@ pub(crate) async fn record(
             "an action could not be written to the audit log"
         );
     }
+}
+
+/// Records a download of personal data before it begins.
+pub(crate) async fn record_export(
+    app: &App,
+    caller: &Caller,
+    parts: &Parts,
+    export: ReportExport,
+) -> Result<(), Problem> {
+    let (idempotency, origin) = (Some(idempotency::minted()), Some(Box::new(write_request::origin(parts))));
+    let request = Request { actor: caller.actor(), idempotency, command: Command::ReportExport(export), origin };
+    app.cluster.propose(export.organization, request).await?.accepted()?;
+    Ok(())
 }
 
 /// Commands that are proposed in the background, so that response times do not reveal whether an audit entry was

@@ -208,7 +208,7 @@ pub(crate) async fn update(
     request.caller.authorized()?.must_work_for(organization)?;
     let body: RetentionJson = request.json()?;
     request.caller.must_act_for_owner("change how long personal data is kept")?;
-    confirmation::require(&app, &request)?;
+    confirmation::require(&app, &request.caller, request.headers())?;
     let command = SetRetention { organization, months: body.months };
     app.commit(&request, organization, command).await?.ok(&body)
 }

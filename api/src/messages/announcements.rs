@@ -295,7 +295,7 @@ pub(crate) struct MessageJson {
     at: Time,
 }
 
-fn mailing_json(app: &App, state: &State, mailing: &Mailing) -> Option<MessageJson> {
+pub(crate) fn mailing_json(app: &App, state: &State, mailing: &Mailing) -> Option<MessageJson> {
     let announcement = mailing.announcement()?;
     let deliveries = state.deliveries(mailing.id);
     // Without a mail server, messages stay in the outbox to be read there, so they count as sent.

@@ -96,7 +96,7 @@ pub(crate) struct WordingJson {
 }
 
 impl WordingJson {
-    fn from_template(wording: &TemplateContent) -> Self {
+    pub(crate) fn from_template(wording: &TemplateContent) -> Self {
         Self { subject: wording.subject.clone(), text: wording.text.clone(), html: wording.html.clone() }
     }
 }

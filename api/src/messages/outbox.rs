@@ -42,7 +42,7 @@ pub(crate) struct OutboxMessageJson {
     delivery: DeliveryJson,
 }
 
-fn view(app: &App, state: &State, message: &Message, is_operator: bool) -> OutboxMessageJson {
+pub(crate) fn view(app: &App, state: &State, message: &Message, is_operator: bool) -> OutboxMessageJson {
     // Links grant access. Show them only to operators, and only if the message has not been and will not be delivered.
     let hide_links = !is_operator
         || app.config.sends(state, message.channel())

@@ -39,7 +39,7 @@ pub fn parse_time(text: &str) -> Option<u16> {
 }
 
 impl HoursJson {
-    fn from_state(state: &State, organization: OrganizationId) -> Self {
+    pub(crate) fn from_state(state: &State, organization: OrganizationId) -> Self {
         let QuietHours { from, until } = state.quiet_hours(organization);
         Self { from: format_time(from), until: format_time(until) }
     }

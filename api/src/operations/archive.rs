@@ -21,7 +21,7 @@ use crate::json::time::Time;
 /// The contents of a file of the archive that is lost.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = ArchiveGap)]
-struct GapJson {
+pub(crate) struct GapJson {
     /// `orders`, `audit` or `changes`.
     kind: &'static str,
     /// When the orders were placed, or the records written. Others of that time may be in other files.
@@ -32,7 +32,7 @@ struct GapJson {
 }
 
 impl GapJson {
-    fn new(gap: &ArchiveGap) -> Self {
+    pub(crate) fn new(gap: &ArchiveGap) -> Self {
         let kind = match gap.id.stream {
             Stream::Orders => "orders",
             Stream::Audit(_) => "audit",

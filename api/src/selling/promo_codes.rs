@@ -229,7 +229,7 @@ impl VoucherBody {
     }
 }
 
-fn view(v: &Voucher) -> VoucherJson {
+pub(crate) fn view(v: &Voucher) -> VoucherJson {
     VoucherJson {
         id: v.id,
         organization: v.organization,

@@ -104,7 +104,7 @@ pub(crate) struct ReservationJson<'a> {
 }
 
 /// A reservation with the related records needed to build its JSON.
-struct ReservationView {
+pub(crate) struct ReservationView {
     reservation: Arc<Reservation>,
     hold: Arc<Hold>,
     showtime_view: ShowtimeView,
@@ -114,14 +114,14 @@ struct ReservationView {
 }
 
 impl ReservationView {
-    fn load(state: &State, reservation: &Arc<Reservation>, hold: &Arc<Hold>) -> Option<Self> {
+    pub(crate) fn load(state: &State, reservation: &Arc<Reservation>, hold: &Arc<Hold>) -> Option<Self> {
         let showtime_view = ShowtimeView::for_places(state, hold.showtime, &hold.places)?;
         let by = state.actor_name(reservation.by).map(str::to_owned);
         let (waiver, together) = (state.waiver_of_reservation(hold.id), state.reserved_with(reservation).collect());
         Some(Self { reservation: reservation.clone(), hold: hold.clone(), showtime_view, by, waiver, together })
     }
 
-    fn to_json(&self) -> ReservationJson<'_> {
+    pub(crate) fn to_json(&self) -> ReservationJson<'_> {
         let Reservation { buyer, note, until, created_at_ms: made_at_ms, .. } = &*self.reservation;
         let details = &self.showtime_view.showtime.details;
         ReservationJson {

@@ -14,6 +14,7 @@ use crate::store::record::{Record, RecordKey};
 use crate::store::table::{HashedTable, Index, Journal, owner};
 
 const BACKLOG_MIN: usize = 16 * limits::PURGED_PER_PROPOSAL_MAX;
+const OVERDUE_MS: u64 = 3_600_000;
 
 /// The stored reply to a request with an idempotency key.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -87,6 +88,10 @@ impl IdempotencyRecords {
         }
     }
 
+    pub(crate) fn set_reply(&mut self, journal: &mut Journal, key: u128, reply: Reply) {
+        self.all.update(journal, key, |record| record.reply = Ok(reply));
+    }
+
     /// Evicts records that have expired or exceed the size limit, earliest expiry first, a bounded number per call.
     pub(crate) fn evict(&mut self, journal: &mut Journal, now_ms: u64) {
         for long_lived in [false, true] {
@@ -123,11 +128,15 @@ impl crate::State {
         self.idempotency_records.lookup(idempotency, self.stamp_at(self.now_ms())).is_some()
     }
 
-    /// Whether a rush has left many expired records behind. Each proposal removes only a few, so it takes extra ticks.
+    /// Whether a rush or a long stop has left expired records behind. Each proposal removes only a few, so it takes
+    /// extra ticks.
     pub fn has_purge_backlog(&self) -> bool {
         let IdempotencyIndex { short_lived, long_lived } = self.idempotency_records.all.index();
-        let is_expired = |entry: (&(u64, u128), &())| entry.0.0 <= self.stamp_at(self.now_ms());
-        [short_lived, long_lived].iter().any(|all| all.iter().nth(BACKLOG_MIN).is_some_and(is_expired))
+        let stamp_ms = self.stamp_at(self.now_ms());
+        let has_expired = |all: &ByExpiry, nth, for_ms: u64| {
+            all.iter().nth(nth).is_some_and(|((until_ms, _), ())| until_ms.saturating_add(for_ms) <= stamp_ms)
+        };
+        [short_lived, long_lived].iter().any(|all| has_expired(all, BACKLOG_MIN, 0) || has_expired(all, 0, OVERDUE_MS))
     }
 
     pub fn idempotency_records_len(&self) -> usize {

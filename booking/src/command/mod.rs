@@ -59,7 +59,8 @@ pub use payloads::certificates::{CertificateChange, ChangeCertificate};
 pub use payloads::contacts::{ChangeContact, ContactChange};
 pub use payloads::corrections::{ChangeMethod, ReversePosting};
 pub use payloads::customers::{
-    ChangeCustomer, CreateCustomer, CustomerChange, EraseCustomer, ImportCustomers, SetCustomerSettings, UndoMerge,
+    ChangeCustomer, CreateCustomer, CustomerChange, EditCustomerAndBookings, EraseCustomer, ImportCustomers,
+    ReportExport, SetCustomerSettings, UndoMerge,
 };
 pub use payloads::desk::{ChangeGift, GiftChange, SetDeskSettings};
 pub use payloads::example::{ExampleEvent, ExampleSale, MakeExample, RemoveExample};
@@ -222,9 +223,17 @@ impl Command {
         if let Self::UpdateShowtime(update) = self {
             return state.showtime(update.id).is_some_and(|showtime| showtime.details.plan != update.details.plan);
         } else if let Self::RepeatLost(lost) = self {
-            return lost.command.may_take_long(state) || matches!(lost.command, Self::EraseCustomer(_));
+            return lost.command.may_take_long(state);
         }
-        matches!(self, Self::ImportOrders(_) | Self::DeleteUser(_) | Self::EraseBuyer(_) | Self::ChangeShowtimes(_))
+        self.erases() || matches!(self, Self::ImportOrders(_) | Self::ChangeShowtimes(_))
+    }
+
+    /// Whether it erases a person on request.
+    pub(crate) fn erases(&self) -> bool {
+        if let Self::RepeatLost(lost) = self {
+            return lost.command.erases();
+        }
+        matches!(self, Self::DeleteUser(_) | Self::EraseBuyer(_) | Self::EraseCustomer(_))
     }
 
     pub fn is_tick(&self) -> bool {

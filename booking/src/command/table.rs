@@ -49,10 +49,11 @@ use crate::operations::backups::lost_commands::Loss::{self, Counted, Harmless, O
 use crate::operations::backups::lost_commands::{self as lost, LossTopic as T};
 use crate::operations::{backups, certificates};
 use crate::rules_version::{
-    ARCHIVE, ARCHIVE_GAPS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES, CHANGE_FEED, CORRECTIONS,
-    CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS, LOST_CHANGES, LOST_SALES,
-    MAIL_SERVER, MERCHANTS, MESSAGES, NAMED_CREDIT, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION,
-    REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, WAITLISTS, WITHDRAWALS,
+    ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
+    CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS,
+    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES, NAMED_CREDIT, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES,
+    RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS,
+    WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::holds::{self, Hold};
@@ -1276,5 +1277,19 @@ commands! {
         since: ARCHIVE_GAPS, priority: New, weight: 1,
         audit: crate::operations::archive::gaps::audit(state, c),
         lost: Counted(T::Settings),
+    }
+    /// Changes a customer's details, and the contact details of its upcoming bookings.
+    184 EditCustomerAndBookings(Box<EditCustomerAndBookings>) -> () {
+        rule: customers::bookings::edit(state, cx, actor, c)?,
+        since: UPDATED_BOOKINGS, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::CustomerChanged, c.id),
+        lost: Counted(T::Customers),
+    }
+    /// Adds an audit entry for a download of personal data.
+    185 ReportExport(ReportExport) -> () {
+        rule: state.organization(c.organization).map(drop).ok_or(Rejection::NotFound(crate::Resource::Organization))?,
+        since: AUDITED_EXPORTS, priority: New, weight: 1,
+        audit: drafts::export_reported(c),
+        lost: Harmless,
     }
 }

@@ -70,7 +70,7 @@ pub struct UsualSeats<'a> {
     pub latest: &'a Visit<'a>,
 }
 
-fn is_upcoming(showtime: &Showtime, now_ms: u64) -> bool {
+pub(super) fn is_upcoming(showtime: &Showtime, now_ms: u64) -> bool {
     let details = &showtime.details;
     details.state == ShowtimeState::Postponed || now_ms < details.ends_at_ms.unwrap_or(details.starts_at_ms)
 }

@@ -87,7 +87,7 @@ impl ConsentAnswer {
         text::count("characters of the wording", chars, self.is_granted.into(), limits::CONSENT_CHARS_MAX)
     }
 
-    fn recorded(&self, cx: &Context) -> Consent {
+    pub(super) fn recorded(&self, cx: &Context) -> Consent {
         let Self { channel, is_granted, wording, source } = self.clone();
         let state = if is_granted { ConsentState::Granted } else { ConsentState::Refused };
         Consent { channel, state, wording, source, at_ms: cx.now_ms, index: cx.at.index }

@@ -8,7 +8,6 @@ use crate::command::rejection::{Rejection, Violation};
 use crate::command::text;
 use crate::limits;
 use crate::selling::orders::Buyer;
-use crate::store::digest;
 use crate::store::sparse::{SharedDefault, Sparse};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -74,13 +73,6 @@ impl CustomerDetails {
 
     pub(super) fn retain_emails(&mut self, is_kept: impl Fn(&str) -> bool) {
         self.emails = std::mem::take(&mut self.emails).into_iter().filter(|email| is_kept(email)).collect();
-    }
-
-    /// Recognises somebody without an e-mail address, by the name with the phone number or else the postal address.
-    pub(super) fn contact_key(&self) -> Option<u128> {
-        let digits: String = self.phone.chars().filter(char::is_ascii_digit).collect();
-        let contact = if digits.is_empty() { self.profile.postal_address.to_ascii_lowercase() } else { digits };
-        (!contact.is_empty()).then(|| digest::hash((self.name.to_ascii_lowercase(), contact)))
     }
 
     pub(super) fn check(&self) -> Result<(), Rejection> {

@@ -1,6 +1,6 @@
 //! Creating and changing a customer.
 
-use super::{CustomerDetails, consent, find, maintain, merging};
+use super::{Customer, CustomerDetails, consent, find, maintain, merging, refusals};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ChangeCustomer, CreateCustomer, CustomerChange, text};
 use crate::finance::refunds;
@@ -37,7 +37,12 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateCustomer) ->
 
 /// An address that a customer loses is taken from its merged records too, because somebody else may get it next.
 pub(super) fn set_details(state: &mut State, cx: &mut Context, id: CustomerId, details: &CustomerDetails) {
+    let Some(before) = state.customer_record(id).cloned() else { return };
+    let (refused, remaining) = (refusals::of_customer(state, id), details.keys().collect::<Vec<_>>());
+    let lost = before.details.keys().filter(|key| !remaining.contains(key));
+    refusals::keep(state, cx, before.organization, lost, &refused);
     maintain(state, cx, id, |customer| customer.details = details.clone());
+    refusals::recall(state, cx, id);
     let merged: Vec<_> = state.records_of_customer(id).into_iter().skip(1).map(|record| record.id).collect();
     for id in merged {
         super::update(state, cx, id, |record| {
@@ -48,16 +53,25 @@ pub(super) fn set_details(state: &mut State, cx: &mut Context, id: CustomerId, d
     }
 }
 
+pub(super) fn edit(
+    state: &mut State,
+    cx: &mut Context,
+    customer: &Customer,
+    expected: u64,
+    details: &CustomerDetails,
+) -> Result<(), Rejection> {
+    if customer.version != expected {
+        return Err(Rejection::VersionConflict { version: customer.version });
+    }
+    check_details(state, customer.organization, Some(customer.id), details)?;
+    set_details(state, cx, customer.id, details);
+    Ok(())
+}
+
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeCustomer) -> Result<(), Rejection> {
     let customer = find(state, c.organization, c.id)?.clone();
     match &c.change {
-        CustomerChange::Edit { expected, details } => {
-            if customer.version != *expected {
-                return Err(Rejection::VersionConflict { version: customer.version });
-            }
-            check_details(state, c.organization, Some(c.id), details)?;
-            set_details(state, cx, c.id, details);
-        }
+        CustomerChange::Edit { expected, details } => edit(state, cx, &customer, *expected, details)?,
         CustomerChange::Merge(other) => merging::merge(state, cx, &customer, *other)?,
         CustomerChange::Unmerge(other) => merging::undo(state, cx, &customer, *other)?,
         CustomerChange::NotDuplicate(other) => {

@@ -1,6 +1,6 @@
 //! Removes customers with all their merged records: on request, or when neither orders nor staff keep them.
 
-use super::{editing, find, update};
+use super::{editing, find, refusals, update};
 use crate::command::change::Change;
 use crate::command::rejection::Rejection;
 use crate::command::reply::Erased;
@@ -13,21 +13,19 @@ use crate::selling::holds::{self, HoldState};
 use crate::selling::orders::editing::{EraseHolders, erase_personal_data};
 use crate::state::{Context, State};
 
-fn record_ids(state: &State, id: CustomerId) -> Vec<CustomerId> {
-    state.records_of_customer(id).into_iter().map(|record| record.id).collect()
-}
-
 /// Runs at the end of a command, because a reservation ends before the order that collects it is stored.
 pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
     for id in std::mem::take(&mut cx.customers_left) {
         let Some(customer) = state.customer(id).filter(|found| found.maintenance.maintained_at_ms.is_none()) else {
             continue;
         };
-        let id = customer.id;
+        let (id, organization) = (customer.id, customer.organization);
         if !state.customer_has_orders(id) && state.reservations_of_customer(id).next().is_none() {
-            for record in record_ids(state, id) {
-                credit::forget_customer(state, cx, record);
-                state.customers.all.remove(&mut cx.journal, record);
+            let refused = refusals::of_customer(state, id);
+            for record in state.records_of_customer(id).into_iter().cloned().collect::<Vec<_>>() {
+                refusals::keep(state, cx, organization, record.details.keys(), &refused);
+                credit::forget_customer(state, cx, record.id);
+                state.customers.all.remove(&mut cx.journal, record.id);
             }
         }
     }

@@ -5,17 +5,19 @@ use serde::{Deserialize, Serialize};
 
 use super::consent::{self, Channel, ConsentAnswer, ConsentState};
 use super::editing::check_details;
-use super::{CustomerDetails, create, maintain};
+use super::{CustomerDetails, create, maintain, refusals};
 use crate::command::rejection::{Rejection, Violation};
 use crate::command::{ImportCustomers, text};
 use crate::ids::{CustomerId, OrganizationId};
 use crate::state::{Context, Position, State};
-use crate::{Command, Proposal, Reply, Request, limits};
+use crate::{Added, Command, Proposal, Reply, Request, limits, rules_version};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportedCustomer {
     pub details: CustomerDetails,
     pub consents: Vec<ConsentAnswer>,
+    /// Set if `details` are only what could be read of the row. It is then refused, but its refusals count.
+    pub is_partial: Added<bool, 11>,
 }
 
 /// Append-only.
@@ -50,16 +52,22 @@ fn import_row(
     row.details.check()?;
     text::count("consents", row.consents.len(), 0, Channel::ALL.len())?;
     row.consents.iter().try_for_each(ConsentAnswer::check)?;
-    if row.details.emails.is_empty() && row.details.contact_key().is_none() {
+    if *row.is_partial == Some(true) || row.details.keys().next().is_none() {
         return Err(Violation::CustomerWithoutContact.into());
     }
-    let known = state.recognise(organization, &row.details).map(|known| (known.id, known.details.clone()));
+    // A corrected file may add the e-mail address. A customer who has another one may be a stranger who typed the name.
+    let known = state.recognise(organization, &row.details).or_else(|| {
+        let mut namesakes = state.customers_by_contact(organization, &row.details).into_iter();
+        namesakes.find(|found| found.details.emails.is_empty() && state.follows(rules_version::CONTACT_MATCHING))
+    });
+    let known = known.map(|known| (known.id, known.details.clone()));
     let (known, mut details) = known.map_or_else(Default::default, |(id, details)| (Some(id), details));
     let mut is_changed = details.absorb(&row.details) != CustomerDetails::default();
     check_details(state, organization, known, &details)?;
     let id = known.unwrap_or_else(|| create(state, cx, organization, CustomerDetails::default()));
     if is_changed {
         maintain(state, cx, id, |customer| customer.details = details);
+        refusals::recall(state, cx, id);
     }
     for answer in &row.consents {
         if is_news(state, id, answer) {
@@ -74,16 +82,50 @@ fn import_row(
     })
 }
 
+/// Gives a row's refusals to every customer that it describes, even if the row itself was refused. They are then kept
+/// too, because a later row or file may bring the same person with a consent.
+fn spread_refusals(
+    state: &mut State,
+    cx: &mut Context,
+    organization: OrganizationId,
+    row: &ImportedCustomer,
+    is_refused: bool,
+) {
+    let answers = row.consents.iter().take(Channel::ALL.len()).filter(|answer| !answer.is_granted);
+    let answers: Vec<_> = answers.map(|answer| ConsentAnswer { wording: Box::default(), ..answer.clone() }).collect();
+    if answers.is_empty() || !state.follows(rules_version::KEPT_REFUSALS) {
+        return;
+    }
+    let mut details = row.details.clone();
+    details.emails = details.emails.into_iter().take(limits::CUSTOMER_EMAILS_MAX).collect();
+    details.phone = details.phone.chars().take(limits::LABEL_CHARS_MAX).collect();
+    let by_email = details.emails.iter().filter_map(|email| state.customer_by_email(organization, email));
+    let ids: Vec<_> = by_email.chain(state.customers_by_contact(organization, &details)).map(|one| one.id).collect();
+    for id in ids {
+        for answer in &answers {
+            if is_news(state, id, answer) {
+                consent::record(state, cx, id, answer);
+            }
+        }
+    }
+    if is_refused {
+        let refused: Vec<_> = answers.iter().map(|answer| answer.recorded(cx)).collect();
+        refusals::keep(state, cx, organization, details.keys(), &refused);
+    }
+}
+
 pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportCustomers) -> Result<Box<[RowOutcome]>, Rejection> {
     text::count("customers", c.rows.len(), 0, limits::IMPORTED_CUSTOMERS_MAX)?;
-    Ok(c.rows
-        .iter()
-        .map(|row| import_row(state, cx, c.organization, row).unwrap_or_else(RowOutcome::Refused))
-        .collect())
+    let import = |row| {
+        let outcome = import_row(state, cx, c.organization, row);
+        spread_refusals(state, cx, c.organization, row, outcome.is_err());
+        outcome.unwrap_or_else(RowOutcome::Refused)
+    };
+    Ok(c.rows.iter().map(import).collect())
 }
 
 /// Runs an import of any size on a copy of the state, which is at this log index.
-pub fn preview(mut copy: State, index: u64, c: &ImportCustomers) -> Vec<RowOutcome> {
+pub fn preview(copy: &mut State, index: u64, c: &ImportCustomers) -> Vec<RowOutcome> {
     let mut outcomes = Vec::with_capacity(c.rows.len());
     for (index, rows) in (index + 1..).zip(c.rows.chunks(limits::IMPORTED_CUSTOMERS_MAX)) {
         let command = Command::ImportCustomers(ImportCustomers { organization: c.organization, rows: rows.to_vec() });

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::Customer;
+use super::refusals::KeptRefusals;
 use super::settings::CustomerSettings;
-use super::{Customer, CustomerDetails};
 use crate::command::text;
 use crate::ids::{CustomerId, OrganizationId};
 use crate::state::State;
@@ -18,9 +19,10 @@ const LAST: CustomerId = CustomerId(u128::MAX);
 pub(crate) struct Customers {
     pub(super) all: Table<Customer, CustomerIndex>,
     pub(super) settings: Table<CustomerSettings>,
+    pub(super) refusals: Table<KeptRefusals>,
 }
 
-owner!(Customers { all: Customer, settings: CustomerSettings });
+owner!(Customers { all: Customer, settings: CustomerSettings, refusals: KeptRefusals });
 
 /// The customers that a start has read so far. After years of sales they are most of the records, and indexing them all
 /// at once takes less CPU than one by one.
@@ -57,8 +59,7 @@ struct OwnCustomers {
 }
 
 fn key_entries(customer: &Customer) -> impl Iterator<Item = (u128, CustomerId)> {
-    let addresses = customer.details.emails.iter().filter_map(|email| text::address_key(email));
-    addresses.chain(customer.details.contact_key()).map(|key| (key, customer.id))
+    customer.details.keys().map(|key| (key, customer.id))
 }
 
 fn maintained_entry(customer: &Customer) -> Option<(u64, CustomerId)> {
@@ -208,14 +209,6 @@ impl State {
 
     pub fn customer_by_email(&self, organization: OrganizationId, email: &str) -> Option<&Arc<Customer>> {
         self.customers_by_key(organization, text::address_key(email)?).find(|found| found.details.has_email(email))
-    }
-
-    /// The customer that these details describe. A name alone is never enough.
-    pub(super) fn recognise(&self, organization: OrganizationId, details: &CustomerDetails) -> Option<&Arc<Customer>> {
-        if details.emails.is_empty() {
-            return self.customers_by_key(organization, details.contact_key()?).next();
-        }
-        details.emails.iter().find_map(|email| self.customer_by_email(organization, email))
     }
 
     pub(crate) fn longest_unmaintained(&self, organization: OrganizationId) -> Option<(u64, CustomerId)> {

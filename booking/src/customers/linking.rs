@@ -1,7 +1,7 @@
 //! Links orders and reservations to their customers. The command that stores them does it, so two nodes cannot create
 //! the same customer twice. Those from before there were customers are linked a few with each tick.
 
-use super::{CustomerDetails, create, update};
+use super::{CustomerDetails, create, refusals, update};
 use crate::command::rejection::{Rejection, Resource};
 use crate::command::text;
 use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId};
@@ -60,6 +60,7 @@ pub(crate) fn link(
     };
     if by == EnteredBy::Staff && known.details.clone().absorb(&typed) != CustomerDetails::default() {
         update(state, cx, known.id, |customer| drop(customer.details.absorb(&typed)));
+        refusals::recall(state, cx, known.id);
     }
     // The record that brought the address gets the order, and so takes it along if a merge is undone.
     Some(state.record_of_address(known.id, &buyer.email).map_or(known.id, |record| record.id))
@@ -80,6 +81,7 @@ pub(crate) fn relink(state: &mut State, cx: &mut Context, order: &Order, buyer: 
             return Some(other.id);
         }
         update(state, cx, known.id, |customer| customer.details = CustomerDetails::of_buyer(buyer));
+        refusals::recall(state, cx, known.id);
     }
     Some(known.id)
 }

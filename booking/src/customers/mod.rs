@@ -2,9 +2,10 @@
 //! point to a customer.
 //!
 //! - `index`, `details`: the tables, and what staff know about a customer
-//! - `linking`: finding or creating the customer of an order or a reservation
+//! - `matching`, `linking`: recognising a customer, and finding or creating the customer of an order or a reservation
 //! - `editing`, `merging`, `separating`, `importing`, `settings`: the commands of staff
-//! - `consent`: who may be sent marketing
+//! - `bookings`: giving upcoming bookings new contact details
+//! - `consent`, `refusals`: who may be sent marketing, and the refusals that outlast their customer
 //! - `erasure`: removing a customer, on request or when nothing keeps the record
 //! - `activity`: visits and usual seats, which follow from the orders
 //!
@@ -12,11 +13,12 @@
 //!
 //! May call: `messages`. Exceptions:
 //!
-//! - `linking`, `editing`, `separating`, `erasure` → `selling`: orders and reservations name their customer, and are
-//!   erased with it.
+//! - `linking`, `editing`, `bookings`, `separating`, `erasure` → `selling`: orders and reservations name their
+//!   customer, follow its details, and are erased with it.
 //! - `separating`, `erasure` → `finance`: credit names its customer.
 
 pub mod activity;
+pub mod bookings;
 pub mod consent;
 mod details;
 pub(crate) mod editing;
@@ -24,7 +26,9 @@ pub(crate) mod erasure;
 pub mod importing;
 mod index;
 pub(crate) mod linking;
+mod matching;
 pub(crate) mod merging;
+pub mod refusals;
 pub mod separating;
 pub mod settings;
 
@@ -41,6 +45,7 @@ use crate::store::sparse::{SharedDefault, Sparse};
 use consent::Consent;
 pub use details::{CustomerDetails, CustomerProfile};
 pub(crate) use index::{Customers, UnindexedCustomers};
+pub use matching::phone_numbers;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Customer {
@@ -116,6 +121,7 @@ fn create(state: &mut State, cx: &mut Context, organization: OrganizationId, det
     cx.customers_created += 1;
     let customer = Customer { id, organization, details, version: cx.at.index, ..Customer::default() };
     state.customers.all.insert(&mut cx.journal, id, Arc::new(customer));
+    refusals::recall(state, cx, id);
     id
 }
 

@@ -9,8 +9,9 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::Showtime;
+use crate::command::idempotency::IdempotencyRecord;
 use crate::command::rejection::{Rejection, Resource, Violation};
-use crate::command::reply::Erased;
+use crate::command::reply::{Erased, Reply};
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention, text};
 use crate::customers::erasure;
 use crate::finance::lost_sales;
@@ -20,9 +21,10 @@ use crate::messages::mailings::timetable::ShowtimeStart;
 use crate::messages::owners::{self, Setting};
 use crate::messages::{self, sale_alerts};
 use crate::operations::archive::ArchiveKey;
-use crate::selling::orders::Order;
+use crate::selling::door::Holder;
 use crate::selling::orders::editing::{self, EraseHolders};
-use crate::selling::reservations;
+use crate::selling::orders::{Order, OrderStep};
+use crate::selling::reservations::{self, Reservation};
 use crate::selling::waitlist::{Entry, Waitlist, joining};
 use crate::state::{Context, State};
 use crate::store::table::{Stored, Table, owner};
@@ -161,6 +163,51 @@ fn leave_lists(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<()
     }
     sale_alerts::remove_for_address(state, cx, &c.email, Some(c.organization));
     Ok(())
+}
+
+/// A recorded reply without the personal data that its record has lost since; `None` if it has none.
+fn erased_reply(state: &State, reply: &Reply) -> Option<Reply> {
+    let erased = if let Reply::Order(order) = reply {
+        let current = state.order_in_memory(order.id)?;
+        current.history.iter().rfind(|(.., step)| *step == OrderStep::BuyerErased)?;
+        let mut order = Order::clone(order);
+        if current.buyer == editing::anonymous_buyer(&current.buyer) {
+            editing::anonymize(&mut order);
+        }
+        for (ticket, current) in order.tickets.iter_mut().zip(&current.tickets) {
+            if ticket.holder.is_some() && ticket.holder != current.holder {
+                ticket.holder = Some(Holder { name: Box::default(), email: Box::default() }.into());
+            }
+        }
+        Reply::Order(Arc::new(order))
+    } else if let Reply::Entry(entry) = reply {
+        state.entry(entry.id).filter(|current| current.buyer.email.is_empty())?;
+        Reply::Entry(Arc::new(Entry { buyer: editing::anonymous_buyer(&entry.buyer), ..Entry::clone(entry) }))
+    } else if let Reply::Reservation(reservation, hold) = reply {
+        // The name is deleted whenever a reservation ends.
+        state.reservation(reservation.hold).is_none().then_some(())?;
+        let mut reservation = Reservation::clone(reservation);
+        (reservation.buyer, reservation.note) = (editing::anonymous_buyer(&reservation.buyer), Box::default());
+        *reservation.waiver_reason = None;
+        Reply::Reservation(Arc::new(reservation), hold.clone())
+    } else {
+        return None;
+    };
+    (erased != *reply).then_some(erased)
+}
+
+/// Runs after an erasure, so that repeating an earlier request does not show the person again.
+pub(crate) fn erase_replies(state: &mut State, cx: &mut Context) {
+    if !state.follows(rules_version::ERASED_REPLIES) {
+        return;
+    }
+    let all = IdempotencyRecord::scan(state);
+    let mut erased: Vec<_> =
+        all.filter_map(|(key, record)| Some((key, erased_reply(state, record.reply.as_ref().ok()?)?))).collect();
+    erased.sort_unstable_by_key(|(key, _)| *key);
+    for (key, reply) in erased {
+        state.idempotency_records.set_reply(&mut cx.journal, key, reply);
+    }
 }
 
 /// The organization's next showtime to anonymize, with the time in ms at which that is due.

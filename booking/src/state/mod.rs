@@ -198,6 +198,9 @@ impl State {
         if let Err(Rejection::Archived(_)) = reply {
             return self.finish_proposal(cx, reply, false);
         }
+        if request.command.erases() && reply.is_ok() {
+            privacy::erase_replies(self, &mut cx);
+        }
         for draft in drafts {
             audit::write(self, &mut cx, request, draft, &reply);
         }

@@ -66,6 +66,11 @@ macro_rules! records {
             }
         })*
 
+        impl RecordKey {
+            /// The names of all kinds of record.
+            pub const KINDS: &'static [&'static str] = &["Meta", $(stringify!($name)),*];
+        }
+
         impl Record {
             pub(crate) fn add_to(&self, digest: &mut Digest, key: RecordKey) {
                 match self {
@@ -301,4 +306,5 @@ records! {
     ArchivedReferences(bucket: u16) => archive: archive::ArchivedReferences,
     ArchivedGift(id: GiftId) => archive: archive::ArchivedGift,
     ArchiveGap(id: archive::SegmentId) => archive: archive::ArchiveGap,
+    KeptRefusals(organization: OrganizationId, key: u128) => customers: customers::refusals::KeptRefusals,
 }

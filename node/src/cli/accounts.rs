@@ -41,7 +41,7 @@ pub(crate) enum MemberCommand {
 }
 
 /// The id of the organization that the API key belongs to.
-async fn own_organization(rest: &mut RestClient) -> anyhow::Result<String> {
+pub(super) async fn own_organization(rest: &mut RestClient) -> anyhow::Result<String> {
     let organizations = rest.list("/api/v1/organizations").await?;
     // A cluster key sees all organizations, but only the keys of its own.
     if organizations.len() > 1

@@ -1,9 +1,6 @@
 //! `usher cluster`: create a cluster, show its status, change its membership and back it up. These are REST calls to a
 //! running node, except for `restore` and `recover`, which are in `offline`.
 
-use std::fs::OpenOptions;
-use std::io::Write;
-use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -13,7 +10,7 @@ use client::{Address, Method, NegativeResult, RestClient, RestError, promote_whe
 use serde_json::{Value, json};
 
 use super::catalogue::cells;
-
+use super::download::Download;
 use super::{Globals, nodes, offline};
 use crate::config::{Config, read_secret};
 
@@ -293,41 +290,16 @@ async fn transfer_leader(to: Option<String>, globals: &Globals) -> anyhow::Resul
     Ok(())
 }
 
-/// Deletes an incomplete backup file when dropped.
-struct PartialBackup(PathBuf);
-
-impl Drop for PartialBackup {
-    fn drop(&mut self) {
-        // A complete backup has been renamed by now, so only an incomplete one is removed.
-        drop(std::fs::remove_file(&self.0));
-    }
-}
-
 async fn backup(file: &Path, globals: &Globals) -> anyhow::Result<()> {
     let name = file.display();
-    if file.exists() {
-        return Err(NegativeResult(format!("{name} already exists")).into());
-    }
-    let partial = PartialBackup(PathBuf::from(format!("{name}.partial")));
-    let partial_path = &partial.0;
-    // Owner-only permissions: the backup contains personal data.
-    let open = OpenOptions::new().write(true).create_new(true).mode(0o600).open(partial_path);
-    let mut out = open.with_context(|| partial_path.display().to_string())?;
-    let mut bytes = 0_u64;
-    globals
-        .rest()
-        .download(Method::POST, "/api/v1/cluster/backup", |part| {
-            bytes += part.len() as u64;
-            out.write_all(part)
-        })
-        .await?;
-    out.sync_all()?;
-    drop(out);
+    let (mut download, bytes) = (Download::create(file)?, std::cell::Cell::new(0));
+    download.receive(globals, Method::POST, "/api/v1/cluster/backup", &bytes).await?;
+    let (partial_path, bytes) = (download.partial_path(), bytes.get());
     let snapshot = storage::snapshots::open_file(partial_path)
         .with_context(|| format!("{} is incomplete", partial_path.display()))?;
     let index = snapshot.header().last.index;
     let missing = raft::count_missing_segments(&snapshot)?;
-    std::fs::rename(partial_path, file)?;
+    download.keep()?;
     let value = json!({"file": name.to_string(), "bytes": bytes, "index": index, "segments_missing": missing});
     globals.output().result(&value, || match offline::missing_segments_warning(missing) {
         Some(warning) => format!("{name}: {bytes} bytes, up to index {index}. {warning}"),

@@ -8,7 +8,9 @@ mod backup;
 mod catalogue;
 mod clients;
 mod cluster;
+mod download;
 mod exit;
+mod export;
 mod keys;
 mod nodes;
 mod offline;
@@ -151,6 +153,8 @@ enum Command {
     /// Read and verify the audit log.
     #[command(subcommand)]
     Audit(audit::AuditCommand),
+    /// Save all of the organization's data as a ZIP file of CSV, JSON, invoices and pictures.
+    Export(export::ExportArgs),
     /// Manage clients that sign users in with Usher (OpenID Connect).
     #[command(subcommand)]
     Client(clients::ClientCommand),
@@ -243,6 +247,7 @@ fn dispatch(cli: Cli) -> anyhow::Result<()> {
         Command::Voucher(command) => block_on(vouchers::voucher(command, &globals)),
         Command::Member(command) => block_on(accounts::member(command, &globals)),
         Command::Key(command) => block_on(keys::key(command, &globals)),
+        Command::Export(args) => block_on(export::export(&args, &globals)),
         Command::Audit(command) => block_on(audit::audit(command, &globals)),
         Command::Client(command) => block_on(clients::client(command, &globals)),
         Command::Mails(args) => block_on(accounts::mails(&args, &globals)),

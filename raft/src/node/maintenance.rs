@@ -13,7 +13,7 @@ use storage::Log;
 
 use crate::encoding::codec;
 use crate::encoding::types::{Payload, Raft};
-use crate::node::{Core, Leadership, Node, increment, rules};
+use crate::node::{Core, Leadership, Node, increment, rules, wiping};
 use crate::peers::{ControlRequest, ControlResponse as Answer, share_secret};
 use crate::time::timekeeper;
 use crate::{archive, files};
@@ -48,6 +48,7 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
     tasks.spawn(archive::run(Arc::clone(node), archive::ArchiveJob::Orders));
     tasks.spawn(close_dead_streams(Arc::clone(node)));
     tasks.spawn(compact(Arc::clone(node), raft.clone()));
+    tasks.spawn(wiping::run(Arc::clone(node), raft.clone()));
     if !node.secrets.is_shared() {
         tasks.spawn(share_secret(Arc::clone(node)));
     }
@@ -207,10 +208,10 @@ impl SnapshotSize {
 /// Caches the time of the first entry that no snapshot covers. That time is read from the log, so it survives a restart
 /// and does not depend on a wall clock.
 #[derive(Default)]
-struct LogAge(Option<(Option<u64>, u64)>);
+pub(super) struct LogAge(Option<(Option<u64>, u64)>);
 
 impl LogAge {
-    fn since_ms(&mut self, log: &Log, snapshot: Option<u64>) -> Option<u64> {
+    pub(super) fn since_ms(&mut self, log: &Log, snapshot: Option<u64>) -> Option<u64> {
         if let Some((cached_for, since_ms)) = self.0
             && cached_for == snapshot
         {

@@ -1,6 +1,7 @@
 //! `Node`, the state that all of a node's tasks share. The public interface is in `cluster`.
 //!
 //! - `start`, `maintenance`: start-up, and the background tasks
+//! - `wiping`: removes old data from the data folder, so that an erasure reaches the disk
 //! - `rollback`: detects a data folder that was rolled back to an earlier state
 //! - `failover`: an early election when the leader's process has ended
 //! - `membership`, `rules`: adding, promoting and removing nodes, and raising the rules version
@@ -11,6 +12,7 @@ pub(crate) mod membership;
 pub(crate) mod rollback;
 pub(crate) mod rules;
 pub(crate) mod start;
+mod wiping;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -26,7 +28,7 @@ use tokio::time::Instant;
 use crate::archive::store::OrderStore;
 use crate::encoding::types::{LogId, Peer, Raft, Vote, from_storage};
 use crate::error::Error;
-use crate::files::FileCheck;
+use crate::files::{FileCheck, Recent};
 use crate::node::rollback::RollbackCheck;
 use crate::options::{Dependencies, Options};
 use crate::peers::file_stream::FileStream;
@@ -174,7 +176,7 @@ pub(crate) struct Node {
     /// One stream for file transfers per peer, used for one transfer at a time.
     pub(crate) file_streams: Mutex<BTreeMap<u64, Arc<tokio::sync::Mutex<Option<FileStream>>>>>,
     /// Recently stored files, which a command in flight may still reference.
-    pub(crate) recent_files: Mutex<BTreeMap<FileHash, Instant>>,
+    pub(crate) recent_files: Mutex<BTreeMap<FileHash, Recent>>,
     /// Whether a file has been found missing or damaged since the files were last reconciled.
     pub(crate) lacks_file: AtomicBool,
     /// The files that this node lacks, and that all others have said they lack too.

@@ -50,7 +50,7 @@ impl LogStore {
 }
 
 /// Starts a log operation and waits until it is durable.
-async fn durable(start: impl FnOnce(storage::DoneCallback)) -> io::Result<()> {
+pub(crate) async fn durable(start: impl FnOnce(storage::DoneCallback)) -> io::Result<()> {
     let (sender, done) = oneshot::channel();
     start(Box::new(move |result| drop(sender.send(result))));
     done.await.unwrap_or_else(|_| Err(io::Error::other("the log has stopped")))

@@ -10,7 +10,7 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::thread::JoinHandle;
 use std::time::Duration;
@@ -57,8 +57,10 @@ pub struct CacheProgress {
     pub index: AtomicU64,
     /// The cache's size on disk, as of the last checkpoint.
     pub(crate) bytes: AtomicU64,
-    /// The index that a snapshot should reach, in place of the cache.
+    /// The index that a snapshot should reach, in place of the cache or for a wipe.
     pub snapshot_wanted: AtomicU64,
+    /// Asks for the cache to be made anew, because sled's files keep old values. Reset once they are deleted.
+    pub(crate) wipe_wanted: AtomicBool,
 }
 
 /// A handle to the writer thread. Dropping the handle makes the thread finish.
@@ -171,6 +173,11 @@ impl CacheWriter {
     }
 
     pub fn drain(&mut self, stopped: &Receiver<()>, last: bool) -> Result<(), storage::Error> {
+        if self.progress.wipe_wanted.load(Ordering::Acquire) && !last {
+            self.needs_rebuild = true;
+            self.store.wipe()?;
+            self.progress.wipe_wanted.store(false, Ordering::Release);
+        }
         let (changes, needs_rebuild) = self.replica.count_touched(self.needs_rebuild);
         self.needs_rebuild = needs_rebuild;
         let elapsed_s = self.drained_at.elapsed().as_secs_f64().max(0.001);
@@ -214,7 +221,7 @@ impl CacheWriter {
             self.progress.bytes.store(0, Ordering::Relaxed);
         }
         if unsaved >= SNAPSHOT_KEYS_MIN && self.busy_at.elapsed() >= IDLE_MIN {
-            self.progress.snapshot_wanted.store(self.replica.applied(), Ordering::Relaxed);
+            self.progress.snapshot_wanted.fetch_max(self.replica.applied(), Ordering::Relaxed);
             unsaved = 0;
         }
         self.unsaved = Some(unsaved);

@@ -2,7 +2,7 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use booking::customers::CustomerDetails;
+use booking::customers::{CustomerDetails, phone_numbers};
 use booking::ids::CustomerId;
 
 use super::phone::Digits;
@@ -44,7 +44,7 @@ impl Fingerprint {
     pub(super) fn new(details: &CustomerDetails) -> Self {
         let mailbox = details.emails.first().and_then(|email| email.split(['+', '@']).next()).unwrap_or_default();
         Self {
-            phone: Digits::new(&details.phone).ending().unwrap_or(0),
+            phone: phone_numbers(&details.phone).first().and_then(|first| Digits::new(first).ending()).unwrap_or(0),
             name: hash_words(&details.name),
             postal_address: hash_words(&details.profile.postal_address) as u32,
             mailbox: hash_words(&mailbox.replace('.', "")) as u32,

@@ -9,7 +9,7 @@ mod phone;
 mod prefixes;
 
 use booking::State;
-use booking::customers::Customer;
+use booking::customers::{Customer, phone_numbers};
 use booking::ids::{CustomerId, OrganizationId};
 
 use crate::names::folded_spellings;
@@ -38,7 +38,7 @@ pub struct CustomerIndex {
     built_len: usize,
     entries: Vec<Entry>,
     phones: Vec<Digits>,
-    /// Further phone numbers from the notes, each with the number of its entry.
+    /// Further phone numbers, also from the notes, each with the number of its entry.
     noted_phones: Vec<(Digits, u32)>,
     /// The numbers of the current entries, sorted by id. A hash map would take ten times the memory.
     by_id: Vec<u32>,
@@ -126,7 +126,9 @@ impl CustomerIndex {
             add_words(&mut self.names, &details.name.replace(['\'', '’'], " "), number);
         }
         details.emails.iter().for_each(|email| add_words(&mut self.emails, email, number));
-        self.phones.push(Digits::new(&details.phone));
+        let mut phones = phone_numbers(&details.phone).into_iter().map(|phone| Digits::new(&phone));
+        self.phones.push(phones.next().unwrap_or_else(|| Digits::new("")));
+        self.noted_phones.extend(phones.map(|phone| (phone, number)));
         self.noted_phones.extend(Digits::all_in(&details.profile.notes).map(|phone| (phone, number)));
         self.entries.push(Entry { id: customer.id, is_current: true, fingerprint: Fingerprint::new(details) });
         number

@@ -159,6 +159,8 @@ enum Operation {
     Purge(LogId),
     Reset(LogId),
     CaughtUp,
+    CloseSegment,
+    DeleteSpares,
 }
 
 impl State {
@@ -281,6 +283,17 @@ impl Log {
             state.torn_bytes = 0;
             Ok(Operation::CaughtUp)
         });
+    }
+
+    /// Continues in a new segment, so that the entries so far can be purged together with their files. Neither segment
+    /// keeps anything that its file had before it was recycled.
+    pub fn close_segment(&self, done: DoneCallback) {
+        self.queue(done, |_, _| Ok(Operation::CloseSegment));
+    }
+
+    /// Deletes the files that were freed for recycling, because they still have their entries.
+    pub fn delete_spares(&self, done: DoneCallback) {
+        self.queue(done, |_, _| Ok(Operation::DeleteSpares));
     }
 
     /// The error that stopped the log, if any. After a failure, appended entries may be missing from the end.

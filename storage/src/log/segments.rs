@@ -122,7 +122,7 @@ impl Segments {
         // The files may be reused only after this sync. Before it, a power cut could restore their old names.
         self.disk.sync_folder(FOLDER)?;
         for spare in recycled {
-            self.spare_pool.put(spare);
+            self.spare_pool.put(spare, false);
         }
         Ok(())
     }
@@ -140,7 +140,8 @@ pub(crate) struct SparePool {
 }
 
 struct Spares {
-    ready: Vec<String>,
+    /// Each name, and whether the file is known to be blank.
+    ready: Vec<(String, bool)>,
     next: u64,
     wanted: bool,
     closed: bool,
@@ -149,7 +150,7 @@ struct Spares {
 impl SparePool {
     pub(crate) fn new(segment_bytes: u64, found: &[u64]) -> Self {
         let spares = Spares {
-            ready: found.iter().map(|number| spare_path(*number)).collect(),
+            ready: found.iter().map(|number| (spare_path(*number), false)).collect(),
             next: found.iter().max().map_or(1, |last| last + 1),
             wanted: false,
             closed: false,
@@ -172,15 +173,22 @@ impl SparePool {
         Some(spare_path(spares.next - 1))
     }
 
-    fn put(&self, spare: String) {
-        self.lock().ready.push(spare);
+    fn put(&self, spare: String, is_blank: bool) {
+        self.lock().ready.push((spare, is_blank));
+    }
+
+    /// Deletes the spare files that may still have entries.
+    pub(crate) fn delete_recycled(&self, disk: &dyn Disk) -> io::Result<()> {
+        let recycled: Vec<_> = self.lock().ready.extract_if(.., |(_, is_blank)| !*is_blank).collect();
+        recycled.iter().try_for_each(|(name, _)| disk.remove(name))?;
+        disk.sync_folder(FOLDER)
     }
 
     /// Takes a spare file of full length from the pool, or creates one if the pool is empty.
     fn take(&self, disk: &dyn Disk) -> io::Result<(String, Box<dyn DiskFile>)> {
         let (name, create) = {
             let mut spares = self.lock();
-            if let Some(name) = spares.ready.pop() {
+            if let Some((name, _)) = spares.ready.pop() {
                 (name, false)
             } else {
                 spares.next += 1;
@@ -205,7 +213,7 @@ impl SparePool {
             spare_path(spares.next - 1)
         };
         self.fill(disk, &spare)?;
-        self.put(spare);
+        self.put(spare, true);
         Ok(())
     }
 
@@ -240,7 +248,7 @@ impl SparePool {
                 spare_path(spares.next - 1)
             };
             match self.fill(disk, &spare) {
-                Ok(()) => self.put(spare),
+                Ok(()) => self.put(spare, true),
                 // Not fatal: the writer creates a file itself when it needs one, and fails then if it cannot.
                 Err(error) => tracing::warn!(%error, "cannot create a spare file for the log"),
             }

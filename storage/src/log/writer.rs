@@ -84,7 +84,7 @@ impl UnsyncedBatch {
                 Operation::Vote(_) => counts.votes += 1,
                 Operation::Truncate(_) => counts.truncations += 1,
                 Operation::Purge(_) | Operation::Reset(_) => counts.purges += 1,
-                Operation::CaughtUp => {}
+                Operation::CaughtUp | Operation::CloseSegment | Operation::DeleteSpares => {}
             }
         }
         counts
@@ -107,6 +107,7 @@ impl Operation {
             Operation::Truncate(_) => record_bytes(size_of::<u64>() + 1),
             Operation::Purge(_) | Operation::Reset(_) => record_bytes(ENTRY_ID_BYTES),
             Operation::CaughtUp => record_bytes(0),
+            Operation::CloseSegment | Operation::DeleteSpares => 0,
         }
     }
 }
@@ -237,7 +238,11 @@ impl LogWriter {
     /// The second half of [`Self::step`]: syncs the batch, calls its callbacks, and returns their number.
     pub fn sync(&mut self, unsynced: UnsyncedBatch) -> usize {
         let UnsyncedBatch { batch, written } = unsynced;
-        match written.and_then(|()| self.sync_written()) {
+        let mut synced = written.and_then(|()| self.sync_written());
+        if batch.operations.iter().any(|queued| matches!(queued.operation, Operation::DeleteSpares)) {
+            synced = synced.and_then(|()| self.delete_spares());
+        }
+        match synced {
             Ok(()) => self.complete_batch(batch),
             Err(error) => self.fail(&error, batch.operations),
         }
@@ -271,7 +276,9 @@ impl LogWriter {
         let bytes: usize = batch.operations.iter().map(|queued| queued.operation.bytes()).sum::<usize>()
             + batch.committed.as_ref().map_or(0, |committed| record_bytes(committed.len()))
             + HEAD_BYTES;
-        if self.end + bytes as u64 > self.segment_bytes && self.end > self.start {
+        if batch.operations.iter().any(|queued| matches!(queued.operation, Operation::CloseSegment)) {
+            self.close_segment()?;
+        } else if self.end + bytes as u64 > self.segment_bytes && self.end > self.start {
             self.roll()?;
         }
         self.encode(batch);
@@ -332,6 +339,7 @@ impl LogWriter {
                     self.put(&Record::CaughtUp);
                     self.meta.torn_bytes = 0;
                 }
+                Operation::CloseSegment | Operation::DeleteSpares => {}
             }
             self.meta.last = queued.last;
         }
@@ -369,6 +377,22 @@ impl LogWriter {
         if let Some(segment) = self.segments.current() {
             self.shared.lock().files.insert(segment.number, Arc::clone(&segment.file));
         }
+        Ok(())
+    }
+
+    fn close_segment(&mut self) -> io::Result<()> {
+        let (closed, end) = (self.segments.current().map(|segment| Arc::clone(&segment.file)), self.end);
+        self.segments.spare_pool().delete_recycled(self.disk.as_ref())?;
+        self.roll()?;
+        // The new segment's header says where this one ends, so nothing after that is read again.
+        closed.map_or(Ok(()), |file| file.set_len(end).and_then(|()| file.sync_all()))
+    }
+
+    /// Also frees what a purge in the same batch has left, and asks for a blank spare.
+    fn delete_spares(&mut self) -> io::Result<()> {
+        self.free(false)?;
+        self.segments.spare_pool().delete_recycled(self.disk.as_ref())?;
+        self.segments.spare_pool().request_spare();
         Ok(())
     }
 

@@ -110,6 +110,21 @@ impl Snapshots {
         ReceiveWriter::open(self.clone(), id, len)
     }
 
+    /// Deletes the snapshots that end before a log index, and what is left of interrupted transfers. The caller has an
+    /// intact snapshot that reaches that index.
+    pub fn remove_before(&self, index: u64) -> Result<(), Error> {
+        let first_kept = name_of(LogId { index, ..LogId::default() });
+        for name in self.disk.list(FOLDER)? {
+            if is_partial(&name) || (is_snapshot(&name) && name < first_kept) {
+                self.disk.remove(&path(&name))?;
+                let mut verified = self.verified();
+                verified.good.remove(&name);
+                verified.bad.remove(&name);
+            }
+        }
+        Ok(self.disk.sync_folder(FOLDER)?)
+    }
+
     /// The names of the complete snapshots, newest first.
     fn names(&self) -> Result<Vec<String>, Error> {
         let mut names = self.disk.list(FOLDER)?;

@@ -190,6 +190,16 @@ impl StateStore {
         Ok(fs::remove_dir_all(generation_path(&self.folder, old))?)
     }
 
+    /// Like [`StateStore::clear`], and also deletes the files that were set aside.
+    pub fn wipe(&self) -> Result<(), Error> {
+        self.clear()?;
+        let aside = self.folder.join(SET_ASIDE_FOLDER);
+        if aside.exists() {
+            fs::remove_dir_all(aside)?;
+        }
+        Ok(File::open(&self.folder)?.sync_all()?)
+    }
+
     /// Moves the current files aside for inspection, replacing any earlier set, and creates an empty store. Use it when
     /// the loaded state does not match the marker's digest, or a write has failed.
     pub fn set_aside(&self, why: &str) -> Result<(), Error> {

@@ -87,7 +87,7 @@ export interface paths {
         put?: never;
         /**
          * Confirm your password
-         * @description For a request that was refused with the reason `password-required`: changing the bank account, the Stripe keys or mode, or retention. API keys and apps need no confirmation.
+         * @description For a request that was refused with the reason `password-required`: changing the bank account, the Stripe keys or mode, or retention, and exporting customers or the organization. API keys and apps need no confirmation.
          */
         post: operations["post_account_confirmation"];
         delete?: never;
@@ -1413,7 +1413,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Download customers as a spreadsheet */
+        /**
+         * Download customers as a spreadsheet
+         * @description Recorded in the audit log. A browser has to confirm the password first.
+         */
         get: operations["get_customer-export"];
         put?: never;
         post?: never;
@@ -1434,7 +1437,7 @@ export interface paths {
         put?: never;
         /**
          * Import customers
-         * @description A row is recognised by its e-mail address or, without one, by its name with its phone number or else its postal address. It then only adds what that customer lacks. A refused row does not stop the others.
+         * @description A row is recognised by its e-mail address or, if the row or the customer has none, by its name with its phone number or postal address. It then only adds what that customer lacks. A refused row does not stop the others, and its refusals of marketing still count.
          */
         post: operations["post_customer-imports"];
         delete?: never;
@@ -1507,9 +1510,29 @@ export interface paths {
         head?: never;
         /**
          * Update a customer
-         * @description JSON merge patch. Orders keep their buyer as it was typed.
+         * @description JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed.
          */
         patch: operations["patch_customers_customer"];
+        trace?: never;
+    };
+    "/api/v1/customers/{customer}/bookings/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Count the bookings that an update would change
+         * @description Takes the same patch as updating the customer, and says what `update_bookings` would do.
+         */
+        post: operations["post_customers_customer_bookings_preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/api/v1/customers/{customer}/consents": {
@@ -3164,6 +3187,48 @@ export interface paths {
          * @description Removes the example with everything that was done on it: orders, tickets, holds, waitlist entries and e-mails. Online payments are refunded first. Whatever belongs to other events stays. This cannot be undone.
          */
         delete: operations["delete_organizations_organization_example"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{organization}/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Export all of an organization's data
+         * @description A ZIP file of CSV and JSON files, invoices and pictures, all at one log index. Its `README.html` explains them. It has personal data and the codes of tickets and vouchers, but no passwords or keys. It is streamed, and breaks off if it cannot be completed.
+         *
+         *     Also needs the scopes `sell` and `members`, and among members an owner; a browser has to confirm the password first. Recorded in the audit log. 409 with the reason `export-running` while this node is exporting the organization, or four others.
+         */
+        get: operations["get_organizations_organization_export"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{organization}/export/progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the progress of an export
+         * @description Of the latest one on the node that answers.
+         */
+        get: operations["get_organizations_organization_export_progress"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -7474,9 +7539,19 @@ export interface components {
             customers: components["schemas"]["ImportedCustomer"][];
             preview?: boolean;
         };
+        /** @description Numbers of customers, by the answer that counts after the import. */
+        CustomerImportConsents: {
+            channel: components["schemas"]["MarketingChannel"];
+            granted: number;
+            /** @description Those for whom a row has a consent that does not count, because they have refused or unsubscribed. */
+            overruled: number;
+            refused: number;
+        };
         /** @enum {string} */
         CustomerImportOutcome: "created" | "completed" | "unchanged" | "refused";
         CustomerImportResult: {
+            /** @description For each channel, about the customers of the rows that were not refused. */
+            consents: components["schemas"]["CustomerImportConsents"][];
             /** @description In the order of the request. */
             rows: components["schemas"]["CustomerImportRow"][];
         };
@@ -7632,7 +7707,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -8137,6 +8212,18 @@ export interface components {
             max?: number;
             /** Format: int32 */
             until_minutes_before_start: number;
+        };
+        ExportProgress: {
+            /**
+             * Format: int64
+             * @description Steps of about equal length, out of `total`.
+             */
+            done: number;
+            /** @description Why the export broke off. */
+            failure?: string | null;
+            running: boolean;
+            /** Format: int64 */
+            total: number;
         };
         /** @description Another showtime of the event that people on the waitlist can be, or have been, invited to. */
         ExtraDate: {
@@ -12195,6 +12282,12 @@ export interface components {
             bookings: components["schemas"]["BookingSinceMerge"][];
             credit: components["schemas"]["CreditSpentSinceMerge"][];
         };
+        UpdatedBookings: {
+            /** @description Those for a performance to come, and those on which money is owed either way. */
+            orders: number;
+            reservations: number;
+            waitlist_entries: number;
+        };
         /** @description Scans of an offline door, in any order. */
         UploadBody: {
             scans: components["schemas"]["LateScan"][];
@@ -12929,22 +13022,22 @@ export interface components {
                 "application/json": components["schemas"]["Message"];
             };
         };
-        /** @description An iCalendar file */
+        /** @description The file */
         "200-18": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "text/calendar": string;
+                "application/zip": string;
             };
         };
-        /** @description The postings */
+        /** @description An iCalendar file */
         "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["ManualPostings"];
+                "text/calendar": string;
             };
         };
         /** @description The account */
@@ -12956,8 +13049,17 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description The profile */
+        /** @description The postings */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["ManualPostings"];
+            };
+        };
+        /** @description The profile */
+        "200-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -12966,7 +13068,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-21": {
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -12975,7 +13077,7 @@ export interface components {
             };
         };
         /** @description The quiet hours */
-        "200-22": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -12984,7 +13086,7 @@ export interface components {
             };
         };
         /** @description The retention rule */
-        "200-23": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -12993,7 +13095,7 @@ export interface components {
             };
         };
         /** @description The sites */
-        "200-24": {
+        "200-25": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13002,7 +13104,7 @@ export interface components {
             };
         };
         /** @description The newest 16 keys */
-        "200-25": {
+        "200-26": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13011,7 +13113,7 @@ export interface components {
             };
         };
         /** @description Received */
-        "200-26": {
+        "200-27": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13020,7 +13122,7 @@ export interface components {
             };
         };
         /** @description The plan */
-        "200-27": {
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13029,21 +13131,12 @@ export interface components {
             };
         };
         /** @description The defaults */
-        "200-28": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["PriceDefaults"];
-            };
-        };
-        /** @description The schedule */
         "200-29": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["ReportSchedule"];
+                "application/json": components["schemas"]["PriceDefaults"];
             };
         };
         /** @description A page of orders */
@@ -13055,8 +13148,17 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
-        /** @description The briefing */
+        /** @description The schedule */
         "200-30": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["ReportSchedule"];
+            };
+        };
+        /** @description The briefing */
+        "200-31": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13065,7 +13167,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-31": {
+        "200-32": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13074,7 +13176,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-32": {
+        "200-33": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13083,7 +13185,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-33": {
+        "200-34": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13092,7 +13194,7 @@ export interface components {
             };
         };
         /** @description The subscription */
-        "200-34": {
+        "200-35": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13101,7 +13203,7 @@ export interface components {
             };
         };
         /** @description The notes */
-        "200-35": {
+        "200-36": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13110,7 +13212,7 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-36": {
+        "200-37": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13119,7 +13221,7 @@ export interface components {
             };
         };
         /** @description The views */
-        "200-37": {
+        "200-38": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13128,21 +13230,12 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-38": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Wallets"];
-            };
-        };
-        /** @description The pass */
         "200-39": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/vnd.apple.pkpass": string;
+                "application/json": components["schemas"]["Wallets"];
             };
         };
         /** @description The settings */
@@ -13154,8 +13247,17 @@ export interface components {
                 "application/json": components["schemas"]["AccountingSettings"];
             };
         };
-        /** @description The webhook */
+        /** @description The pass */
         "200-40": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/vnd.apple.pkpass": string;
+            };
+        };
+        /** @description The webhook */
+        "200-41": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13164,7 +13266,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-41": {
+        "200-42": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13173,7 +13275,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-42": {
+        "200-43": {
             headers: {
                 [name: string]: unknown;
             };
@@ -15831,7 +15933,10 @@ export interface operations {
     };
     patch_customers_customer: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Also give the new name, e-mail address and phone number to the customer's upcoming orders, reservations and waitlist entries */
+                update_bookings?: boolean;
+            };
             header?: {
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
@@ -15851,6 +15956,36 @@ export interface operations {
         };
         responses: {
             200: components["responses"]["201-4"];
+        };
+    };
+    post_customers_customer_bookings_preview: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the customer */
+                customer: components["parameters"]["customer"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomerDetails"];
+            };
+        };
+        responses: {
+            /** @description The numbers */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpdatedBookings"];
+                };
+            };
         };
     };
     post_customers_customer_consents: {
@@ -17498,15 +17633,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The file */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/zip": string;
-                };
-            };
+            200: components["responses"]["200-18"];
         };
     };
     get_openapi_json: {
@@ -17752,7 +17879,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     post_orders_order_cancel: {
@@ -18109,7 +18236,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     post_orders_order_payments: {
@@ -18432,7 +18559,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     patch_organizations_organization: {
@@ -18456,7 +18583,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     post_organizations_organization_erasures: {
@@ -18536,7 +18663,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     get_organizations_organization_example: {
@@ -18619,6 +18746,56 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+        };
+    };
+    get_organizations_organization_export: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-18"];
+        };
+    };
+    get_organizations_organization_export_progress: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the organization */
+                organization: components["parameters"]["organization"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The progress */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExportProgress"];
+                };
             };
         };
     };
@@ -18952,7 +19129,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     "put_organizations_organization_message-settings": {
@@ -18974,7 +19151,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     "get_organizations_organization_payment-method": {
@@ -19024,7 +19201,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     "put_organizations_organization_quiet-hours": {
@@ -19046,7 +19223,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     get_organizations_organization_retention: {
@@ -19067,7 +19244,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     put_organizations_organization_retention: {
@@ -19089,7 +19266,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     get_organizations_organization_sites: {
@@ -19110,7 +19287,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     put_organizations_organization_sites: {
@@ -19132,7 +19309,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     get_organizations_organization_templates: {
@@ -19397,7 +19574,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     "post_organizations_organization_ticket-keys": {
@@ -19415,7 +19592,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-25"];
+            201: components["responses"]["200-26"];
         };
     };
     "get_payment-alerts": {
@@ -19515,7 +19692,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     post_payments_webhook_organization: {
@@ -19537,7 +19714,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     get_payouts: {
@@ -19580,7 +19757,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     delete_plans_plan: {
@@ -19757,7 +19934,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     "put_price-defaults": {
@@ -19776,7 +19953,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     "get_report-schedule": {
@@ -19794,7 +19971,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     "put_report-schedule": {
@@ -19813,7 +19990,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     get_reports: {
@@ -20709,7 +20886,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -20731,7 +20908,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     put_showtimes_showtime_choice: {
@@ -21170,7 +21347,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -21192,7 +21369,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-31"];
+            201: components["responses"]["200-32"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -21385,7 +21562,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -21433,7 +21610,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -21587,7 +21764,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     post_stripe_keys: {
@@ -21606,7 +21783,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     put_stripe_mode: {
@@ -21625,7 +21802,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     "post_stripe_test-payment": {
@@ -21673,7 +21850,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     put_subscriptions_token: {
@@ -21695,7 +21872,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     get_tasks: {
@@ -22130,7 +22307,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     post_tills_till_movements: {
@@ -22346,7 +22523,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     put_venues_venue_notes: {
@@ -22368,7 +22545,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     get_venues_venue_plans: {
@@ -22432,8 +22609,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-36"];
-            201: components["responses"]["200-27"];
+            200: components["responses"]["200-37"];
+            201: components["responses"]["200-28"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -22458,8 +22635,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-36"];
-            201: components["responses"]["200-27"];
+            200: components["responses"]["200-37"];
+            201: components["responses"]["200-28"];
         };
     };
     get_venues_venue_views: {
@@ -22480,7 +22657,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     put_venues_venue_views: {
@@ -22502,7 +22679,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     get_vouchers: {
@@ -22821,7 +22998,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     delete_wallets_apple: {
@@ -22836,7 +23013,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     get_wallets_apple_downloads_serial: {
@@ -22861,7 +23038,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
@@ -23024,7 +23201,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     put_wallets_google: {
@@ -23043,7 +23220,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     delete_wallets_google: {
@@ -23058,7 +23235,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     get_webhooks: {
@@ -23136,7 +23313,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     delete_webhooks_webhook: {
@@ -23178,7 +23355,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -23544,7 +23721,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     post_oauth_logout: {
@@ -23560,7 +23737,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     post_oauth_revoke: {
@@ -23618,7 +23795,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     post_oauth_userinfo: {
@@ -23634,7 +23811,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     get_problems_code: {

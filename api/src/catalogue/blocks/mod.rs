@@ -62,7 +62,7 @@ pub(crate) struct BlockJson {
     created_at: Time,
 }
 
-fn block_json(block: &Block, showtime_view: &ShowtimeView) -> BlockJson {
+pub(crate) fn block_json(block: &Block, showtime_view: &ShowtimeView) -> BlockJson {
     BlockJson {
         id: block.id,
         showtime: block.showtime,

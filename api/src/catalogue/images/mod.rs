@@ -83,7 +83,7 @@ fn focus(palette: Option<&ImageStyle>) -> Focus {
     palette.map(|palette| palette.focus).unwrap_or_default()
 }
 
-fn view(image: &Image, palette: Option<&ImageStyle>) -> ImageJson {
+pub(crate) fn view(image: &Image, palette: Option<&ImageStyle>) -> ImageJson {
     let widest = image.files.last();
     ImageJson {
         id: image.id,

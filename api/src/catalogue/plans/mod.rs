@@ -127,7 +127,7 @@ struct ImportQuery {
     name: Option<String>,
 }
 
-fn view(plan: &Plan, id: Option<PlanId>, warnings: Option<Vec<String>>) -> PlanJson {
+pub(crate) fn view(plan: &Plan, id: Option<PlanId>, warnings: Option<Vec<String>>) -> PlanJson {
     let mut places = vec![0_u32; plan.sections.len()];
     let row_counts = plan.rows.iter().map(|r| (r.section, r.len));
     for (section, n) in row_counts.chain(plan.areas.iter().map(|a| (a.section, a.capacity))) {

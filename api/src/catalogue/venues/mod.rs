@@ -114,7 +114,7 @@ pub(crate) fn check_zone(zone: &str, current_zone: Option<&str>) -> Result<(), P
     Err(Kind::RuleViolated.detail("zone must be an IANA time zone, such as Europe/Berlin").with("pointer", "/zone"))
 }
 
-fn view(state: &State, v: &Venue) -> VenueJson {
+pub(crate) fn view(state: &State, v: &Venue) -> VenueJson {
     VenueJson {
         id: v.id,
         organization: v.organization,

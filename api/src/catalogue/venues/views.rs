@@ -37,7 +37,7 @@ pub(crate) struct ViewsJson {
 }
 
 impl ViewsJson {
-    fn new(state: &State, views: &[SectionView]) -> Self {
+    pub(crate) fn new(state: &State, views: &[SectionView]) -> Self {
         let view = |view: &SectionView| ViewJson {
             section: view.section.clone(),
             picture: EventImageBody::with_details(&view.image, state),

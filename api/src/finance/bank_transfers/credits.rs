@@ -136,7 +136,7 @@ pub(super) fn order_names(state: &State, ids: &[OrderId]) -> Vec<OrderNameJson> 
         .collect()
 }
 
-pub(super) fn view(state: &State, credit: &Credit) -> CreditJson {
+pub(crate) fn view(state: &State, credit: &Credit) -> CreditJson {
     let payer = credit.payer.clone().unwrap_or_default();
     let (credit_state, return_reason) = match state.credit_status(credit) {
         CreditStatus::Unmatched => (CreditStateJson::Unmatched, None),

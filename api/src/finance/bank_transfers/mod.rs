@@ -59,7 +59,7 @@ pub(crate) struct AccountJson {
 }
 
 impl AccountJson {
-    fn from_account(account: Option<&BankAccount>) -> Self {
+    pub(crate) fn from_account(account: Option<&BankAccount>) -> Self {
         Self {
             offered: account.is_some_and(|bank_account| bank_account.is_offered),
             holder: account.map(|bank_account| bank_account.holder.to_string()).unwrap_or_default(),
@@ -98,7 +98,7 @@ pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -
     let organization = request.caller.authorized()?.organization;
     let account = request.json::<AccountJson>()?.into_account()?;
     let as_owner = request.caller.must_act_for_owner("change the account holder, IBAN or BIC");
-    if let Err(refusal) = as_owner.and_then(|()| confirmation::require(&app, &request)) {
+    if let Err(refusal) = as_owner.and_then(|()| confirmation::require(&app, &request.caller, request.headers())) {
         app.cluster.linearizable().await?;
         let is_same =
             |old: &BankAccount| old.holder == account.holder && old.iban == account.iban && old.bic == account.bic;

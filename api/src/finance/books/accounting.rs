@@ -58,7 +58,7 @@ pub(crate) struct AccountingJson {
 }
 
 impl AccountingJson {
-    fn new(AccountingSettings { zone, gift_tax_rate, datev }: &AccountingSettings) -> Self {
+    pub(crate) fn new(AccountingSettings { zone, gift_tax_rate, datev }: &AccountingSettings) -> Self {
         let datev = DatevJson {
             chart: if datev.chart == Chart::Skr03 { ChartJson::Skr03 } else { ChartJson::Skr04 },
             adviser: datev.adviser,

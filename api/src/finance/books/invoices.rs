@@ -104,7 +104,7 @@ pub(crate) struct SettingsJson {
 }
 
 impl SettingsJson {
-    fn new(settings: Option<&InvoiceSettings>) -> Self {
+    pub(crate) fn new(settings: Option<&InvoiceSettings>) -> Self {
         let per_rate = settings.is_some_and(|invoicing| invoicing.tax_rounding == TaxRounding::PerRate);
         Self {
             seller: PartyJson::new(&settings.map(|invoicing| invoicing.seller.clone()).unwrap_or_default(), None),
@@ -225,7 +225,7 @@ pub(crate) struct InvoicesJson<'a> {
     items: Vec<InvoiceJson<'a>>,
 }
 
-fn invoice_json(invoice: &Invoice) -> InvoiceJson<'_> {
+pub(crate) fn invoice_json(invoice: &Invoice) -> InvoiceJson<'_> {
     let locale = Locale::for_language(invoice.language.as_deref());
     let lines = invoice.lines.iter().map(|line| LineJson {
         text: labels::line_description(locale, line),

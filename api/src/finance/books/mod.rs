@@ -16,7 +16,7 @@ pub(crate) mod accounting;
 pub(crate) mod corrections;
 pub(crate) mod desk_settings;
 pub(crate) mod invoices;
-mod month_json;
+pub(crate) mod month_json;
 pub(crate) mod months;
 pub(crate) mod period;
 pub(crate) mod receipts;

@@ -305,7 +305,7 @@ impl MonthSection {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Month)]
-pub(super) struct MonthJson {
+pub(crate) struct MonthJson {
     /// Such as `2026-12`.
     month: String,
     time_zone: String,
@@ -336,7 +336,7 @@ pub(super) struct MonthJson {
 }
 
 impl MonthJson {
-    pub(super) fn new(state: &State, organization: OrganizationId, report: &MonthReport, now_ms: u64) -> Self {
+    pub(crate) fn new(state: &State, organization: OrganizationId, report: &MonthReport, now_ms: u64) -> Self {
         let (period, found) = (&report.period, &report.checks);
         let closed = state.closed_month(organization, period.month);
         let last = state.last_closed_month(organization).filter(|_| closed.is_none());

@@ -40,7 +40,7 @@ pub(crate) struct ScheduleJson {
     language: String,
 }
 
-fn schedule_json(schedule: Option<&ReportSchedule>) -> ScheduleJson {
+pub(crate) fn schedule_json(schedule: Option<&ReportSchedule>) -> ScheduleJson {
     ScheduleJson {
         to: schedule.iter().flat_map(|stored| &stored.to).map(ToString::to_string).collect(),
         every: if schedule.is_some_and(|stored| stored.days > 1) {

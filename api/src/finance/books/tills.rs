@@ -216,7 +216,7 @@ fn movements_json<'a>(state: &State, till: &'a Till) -> Vec<MovementJson<'a>> {
     movements.collect()
 }
 
-fn till_json<'a>(state: &State, till: &'a Till) -> TillJson<'a> {
+pub(crate) fn till_json<'a>(state: &State, till: &'a Till) -> TillJson<'a> {
     let totals = &till.totals;
     TillJson {
         id: till.id,

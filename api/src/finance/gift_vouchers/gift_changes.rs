@@ -24,7 +24,7 @@ use crate::selling::orders::view::OrderViewer;
 #[derive(Debug, Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = GiftVoucherState)]
-pub(super) enum StateJson {
+pub(crate) enum StateJson {
     Active,
     Blocked,
     Voided,

@@ -211,12 +211,18 @@ pub(crate) async fn read(
     let gift =
         state.gift(id).filter(|gift| gift.organization == organization).ok_or_else(|| Kind::NotFound.problem())?;
     state.ok(&GiftJson {
-        withheld: Some(state.withheld_credit(id)),
-        customer: gift.customer.and_then(|record| Some(state.customer(record)?.id)),
-        uses: Some(recent_uses(&state, id)),
-        history: Some(gift.steps().iter().map(|step| StepJson::new(&state, step)).collect()),
-        reserved_by: Some(state.orders_reserving_gift(id).take(USES_MAX).collect()),
         voiding: Some(VoidingJson::new(&state, gift, request.caller.actor())),
-        ..gift_json(gift, state.reserved_gift_amount(id))
+        ..detailed_json(&state, gift)
     })
+}
+
+pub(crate) fn detailed_json<'a>(state: &State, gift: &'a Gift) -> GiftJson<'a> {
+    GiftJson {
+        withheld: Some(state.withheld_credit(gift.id)),
+        customer: gift.customer.and_then(|record| Some(state.customer(record)?.id)),
+        uses: Some(recent_uses(state, gift.id)),
+        history: Some(gift.steps().iter().map(|step| StepJson::new(state, step)).collect()),
+        reserved_by: Some(state.orders_reserving_gift(gift.id).take(USES_MAX).collect()),
+        ..gift_json(gift, state.reserved_gift_amount(gift.id))
+    }
 }

@@ -39,7 +39,7 @@ pub(crate) struct ShopJson {
 }
 
 impl ShopJson {
-    fn new(shop: Option<&GiftShop>) -> Self {
+    pub(crate) fn new(shop: Option<&GiftShop>) -> Self {
         match shop.cloned() {
             Some(GiftShop { is_offered, currency, amounts, min, max }) => {
                 Self { offered: is_offered, currency, amounts, min, max }

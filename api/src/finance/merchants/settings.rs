@@ -209,7 +209,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
 pub(crate) async fn save_keys(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let body: KeysBody = request.json()?;
-    confirmation::require(&app, &request)?;
+    confirmation::require(&app, &request.caller, request.headers())?;
     let (stripe, mode) = (gateway::require(&app)?, Mode::from(body.mode));
     let key = clean_secret("/secret_key", body.secret_key.as_deref())?;
     let secret = clean_secret("/webhook_secret", body.webhook_secret.as_deref())?;
@@ -242,7 +242,7 @@ pub(crate) async fn save_keys(AxumState(app): AxumState<App>, request: WriteRequ
 pub(crate) async fn set_mode(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let ModeBody { mode } = request.json()?;
-    confirmation::require(&app, &request)?;
+    confirmation::require(&app, &request.caller, request.headers())?;
     if mode.is_some() {
         gateway::require(&app)?;
     }

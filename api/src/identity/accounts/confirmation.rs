@@ -1,12 +1,14 @@
-//! Asks for the password again before a change that decides where money goes, or that erases data. A browser that was
-//! left signed in is then not enough to make it.
+//! Asks for the password again before a change that decides where money goes, or before personal data is erased or
+//! exported. A browser that was left signed in is then not enough.
 
 use axum::extract::State as AxumState;
+use axum::http::HeaderMap;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::passwords;
 use crate::app::App;
+use crate::http::caller::Caller;
 use crate::http::problem::{Kind, Problem};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
@@ -28,7 +30,8 @@ struct ConfirmationJson {
 
 #[utoipa::path(post, path = "/api/v1/account/confirmation", tag = "Accounts", summary = "Confirm your password",
     description = "For a request that was refused with the reason `password-required`: changing the bank account, \
-        the Stripe keys or mode, or retention. API keys and apps need no confirmation.",
+        the Stripe keys or mode, or retention, and exporting customers or the organization. API keys and apps \
+        need no confirmation.",
     request_body = ConfirmationBody, responses((status = 200, description = "The token", body = ConfirmationJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let signed_in = request.caller.must_be_signed_in()?;
@@ -40,9 +43,9 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
 }
 
 /// Fails if the caller is signed in with a browser and has not just entered their password.
-pub(crate) fn require(app: &App, request: &WriteRequest) -> Result<(), Problem> {
-    let Some(session) = request.caller.signed_in().map(|signed_in| signed_in.session) else { return Ok(()) };
-    let (headers, now_ms) = (request.headers(), app.now_ms());
+pub(crate) fn require(app: &App, caller: &Caller, headers: &HeaderMap) -> Result<(), Problem> {
+    let Some(session) = caller.signed_in().map(|signed_in| signed_in.session) else { return Ok(()) };
+    let now_ms = app.now_ms();
     let token = headers.get("x-confirmation").and_then(|value| value.to_str().ok()).unwrap_or_default();
     let until_ms = token.split('_').nth(1).and_then(|time| time.parse().ok()).unwrap_or(0);
     let is_confirmed = now_ms < until_ms && app.tokens.is_genuine(token, |keys| keys.confirmation(session, until_ms));
@@ -51,5 +54,5 @@ pub(crate) fn require(app: &App, request: &WriteRequest) -> Result<(), Problem> 
     if is_confirmed || is_script {
         return Ok(());
     }
-    Err(Kind::RoleRequired.detail("enter your password again to change this").with("reason", "password-required"))
+    Err(Kind::RoleRequired.detail("enter your password again to do this").with("reason", "password-required"))
 }

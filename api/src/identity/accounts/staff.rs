@@ -35,7 +35,7 @@ pub(crate) struct StaffMemberJson {
     role: RoleJson,
 }
 
-fn member(user: &User, organization: OrganizationId) -> Option<StaffMemberJson> {
+pub(crate) fn member(user: &User, organization: OrganizationId) -> Option<StaffMemberJson> {
     let role = RoleJson::from_role(user.role(organization)?);
     Some(StaffMemberJson { id: user.id, name: user.name.clone(), email: user.email.clone(), role })
 }

@@ -105,7 +105,7 @@ impl SubscriptionBody {
 }
 
 /// Parses a phone number. Without a country code, the country of the showtime's venue is assumed.
-fn parse_phone(
+pub(crate) fn parse_phone(
     app: &App,
     state: &State,
     showtime: Option<ShowtimeId>,

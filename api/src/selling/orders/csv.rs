@@ -32,7 +32,7 @@ use crate::json::time::Time;
 const BATCH_LEN: usize = 250;
 /// A chunk of the response ends with the order that brings it to this size.
 const CHUNK_BYTES: usize = 32 * 1024;
-const COLUMNS: &str = "order,placed_at,state,name,email,phone,language,payment,currency,total_minor,refunded_minor,tickets,\
+pub(crate) const COLUMNS: &str = "order,placed_at,state,name,email,phone,language,payment,currency,total_minor,refunded_minor,tickets,\
     valid_tickets,showtimes,answers,note,booking_reference\r\n";
 
 /// Appends a CSV cell, quoted if necessary. Text that a spreadsheet would read as a formula is prefixed with an
@@ -99,12 +99,10 @@ fn order_line(order: &Order, showtimes: &[ShowtimeView], method: &str) -> String
     ])
 }
 
-fn machine_readable_line(app: &App, order: &Order) -> String {
-    let state = app.cluster.state();
+pub(crate) fn machine_readable_line(app: &App, state: &booking::State, order: &Order) -> String {
     let method = order.payee.map_or(app.payment_method(), |_| STRIPE);
     let is_answered = order.questions.iter().any(|question| !question.answers.is_empty());
-    let showtimes = if is_answered { order_showtimes(&state, order) } else { None };
-    drop(state);
+    let showtimes = if is_answered { order_showtimes(state, order) } else { None };
     order_line(order, &showtimes.unwrap_or_default(), method)
 }
 
@@ -231,7 +229,7 @@ pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest)
         return Ok(export.into_csv_response(
             "attachment; filename=\"orders.csv\"",
             COLUMNS.to_owned(),
-            machine_readable_line,
+            |app, order| machine_readable_line(app, &app.cluster.state(), order),
         ));
     };
     Ok(export.into_csv_response(spreadsheet.content_disposition(), spreadsheet.header_row(), move |app, order| {

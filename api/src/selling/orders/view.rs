@@ -320,9 +320,20 @@ pub(crate) fn view<'a>(
     showtimes: &'a [ShowtimeView],
     viewer: OrderViewer,
 ) -> OrderJson<'a> {
+    view_in(app, || app.cluster.state(), order, showtimes, viewer)
+}
+
+/// Like [`view`], for any state. `read_state` is called only when the state is needed, because it may take a lock.
+pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
+    app: &'a App,
+    read_state: impl Fn() -> S,
+    order: &'a Order,
+    showtimes: &'a [ShowtimeView],
+    viewer: OrderViewer,
+) -> OrderJson<'a> {
     let staff = viewer == OrderViewer::Staff;
     let (account, updated_at, text_messages_to, is_stopped, exchange_payment) = {
-        let state = app.cluster.state();
+        let state = read_state();
         let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
         let phone = state.sms_phone(ContactId::Order(order.id));
         let is_stopped = phone.is_some_and(|number| state.has_stopped_texts(order.organization, number));
@@ -337,7 +348,7 @@ pub(crate) fn view<'a>(
     // A buyer's view of an online payment without refunds needs neither names nor the ledger, so skip the lock.
     let is_plain =
         matches!(order.payment, Payment::Online(_)) && order.refunds.is_empty() && order.exchanges().is_empty();
-    let state = (staff || !is_plain).then(|| app.cluster.state());
+    let state = (staff || !is_plain).then(read_state);
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
     let mut payments = first_payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer);

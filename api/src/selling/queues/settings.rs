@@ -53,7 +53,7 @@ impl Default for SettingsJson {
 }
 
 impl SettingsJson {
-    fn from_settings(settings: &Settings) -> Self {
+    pub(crate) fn from_settings(settings: &Settings) -> Self {
         Self {
             enabled: settings.is_on,
             paused: settings.is_paused,

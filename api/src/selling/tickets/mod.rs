@@ -238,7 +238,7 @@ pub(crate) fn code_of(tokens: &Tokens, state: &State, order: &Order, ticket: &Ti
 }
 
 /// The number of the key that signs an order's tickets.
-fn signing_key(state: &State, order: &Order) -> Option<u16> {
+pub(crate) fn signing_key(state: &State, order: &Order) -> Option<u16> {
     Some(state.organization(order.organization)?.ticket_key)
 }
 

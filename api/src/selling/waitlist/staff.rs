@@ -39,7 +39,7 @@ pub(crate) struct SettingsJson {
 }
 
 impl SettingsJson {
-    fn from_settings(settings: &WaitlistSettings) -> Self {
+    pub(crate) fn from_settings(settings: &WaitlistSettings) -> Self {
         let WaitlistSettings { open, paused, by_lot, offer_ms } = *settings;
         Self { open, paused, by_lot, offer_minutes: (offer_ms / 60_000) as u32 }
     }

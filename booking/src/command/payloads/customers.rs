@@ -7,6 +7,7 @@ use crate::customers::consent::ConsentAnswer;
 use crate::customers::importing::ImportedCustomer;
 use crate::customers::settings::CustomerSettings;
 use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId};
+use crate::messages::contacts::ContactId;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateCustomer {
@@ -69,4 +70,23 @@ pub struct UndoMerge {
     pub corrects_contacts: bool,
     /// Whether to give back credit that the other person's orders have spent.
     pub restores_credit: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EditCustomerAndBookings {
+    pub organization: OrganizationId,
+    pub id: CustomerId,
+    pub expected: u64,
+    pub details: CustomerDetails,
+    /// The new number in international form, for each booking with text messages. Those of other bookings whose number
+    /// changes stop.
+    pub sms_phones: Vec<(ContactId, Box<str>)>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReportExport {
+    pub organization: OrganizationId,
+    /// Otherwise it has only customers.
+    pub is_whole: bool,
+    pub customers: u32,
 }

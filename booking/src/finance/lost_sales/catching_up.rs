@@ -119,14 +119,15 @@ fn next_step<'a>(state: &State, sale: &'a LostSale, order: &'a Order, promised: 
 }
 
 /// Payments are told apart only by their amounts, because staff may have entered one again in other words.
-pub(super) fn first_missing<'a>(all: &'a [DeskPayment], known: &[DeskPayment]) -> Option<&'a DeskPayment> {
+pub(super) fn missing_payments<'a>(all: &'a [DeskPayment], known: &[DeskPayment]) -> Vec<&'a DeskPayment> {
     let mut left: Vec<i64> = known.iter().map(DeskPayment::amount).collect();
-    all.iter()
-        .find(|paid| left.iter().position(|amount| *amount == paid.amount()).map(|nth| left.remove(nth)).is_none())
+    let mut is_known =
+        |paid: &DeskPayment| left.iter().position(|amount| *amount == paid.amount()).map(|nth| left.remove(nth));
+    all.iter().filter(|paid| is_known(paid).is_none()).collect()
 }
 
 fn next_invoice_payment<'a>(state: &State, order: &Order, all: &'a [DeskPayment]) -> Option<Step<'a>> {
-    let next = first_missing(all, &state.invoice_payments_at_desk(order.id));
+    let next = missing_payments(all, &state.invoice_payments_at_desk(order.id)).into_iter().next();
     let is_covered =
         |tender: &Tender| tender.gift.is_none_or(|gift| state.available_gift_balance(gift) >= tender.amount);
     // A refund may have been set off against the chargeback only because its repayment was not known. That is undone.

@@ -187,7 +187,7 @@ impl State {
             let booked = self.invoice_payments_at_desk(sale.id);
             let known = listed.and_then(|listed| listed.invoice_payments.as_ref()).into_iter().chain([&booked]);
             sale.invoice_payments
-                .take_if(|all| known.into_iter().any(|known| catching_up::first_missing(all, known).is_none()));
+                .take_if(|all| known.into_iter().any(|known| catching_up::missing_payments(all, known).is_empty()));
         }
         (sale.order.is_some() || sale.change.is_some() || (owner.is_some() && !sale.is_booked())).then_some(sale)
     }

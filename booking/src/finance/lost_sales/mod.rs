@@ -292,6 +292,15 @@ impl State {
         self.lost_sales.sales.get(&id)
     }
 
+    /// What the desk had taken for a lost sale's invoice and is not booked yet, in minor units.
+    pub fn unbooked_invoice_amount(&self, sale: &LostSale) -> i64 {
+        let all = sale.invoice_payments.as_deref().unwrap_or_default();
+        catching_up::missing_payments(all, &self.invoice_payments_at_desk(sale.id))
+            .iter()
+            .map(|paid| paid.amount())
+            .sum()
+    }
+
     /// The lost sales of all organizations, oldest first.
     pub fn lost_sales(&self) -> impl DoubleEndedIterator<Item = &Arc<LostSale>> {
         self.lost_sales.sales.iter().map(|(_, sale)| sale)

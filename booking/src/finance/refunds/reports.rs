@@ -11,9 +11,9 @@ use crate::finance::books::{chargebacks, order_postings};
 use crate::finance::refunds::{Refund, RefundState, find};
 use crate::finance::tasks::{self, Operation, TaskError};
 use crate::ids::{OrderId, RefundId, TaskId};
-use crate::limits;
 use crate::selling::orders::{Order, OrderStep, add_step, change};
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 use std::sync::Arc;
 
 enum ReportEffect {
@@ -49,14 +49,16 @@ fn effect_of(refund: &Refund, c: &ReportRefund) -> Option<ReportEffect> {
 }
 
 /// A report can only be about a refund of the payment that it names.
-fn reported<'a>(order: &'a Order, c: &ReportRefund) -> Option<&'a Refund> {
-    order.refund_known_as(c.refund).filter(|refund| order.refunded_payment(refund) == Some(c.order))
+fn reported<'a>(state: &State, order: &'a Order, c: &ReportRefund) -> Option<&'a Refund> {
+    let is_restorable = state.follows(rules_version::LOST_CHANGES);
+    let refund = if is_restorable { order.refund_known_as(c.refund) } else { order.refund(c.refund) };
+    refund.filter(|refund| order.refunded_payment(refund) == Some(c.order))
 }
 
 /// Whether a report would change nothing, now or later.
 pub(crate) fn is_redundant(state: &State, c: &ReportRefund) -> bool {
     let order = state.paid_order(c.order).filter(|o| o.organization == c.organization);
-    let refund = order.and_then(|order| reported(order, c));
+    let refund = order.and_then(|order| reported(state, order, c));
     // A report about an attempt that this node has not seen yet may still become relevant.
     refund.is_some_and(|refund| c.attempt <= refund.attempt && effect_of(refund, c).is_none())
 }
@@ -69,7 +71,7 @@ pub(crate) fn report(
     c: &ReportRefund,
 ) -> Result<Arc<Order>, Rejection> {
     let order = find(state, find(state, c.order, Some(c.organization))?.paid_order(), None)?;
-    let refund = reported(&order, c).ok_or(Rejection::NotFound(Resource::Refund))?;
+    let refund = reported(state, &order, c).ok_or(Rejection::NotFound(Resource::Refund))?;
     let c = &ReportRefund { order: order.id, refund: refund.id, ..c.clone() };
     match effect_of(refund, c) {
         None => return Ok(order),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, DeleteUser, FollowLink, SetPassword, UpdateUser, text};
-use crate::customers::erasure;
+use crate::customers::{bookings, erasure};
 use crate::identity::accounts::{LinkPurpose, User, links, sessions};
 use crate::ids::{LinkId, MessageId, OrganizationId, UserId};
 use crate::limits;
@@ -127,6 +127,7 @@ pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, em
     if !editing::link_to_account(state, cx, &before) {
         return Ok(false);
     }
+    bookings::follow_account(state, cx, &before, email);
     change(state, cx, id, |user| user.email = email.into());
     messages::enqueue(state, cx, &before.email, MessageKind::AddressChanged);
     Ok(true)

@@ -251,4 +251,6 @@ actions! {
     TicketTakenBack = "ticket_taken_back",
     ChoiceOffered = "choice_offered",
     ArchiveGivenUp = "archive_given_up",
+    CustomersExported = "customers_exported",
+    OrganizationExported = "organization_exported",
 }

@@ -196,6 +196,11 @@ pub(crate) fn action_reported(state: &State, c: &command::ReportAction) -> Draft
     c.user.map_or_else(|| entry(AuditLog::Cluster, c.action, &c.object), |user| account_entry(state, user, c.action))
 }
 
+pub(crate) fn export_reported(c: &command::ReportExport) -> Draft {
+    let action = if c.is_whole { Action::OrganizationExported } else { Action::CustomersExported };
+    entry(c.organization, action, c.organization).with_count(c.customers as usize)
+}
+
 pub(crate) fn operator_set(c: &command::SetOperator) -> Draft {
     entry(AuditLog::Cluster, if c.is_operator { Action::OperatorAdded } else { Action::OperatorRemoved }, c.user)
 }

@@ -60,10 +60,9 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeContact) -> 
     Ok(())
 }
 
-/// Sends an order's text messages to another number from now on, or stops them if `phone` is empty. An order without
-/// text messages stays without them.
-pub(crate) fn redirect(state: &mut State, cx: &mut Context, order: OrderId, phone: &str) -> Result<(), Rejection> {
-    let id = ContactId::Order(order);
+/// Sends text messages to another number from now on, or stops them if `phone` is empty. An order or a waitlist entry
+/// without text messages stays without them.
+pub(crate) fn redirect(state: &mut State, cx: &mut Context, id: ContactId, phone: &str) -> Result<(), Rejection> {
     if state.sms_phone(id).is_none() {
         return Ok(());
     }
@@ -86,7 +85,7 @@ fn send_tickets(state: &mut State, cx: &mut Context, id: OrderId, phone: &str) {
 }
 
 /// Checks that a phone number is in international format (ITU-T E.164).
-fn check_phone(phone: &str) -> Result<(), Rejection> {
+pub(crate) fn check_phone(phone: &str) -> Result<(), Rejection> {
     let digits = phone.strip_prefix('+').unwrap_or_default();
     let has_valid_length = (limits::PHONE_DIGITS_MIN..=limits::PHONE_DIGITS_MAX).contains(&digits.len());
     if has_valid_length && !digits.starts_with('0') && digits.bytes().all(|digit| digit.is_ascii_digit()) {

@@ -136,6 +136,11 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
 }
 
 impl State {
+    /// The alerts of all organizations.
+    pub fn alerts(&self) -> impl Iterator<Item = (ShowtimeId, &Arc<Alert>)> {
+        <Alert as crate::store::table::Stored>::scan(self).map(|(id, alert)| (id.showtime, alert))
+    }
+
     pub fn alert_count(&self, showtime: ShowtimeId) -> usize {
         self.alerts.count(showtime)
     }

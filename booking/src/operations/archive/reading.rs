@@ -143,6 +143,13 @@ impl State {
         }
     }
 
+    /// The number of an organization's orders, with the archived ones.
+    pub fn order_count(&self, organization: OrganizationId) -> u64 {
+        let days = self.archive.days.range((organization, 0)..=(organization, u64::MAX));
+        let archived: i64 = days.map(|(_, day)| day.orders).sum();
+        archived.unsigned_abs() + self.order_ids_after(organization, OrderId(0)).count() as u64
+    }
+
     /// False if the summaries show that the key selects no archived order.
     pub fn may_be_archived(&self, key: ArchiveKey) -> bool {
         let has_any = self.archived_orders_len() > 0 || !self.archive.gaps.is_empty();

@@ -58,7 +58,7 @@ pub(crate) fn update(
         return Err(Conflict::TooManyChanges.into());
     }
     if let Some(phone) = c.sms_phone.as_deref().filter(|_| before.buyer.phone != after.buyer.phone) {
-        contacts::updates::redirect(state, cx, c.order, phone)?;
+        contacts::updates::redirect(state, cx, contacts::ContactId::Order(c.order), phone)?;
     }
     if before.buyer != after.buyer {
         *after.customer = linking::relink(state, cx, &before, &after.buyer);

@@ -1,0 +1,45 @@
+//! The page that explains the files of an export.
+
+use documents::escape::markup;
+
+use super::contents::{EXCLUDED, PARTS};
+use super::{Source, settings};
+use crate::json::time::Time;
+
+const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:52rem;margin:2rem auto;padding:0 1rem}\
+    td,th{text-align:left;vertical-align:top;padding:.3rem 1rem .3rem 0;border-bottom:1px solid #ccc}\
+    td:first-child{white-space:nowrap}";
+
+const GAPS: &str = "<p><strong>Some old records are missing.</strong> Your operator has given up files of the archive \
+    that were lost. Their dates are under archive_gaps in organisation.json.</p>";
+
+const FORMATS: &str = "<p>CSV files are in UTF-8, with commas. A cell that a spreadsheet would take for a formula \
+    begins with an apostrophe. Opening and saving a file in a spreadsheet can remove leading zeros, so keep the \
+    original. JSON files have the fields of Usher’s API, which every Usher describes at /docs. Their amounts are in \
+    cents or pence, and their times in UTC.</p>";
+
+const MOVING: &str = "<h2>Moving to another Usher</h2>\n<ol>\n\
+    <li>Add each venue under its old name, and import its files from the folder plans.</li>\n\
+    <li>Choose Customers › Import customers, with customers.csv.</li>\n\
+    <li>Choose Settings › Move from another ticket system, with upcoming-tickets.csv. This creates the events and \
+    performances too, and the tickets stay valid at the door.</li>\n</ol>\n\
+    <p>The other files are for your records and for other programs. To move a whole installation with its history, your \
+    operator restores a backup instead.</p>";
+
+pub(super) fn page(source: &Source) -> String {
+    let (name, at, index) = (markup(source.name()), Time(source.now_ms), source.index);
+    let gaps = if settings::gaps(source).is_empty() { "" } else { GAPS };
+    let row =
+        |name: &str, about: &str| format!("<tr><td><a href=\"{name}\">{name}</a></td><td>{}</td></tr>", markup(about));
+    let files = PARTS.iter().map(|part| row(part.name, part.about)).collect::<Vec<_>>().join("\n");
+    let excluded = EXCLUDED.iter().map(|(why, _)| format!("<li>{}</li>", markup(why))).collect::<Vec<_>>().join("\n");
+    format!(
+        "<!doctype html>\n<html lang=\"en-GB\">\n<meta charset=\"utf-8\">\n\
+        <meta name=\"viewport\" content=\"width=device-width\">\n<title>The data of {name}</title>\n<style>{STYLE}</style>\n\
+        <h1>The data of {name}</h1>\n<p>Exported from Usher at {at}. All files show that one moment (log index {index}).</p>\n\
+        <p><strong>Keep these files safe.</strong> They have your customers’ personal data, and codes that are valid for \
+        tickets and gift vouchers. If you erase a customer later, erase them here too.</p>\n{gaps}\n\
+        <h2>The files</h2>\n{FORMATS}\n<table>\n<tr><th>File</th><th>What it has</th></tr>\n{files}\n</table>\n\
+        {MOVING}\n<h2>What is left out</h2>\n<ul>\n{excluded}\n</ul>\n</html>\n"
+    )
+}

@@ -1,0 +1,160 @@
+//! The files about orders, tickets and reservations.
+
+use booking::State;
+use booking::catalogue::ShowtimeState;
+use booking::finance::money::Money;
+use booking::ids::{HoldId, OrderId};
+use booking::selling::orders::{Order, Ticket, TicketPlace};
+use documents::showtime_view::{ShowtimeView, order_showtimes};
+use documents::spreadsheet::{BOM, Cell};
+use documents::time::format_local;
+use serde_json::json;
+
+use super::output::{Output, with};
+use super::{Source, Written};
+use crate::finance::lost_sales;
+use crate::selling::door::history::scan_json;
+use crate::selling::orders::csv;
+use crate::selling::orders::view::{OrderViewer, view_in};
+use crate::selling::reservations::ReservationView;
+use crate::selling::tickets::{sign, signing_key};
+
+const BATCH_LEN: usize = 250;
+/// The import of sold tickets recognises these, and leaves the last three out.
+const TICKET_COLUMNS: [&str; 21] = [
+    "Ticket code",
+    "Booking reference",
+    "Event",
+    "Date",
+    "Venue",
+    "Seat ID",
+    "Section",
+    "Row",
+    "Seat",
+    "Price category",
+    "Ticket type",
+    "Price paid",
+    "Currency",
+    "Name",
+    "E-mail",
+    "Phone",
+    "Language",
+    "Status",
+    "Printed number",
+    "Transferred to",
+    "Transferred to (address)",
+];
+
+/// Oldest first, with the archived ones.
+fn each_order(source: &Source, mut visit: impl FnMut(&State, &Order) -> Written) -> Written {
+    let (mut state, mut from) = (Box::new(source.state.clone()), OrderId(0));
+    loop {
+        state.trim_archive_cache();
+        let rest = state.orders_of(source.organization, from..=OrderId(u128::MAX));
+        let batch: Vec<_> = rest.take(BATCH_LEN).cloned().collect();
+        batch.iter().try_for_each(|order| visit(&state, order))?;
+        let Some(last) = batch.last() else { return Ok(()) };
+        from = OrderId(last.id.0 + 1);
+    }
+}
+
+pub(super) fn orders(source: &Source, output: &mut Output, name: &str) -> Written {
+    output.list(name, |output| {
+        each_order(source, |state, order| {
+            let showtimes = order_showtimes(state, order).unwrap_or_default();
+            let scans = order.tickets.iter().flat_map(|ticket| {
+                ticket.scans.iter().map(|scan| with(scan_json(scan), json!({ "ticket": ticket.id })))
+            });
+            let more = json!({ "scans": scans.collect::<Vec<_>>() });
+            output.item(&with(view_in(&source.app, || state, order, &showtimes, OrderViewer::Staff), more))
+        })
+    })
+}
+
+pub(super) fn order_table(source: &Source, output: &mut Output, name: &str) -> Written {
+    output.file(name, &format!("{BOM}{}", csv::COLUMNS))?;
+    each_order(source, |state, order| {
+        output.advance(1);
+        output.text(&csv::machine_readable_line(&source.app, state, order))
+    })
+}
+
+/// With `is_for_holder`, a transferred ticket is an order of its holder, so that a new Usher writes to the right person.
+fn ticket_row(
+    source: &Source,
+    order: &Order,
+    ticket: &Ticket,
+    views: &[ShowtimeView],
+    is_for_holder: bool,
+) -> Option<Vec<Cell>> {
+    let (view, line) = (views.get(usize::from(ticket.part))?, ticket.line(order)?);
+    let (details, is_valid) = (&view.showtime.details, ticket.is_valid() && order.void_reason(ticket).is_none());
+    let key = signing_key(&source.state, order).filter(|_| is_valid);
+    let code = key.and_then(|key| sign(&source.app.tokens, key, order, ticket)).unwrap_or_default();
+    let (place, [section, row, seat]) = match ticket.place {
+        TicketPlace::Seat(seat) => (view.seat(seat), view.seat_label_parts(ticket.place).unwrap_or_default()),
+        TicketPlace::Area(area) => (view.area(area).0, [view.area(area).1, "", ""]),
+    };
+    let (number, buyer) = (order.ticket_number(ticket.id).to_string(), &order.buyer);
+    let holder = ticket.holder.as_ref().map(|holder| [&*holder.name, &*holder.email]);
+    let (reference, [name, email], phone) = match holder.filter(|_| is_for_holder) {
+        Some(holder) => (number.clone(), holder, None),
+        None => (order.booking_reference().to_string(), [&*buyer.name, &*buyer.email], buyer.phone.as_deref()),
+    };
+    let venue = source.state.venue(view.plan.venue).map_or("", |venue| &venue.details.name);
+    let band = view.prices().tiers.get(usize::from(line.tier)).map_or("", |tier| &tier.name);
+    let status = if is_valid { "valid" } else { "void" };
+    let text = |text: &str| Cell::Text(text.to_owned());
+    let mut cells = Vec::from([&*code, &*reference, view.title()].map(text));
+    cells.push(Cell::DateTime(format_local(details.starts_at_ms, &details.zone)));
+    cells
+        .extend([venue, place, section, row, seat, band, view.ticket_type_name(line.tier, line.ticket_type)].map(text));
+    cells.extend([
+        Cell::Money(Money { amount: line.unit_total(), ..order.total }),
+        text(&order.total.currency.to_string()),
+    ]);
+    let language = buyer.language.as_deref().unwrap_or_default();
+    cells.extend([name, email, phone.unwrap_or_default(), language, status, &number].map(text));
+    cells.extend(holder.unwrap_or_default().map(text));
+    Some(cells)
+}
+
+pub(super) fn tickets(source: &Source, output: &mut Output, name: &str) -> Written {
+    output.table(name, &TICKET_COLUMNS)?;
+    each_order(source, |state, order| {
+        let views = order_showtimes(state, order).unwrap_or_default();
+        output.advance(1);
+        let mut rows = order.tickets.iter().filter_map(|ticket| ticket_row(source, order, ticket, &views, false));
+        rows.try_for_each(|row| output.row(&row))
+    })
+}
+
+pub(super) fn upcoming_tickets(source: &Source, output: &mut Output, name: &str) -> Written {
+    output.table(name, &TICKET_COLUMNS)?;
+    let upcoming = source.showtimes().filter(|showtime| match showtime.details.state {
+        ShowtimeState::Cancelled => false,
+        ShowtimeState::Postponed => true,
+        _ => source.now_ms < showtime.details.ends_at_ms.unwrap_or(showtime.details.starts_at_ms),
+    });
+    source.each(upcoming, |state, showtime| {
+        state.orders_of_showtime(showtime.id).try_for_each(|order| {
+            let views = order_showtimes(state, order).unwrap_or_default();
+            let valid = order.valid_tickets_at(showtime.id).filter(|ticket| order.void_reason(ticket).is_none());
+            valid
+                .filter_map(|ticket| ticket_row(source, order, ticket, &views, true))
+                .try_for_each(|row| output.row(&row))
+        })
+    })
+}
+
+pub(super) fn reservations(source: &Source, output: &mut Output, name: &str) -> Written {
+    let state = &source.state;
+    let own = state.reservations_of(source.organization, HoldId(0));
+    let mut views = own.filter_map(|one| ReservationView::load(state, one, state.hold(one.hold)?));
+    output.list(name, |output| views.try_for_each(|view| output.item(&view.to_json())))
+}
+
+pub(super) fn lost_sales(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.lost_sales().filter(|sale| sale.organization == source.organization);
+    output.items(name, own.filter_map(|sale| lost_sales::view(&source.state, sale)))
+}
