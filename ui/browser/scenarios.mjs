@@ -34,6 +34,7 @@ const FILES = {
   'orders.mjs': 'orders',
   'desk-exchanges.mjs': 'deskExchanges',
   'customers.mjs': 'customers',
+  'callers.mjs': 'callers',
   'customer-credit.mjs': 'customerCredit',
   'today.mjs': 'today',
   'promoter.mjs': 'promoter',

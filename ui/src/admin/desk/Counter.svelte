@@ -6,6 +6,7 @@
   import { dayShort, time } from '../../i18n/format';
   import { go, here } from '../../router.svelte';
   import type { House } from '../../seats/house';
+  import RecordNotices from '../customers/RecordNotices.svelte';
   import Head from '../frame/Head.svelte';
   import type { LiveHouse } from '../live-house.svelte';
   import { OwnTill } from '../paying/till.svelte';
@@ -152,6 +153,7 @@
   <div class="pay"><Pay bind:this={pay} {sale} {step} onover={startOver} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
   <div class="stack collect"><ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} /></div>
   <div class="last" bind:offsetHeight={lastHeight}>
+    <RecordNotices onback={focusGrid} />
     <div class="row" aria-live="polite">
       {#if reserved}<p data-reserved><span class="sign ok" aria-hidden="true">✓</span>{word('desk.reserved', { name: reserved.name, when: `${dayShort(reserved.hold.expires_at, zone)}, ${time(reserved.hold.expires_at, zone)}` })}</p>{/if}
       {#key last}{#if last}<LastSale bind:this={lastSale} sold={last} {zone} onback={() => { void till.load(); void focusGrid(); }} />{/if}{/key}
@@ -164,8 +166,8 @@
 {#if asks === 'printer'}<Setup onclose={back} />
 {:else if asks === 'reserve' && sale.ready}
   {@const parts = sale.items.map((item) => ({ ...item, startsAt: item.showtime.starts_at }))}
-  {@const known = sale.items.findLast((item) => item.reservation)?.reservation ?? sale.buyer}
-  <Reserve {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} ondone={onreserved} onno={back} />
+  {@const known = sale.items.findLast((item) => item.reservation)?.reservation}
+  <Reserve {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} caller={sale.buyer} ondone={onreserved} onno={back} />
 {/if}
 
 <style>

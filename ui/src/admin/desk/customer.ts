@@ -1,5 +1,6 @@
 // Whom a sale is for, when the clerk picks a customer or comes from their page.
 import { problemOf } from '../../api/problem';
+import { callerFor } from '../customers/caller';
 import { type Customer, readCustomer } from '../customers/customer';
 import { type Chosen, seatsOf, type Typed } from './basket';
 import { chosenAt } from './finding';
@@ -10,8 +11,7 @@ export const forCustomer = (id: string | null | undefined): string => (id ? `?cu
 export function setCustomer(sale: Sale, customer?: Customer): void {
   // One customer's credit must not pay for another.
   if (sale.buyer.customer && sale.buyer.customer !== customer?.id) sale.payment.reset();
-  const { id, name = '', emails = [], phone } = customer ?? {};
-  sale.buyer = { language: sale.buyer.language, name, email: emails[0] ?? '', phone, customer: id };
+  sale.buyer = callerFor(customer, sale.buyer.language);
 }
 
 /** A seat gets the default type if its own is not offered here, or is hidden, as free tickets for the press are. */

@@ -2,6 +2,7 @@
 //! another date and take one payment for all of them.
 import { client, given, type Schemas } from '../../api/client';
 import { Skew } from '../../api/clock';
+import type { Caller } from '../customers/caller';
 import { organization } from '../session.svelte';
 import type { Override } from './overrides';
 
@@ -17,7 +18,7 @@ export type SaleItem = {
   reservation: Schemas['Reservation'] | undefined;
   overrides: Override[];
   block: OpenedBlock | undefined;
-  buyer: { name: string; email: string; language: string; phone?: string; customer?: string };
+  buyer: Caller;
 };
 
 export type Terms = { freePlaces: number | null; waivesFees: boolean; reason: string };
@@ -41,6 +42,11 @@ export const saleItem = (showtime: string): SaleItem | undefined =>
 export function keepItem(item: SaleItem): void {
   const id = item.showtime.id;
   items = saleItem(id) ? items.map((other) => (other.showtime.id === id ? item : other)) : [...items, item];
+}
+
+/** A sale has one buyer, whichever of its performances is opened next. */
+export function keepBuyer(buyer: Caller): void {
+  for (const item of saleItems()) keepItem({ ...item, buyer });
 }
 
 /** Takes a performance out of the sale without releasing its seats. */

@@ -5,13 +5,15 @@ import { now } from '../../api/now.svelte';
 import { type Problem, problemOf, Refused } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import type { House } from '../../seats/house';
+import { callerOf, hasDetails, unknownCaller } from '../customers/caller';
+import { updateRecord } from '../customers/record-updates.svelte';
 import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
 import type { OwnTill } from '../paying/till.svelte';
 import { usesOtherRegister } from '../session.svelte';
 import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
 import { type Alternative, bestOf, chosenAt, withNeighbours } from './finding';
-import { dropItem, extendItems, keepItem, type OpenedBlock, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
+import { dropItem, extendItems, keepBuyer, keepItem, type OpenedBlock, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
 import { lifting, needed, type Override } from './overrides';
 import { ticketsIn } from './places';
 import { withDefaultFirst } from './quotas';
@@ -23,7 +25,7 @@ type Desk = { house: House; showtime: Schemas['Showtime']; title: string; zone: 
 
 const WAYS = ['cash', 'card', 'gift', 'invoice', 'free'] as const;
 const TICK_MS = 250;
-const nobody = (): SaleItem['buyer'] => ({ name: '', email: '', language: language() });
+const nobody = () => unknownCaller(language());
 
 /** Create it while a component is initialised. When that goes, this date's seats stay in the sale until their time is up. */
 export class Sale {
@@ -77,7 +79,7 @@ export class Sale {
     onMount(() => {
       if (!saleItems().length) [wholeSale.terms, wholeSale.isOnlyOpened] = [undefined, false];
       const kept = saleItem(desk.showtime.id);
-      this.buyer = { ...(saleItems().findLast(({ buyer }) => buyer.name || buyer.email) ?? this).buyer };
+      this.buyer = { ...(saleItems().findLast(({ buyer }) => hasDetails(buyer)) ?? this).buyer };
       if (kept) {
         [this.allowed, this.block] = [kept.overrides, kept.block];
         this.#load(kept.hold, kept.reservation);
@@ -321,7 +323,7 @@ export class Sale {
     wholeSale.isOnlyOpened = !this.others.length;
     if (wholeSale.isOnlyOpened || reservation.waiver) wholeSale.terms = undefined;
     if (this.held && this.held.id !== reservation.hold.id) this.remove(this.#item(this.held));
-    this.buyer = { name: reservation.name, email: reservation.email, language: reservation.language || language(), customer: reservation.customer ?? undefined };
+    this.buyer = callerOf(reservation, reservation.language || language());
     this.#load(reservation.hold, reservation);
     for (const item of together) {
       // A sale has one hold for each performance.
@@ -337,14 +339,13 @@ export class Sale {
     if (payment.missing) return;
     [this.busy, this.refused] = [true, undefined];
     const { tenders, change } = payment;
-    const reservation = items.findLast((item) => item.reservation)?.reservation;
     // A total of zero has no tenders, and without cash it cannot be sent as `cash` either.
     const paid = tenders.length ? { tenders } : usesOtherRegister() && payment.way !== 'free' ? { tenders: [{ method: 'register' as const }] } : { kind: payment.way === 'free' ? ('comp' as const) : ('cash' as const) };
-    const phone = reservation?.phone || this.buyer.phone;
+    const phone = this.buyer.phone.trim();
     const buyer = { name: this.buyer.name.trim(), email: this.buyer.email.trim(), ...(phone ? { phone } : {}), language: this.buyer.language };
     const beyond = beyondLimit || items.some(({ overrides }) => overrides.includes('group'));
     const waiver = payment.way === 'free' ? { free_places: 0, fees: false, reason: this.terms.reason.trim() } : this.waiver;
-    const body = { holds: items.map(({ hold }) => hold.id), customer: this.buyer.customer, payment: { method: 'box_office', ...paid }, ...(beyond ? { beyond_limit: true } : {}), ...(buyer.name || buyer.email ? { buyer } : {}), waiver };
+    const body = { holds: items.map(({ hold }) => hold.id), customer: this.buyer.customer, payment: { method: 'box_office', ...paid }, ...(beyond ? { beyond_limit: true } : {}), ...(buyer.name || buyer.email || phone ? { buyer } : {}), waiver };
     try {
       await this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {
@@ -406,6 +407,7 @@ export class Sale {
     const staysInSale = this.others.some(({ showtime }) => location.pathname === `/admin/desk/${showtime.id}`);
     if (wholeSale.isOnlyOpened && this.isAllReserved && !staysInSale) for (const { showtime } of this.items) dropItem(showtime.id);
     else if (this.held && (!this.reservation || saleItems().length)) keepItem(this.#item(this.held));
+    keepBuyer({ ...this.buyer });
   }
 
   #item(hold: Hold): SaleItem {
@@ -449,6 +451,7 @@ export class Sale {
 
   async #sold(sold: Sold): Promise<void> {
     this.busy = true;
+    updateRecord(sold.order.customer, this.buyer);
     const note = [...new Set(this.items.map((item) => item.reservation?.note))].filter(Boolean).join('\n');
     // An order cannot be placed with a note. The sale stands even if adding it fails.
     const params = { path: { order: sold.order.id } };

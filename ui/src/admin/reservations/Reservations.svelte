@@ -9,6 +9,7 @@
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
+  import RecordNotices from '../customers/RecordNotices.svelte';
   import { placesIn, ticketsIn } from '../desk/places';
   import Head from '../frame/Head.svelte';
   import { Paged } from '../paged.svelte';
@@ -51,6 +52,7 @@
 </script>
 
 <Head title={tell('nav.reservations')}>{#if may('sell')}<a class="button main" href="/admin/desk">{word('reserve.new')}</a>{/if}</Head>
+<RecordNotices />
 <form class="above" role="search" onsubmit={find}>
   <label class="field"><span>{tell('orders.buyer')}</span><input type="search" autocomplete="off" maxlength="200" bind:value={search} /></label>
   <button class="button">{tell('orders.find')}</button>

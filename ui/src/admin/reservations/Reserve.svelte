@@ -8,9 +8,12 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { type Caller, callerFor, callerOf } from '../customers/caller';
+  import CallerRecord from '../customers/CallerRecord.svelte';
   import Chosen from '../customers/Chosen.svelte';
   import type { Customer } from '../customers/customer';
   import NameField from '../customers/NameField.svelte';
+  import { updateRecord } from '../customers/record-updates.svelte';
   import { placesIn, ticketsIn } from '../desk/places';
   import { word as deskWord } from '../desk/words';
   import Refusal from '../Refusal.svelte';
@@ -20,7 +23,6 @@
   import { word } from './words';
 
   type Reservation = Schemas['Reservation'];
-  /** `known` is the reservation to change, or what is known of the buyer for a new one. */
   type Props = {
     parts: (Dated & { hold: Schemas['Hold']; title: string })[];
     zone: string;
@@ -29,29 +31,34 @@
     terms: Partial<Schemas['Waiver']> | null | undefined;
     /** Set if the terms are new or have changed. */
     waiver?: Schemas['Waiver'];
-    known: Partial<Reservation>;
+    /** The reservation to change. */
+    known?: Partial<Reservation>;
+    /** What the desk has taken down so far. */
+    caller?: Caller;
     ticketsLink?: string;
     onmove?: () => void;
     ondone: (reservation: Reservation) => void;
     onno: () => void;
   };
-  let { parts, zone, total, terms, waiver, known, ticketsLink, onmove, ondone, onno }: Props = $props();
+  let { parts, zone, total, terms, waiver, known = {}, caller, ticketsLink, onmove, ondone, onno }: Props = $props();
   const dates = $derived(parts.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt)));
   const tickets = $derived(parts.reduce((sum, { hold }) => sum + ticketsIn(hold), 0));
   const work = new Work();
-  let who = $state(untrack(() => ({ name: known.name ?? '', email: known.email ?? '', phone: known.phone ?? '', note: known.note ?? '', language: known.language ?? language(), customer: known.customer })));
+  let who = $state(untrack(() => ({ ...(caller ?? callerOf(known, known.language ?? language())), note: known.note ?? '' })));
   let deadline = $state(untrack(() => deadlineOf(dates[0]?.startsAt ?? '', zone, now(), known.hold && { minutes: known.minutes_before, at: known.hold.expires_at })));
   let reason = $state(untrack(() => waiver?.reason ?? ''));
 
   function pick(customer?: Customer): void {
-    who = { ...who, customer: customer?.id, name: customer?.name ?? '', email: customer?.emails[0] ?? '', phone: customer?.phone ?? '' };
+    who = { ...callerFor(customer, who.language), note: who.note };
   }
   const save = () => work.do(async () => {
     const [email, phone] = [who.email.trim(), who.phone.trim()];
     const [hold = '', ...more] = dates.map((part) => part.hold.id);
     const sale = { hold, more_holds: more.length ? more : undefined, waiver: waiver && { ...waiver, reason: reason.trim() } };
     const body = { ...sale, customer: who.customer, name: who.name.trim(), note: who.note.trim(), language: who.language, ...(email ? { email } : {}), ...(phone ? { phone } : {}), ...bodyOf(deadline, zone) };
-    ondone(await given(client.POST('/api/v1/reservations', { body })));
+    const reservation = await given(client.POST('/api/v1/reservations', { body }));
+    updateRecord(reservation.customer, who);
+    ondone(reservation);
   });
 </script>
 
@@ -77,5 +84,6 @@
   {/if}
   <DeadlineFields bind:deadline {dates} {zone} />
   <label class="field"><span>{word('reserve.note')} <span class="dim">{say('optional')}</span></span><input maxlength="500" autocomplete="off" bind:value={who.note} /></label>
+  <CallerRecord caller={who} onanswers={(answers) => (who.answers = answers)} />
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

@@ -1,0 +1,63 @@
+<!-- Says what a sale or reservation adds to the customer's record, and asks for consent to marketing. -->
+<script lang="ts">
+  import { additionsTo, type Answer, type Caller, type Channel, channelsOf, getsRecord, typedContact } from './caller';
+  import ConsentQuestion from './ConsentQuestion.svelte';
+  import { type Profile, readCustomer } from './customer';
+  import { word } from './words';
+
+  let { caller, onanswers }: { caller: Caller; onanswers: (answers: Answer[]) => void } = $props();
+  const id = $derived(caller.customer);
+  const reading = $derived(id ? readCustomer(id) : undefined);
+  const typed = $derived(typedContact(caller));
+
+  const differsFrom = ({ emails, phone }: Profile): boolean =>
+    !!(typed.phone && phone && typed.phone !== phone) ||
+    !!(typed.email && emails.length && !emails.some((one) => one.toLowerCase() === typed.email.toLowerCase()));
+
+  function setAnswer(channel: Channel, answer: Answer | undefined): void {
+    const others = caller.answers.filter((one) => one.channel !== channel);
+    onanswers(answer ? [...others, answer] : others);
+  }
+</script>
+
+{#await reading then record}
+  {@const channels = channelsOf(caller, record)}
+  {@const additions = record && additionsTo(record, caller)}
+  {#if caller.phone && !caller.name.trim() && !getsRecord(caller)}<p class="small dim">
+      {word('cus.record.needs_name')}
+    </p>{/if}
+  {#if additions?.phone}<p class="small dim">{word('cus.record.adds_phone')}</p>{/if}
+  {#if additions?.emails}<p class="small dim">{word('cus.record.adds_email')}</p>{/if}
+  {#if record && differsFrom(record)}<p class="small dim">{word('cus.record.differs')}</p>{/if}
+  {#if channels.length}
+    <fieldset>
+      <legend>{word('cus.consent')}</legend>
+      <div class="stack">
+        {#each channels as channel (`${id} ${channel}`)}
+          <ConsentQuestion
+            {channel}
+            earlier={record?.consents.find((one) => one.channel === channel && one.state !== 'unconfirmed')}
+            answer={caller.answers.find((one) => one.channel === channel)}
+            onanswer={(answer) => setAnswer(channel, answer)}
+          />
+        {/each}
+      </div>
+    </fieldset>
+  {/if}
+{:catch}
+  <p class="small dim">{word('cus.record.unread')}</p>
+{/await}
+
+<style>
+  p {
+    margin: 0;
+  }
+  legend {
+    margin-block-end: var(--s1);
+    font-size: var(--t-xs);
+    font-weight: 600;
+  }
+  .stack {
+    gap: var(--s2);
+  }
+</style>

@@ -1,0 +1,69 @@
+<!-- What a sale or reservation could not save to its customer's record. -->
+<script lang="ts">
+  import { list } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import { tell } from '../words';
+  import { type RecordUpdate, recordUpdates } from './record-updates.svelte';
+  import { word } from './words';
+
+  /** `onback` is called when a notice has gone, and the focus with it. */
+  let { onback }: { onback?: () => void } = $props();
+
+  async function retry(update: RecordUpdate): Promise<void> {
+    await update.save();
+    if (!update.hasFailed) onback?.();
+  }
+  function dismiss(update: RecordUpdate): void {
+    update.dismiss();
+    onback?.();
+  }
+</script>
+
+<svelte:window
+  onbeforeunload={(event) => recordUpdates().some((one) => one.hasFailed || one.work.busy) && event.preventDefault()}
+/>
+
+{#each recordUpdates() as update (update)}
+  {@const { customer, caller, hasFailed, keptRefusals, isEmailTaken, work } = update}
+  {@const name = caller.name || caller.email}
+  {#if hasFailed || (!work.busy && (keptRefusals.length || isEmailTaken))}
+    <div class="note warn row" role="alert" data-record-notice>
+      <div class="what">
+        {#if hasFailed}
+          <p>{word(caller.answers.length ? 'cus.record.failed' : 'cus.record.failed.details', { name })}</p>
+          {#if work.problem?.detail}<p class="small">{work.problem.detail}</p>{/if}
+        {/if}
+        {#if keptRefusals.length}
+          <p>
+            {word('cus.record.refused', {
+              name,
+              channels: list(keptRefusals.map((one) => word(`cus.channel.${one}`))),
+            })}
+          </p>
+        {/if}
+        {#if isEmailTaken}<p>{word('cus.record.email_taken', { name, email: caller.email })}</p>{/if}
+      </div>
+      {#if hasFailed && customer}
+        <button class="button" type="button" aria-disabled={work.busy} onclick={() => retry(update)}>
+          {say('retry')}
+        </button>
+      {/if}
+      {#if customer}<a href="/admin/customer/{customer}">{word('cus.history.open')}</a>{/if}
+      <button class="button quiet" type="button" onclick={() => dismiss(update)}>{tell('download.dismiss')}</button>
+    </div>
+  {/if}
+{/each}
+
+<style>
+  .note {
+    flex-basis: 100%;
+    max-inline-size: none;
+  }
+  .what {
+    flex: 1 1 18rem;
+    overflow-wrap: anywhere;
+  }
+  p {
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,70 @@
+// The person whom a clerk sells to or reserves for, and what their customer record can gain from it.
+import type { Schemas } from '../../api/client';
+import { CHANNELS } from '../../marketing/channels';
+import type { Details } from './customer';
+
+export type Channel = Schemas['MarketingChannel'];
+type Contact = { email: string; phone: string };
+
+export type Answer = Required<Schemas['MarketingAnswer']> & {
+  /** The time of the answer that the clerk saw and chose to replace. */
+  replaces?: string;
+};
+
+export type Caller = Contact & {
+  name: string;
+  language: string;
+  customer?: string;
+  answers: Answer[];
+  /** The details that were filled in from a record or a reservation, and not typed now. */
+  known?: Contact;
+};
+
+export const unknownCaller = (language: string): Caller => ({ name: '', email: '', phone: '', language, answers: [] });
+
+export function callerOf(
+  from: Partial<Pick<Schemas['Reservation'], 'name' | 'email' | 'phone' | 'customer'>>,
+  language: string,
+): Caller {
+  const known = { email: from.email ?? '', phone: from.phone ?? '' };
+  return { ...known, name: from.name ?? '', language, customer: from.customer ?? undefined, answers: [], known };
+}
+
+export const callerFor = (customer: (Details & { id: string }) | undefined, language: string): Caller =>
+  callerOf({ ...customer, email: customer?.emails[0], customer: customer?.id }, language);
+
+export const hasDetails = ({ name, email, phone }: Caller): boolean => !!(name || email || phone);
+
+/** Leaves out what was filled in, because an old reservation must not bring back a detail that has been removed. */
+export function typedContact({ email, phone, known }: Caller): Contact {
+  const typed = (now: string, before = '') => (now.trim() === before ? '' : now.trim());
+  return { email: typed(email, known?.email), phone: typed(phone, known?.phone) };
+}
+
+/** The typed details that a record lacks. Those that it has are never replaced. */
+export function additionsTo(record: Details, caller: Caller): Partial<Details> {
+  const { email, phone } = typedContact(caller);
+  return { ...(email && !record.emails.length && { emails: [email] }), ...(phone && !record.phone && { phone }) };
+}
+
+/** The server makes a record from an e-mail address, or from a name with a phone number. */
+export const getsRecord = ({ customer, name, email, phone }: Caller): boolean =>
+  !!(customer || email.trim() || (name.trim() && /\d/.test(phone)));
+
+/** The channels for which the caller's record will have a contact detail. */
+export function channelsOf(caller: Caller, record?: Details): Channel[] {
+  if (!getsRecord(caller)) return [];
+  const { emails, phone, postal_address } = record
+    ? { ...record, ...additionsTo(record, caller) }
+    : { emails: [caller.email.trim()], phone: caller.phone, postal_address: '' };
+  const hasPhone = /\d/.test(phone);
+  const isReachable = { email: !!emails[0], post: !!postal_address, phone: hasPhone, sms: hasPhone };
+  return CHANNELS.filter((channel) => isReachable[channel]);
+}
+
+/** A typed address may turn out to belong to somebody who has said no, which the clerk could not see. */
+export const liftsUnseenRefusal = (answer: Answer, consents: Schemas['MarketingConsent'][]): boolean =>
+  answer.granted &&
+  consents.some(
+    ({ channel, state, at }) => channel === answer.channel && state === 'refused' && at !== answer.replaces,
+  );
