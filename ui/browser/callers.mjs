@@ -38,6 +38,10 @@ export const callers = (demo) => ({
     await page.keyboard.press('Tab');
     await page.keyboard.type(IVY.phone);
     assert.deepEqual(await channels(page), ['phone', 'sms']);
+    const [questions, sell] = await Promise.all(
+      ['[data-questions]', '.next'].map((one) => page.locator(one).boundingBox()),
+    );
+    assert.ok(questions.y + questions.height <= sell.y, 'the button does not cover the questions');
     for (const key of ['Tab', 'Tab', 'Tab', 'ArrowRight', 'Tab', 'ArrowRight', 'ArrowRight'])
       await page.keyboard.press(key);
     await look(page, 'caller-desk');

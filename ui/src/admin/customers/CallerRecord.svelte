@@ -1,5 +1,6 @@
 <!-- Says what a sale or reservation adds to the customer's record, and asks for consent to marketing. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { additionsTo, type Answer, type Caller, type Channel, channelsOf, getsRecord, typedContact } from './caller';
   import ConsentQuestion from './ConsentQuestion.svelte';
   import { type Profile, readCustomer } from './customer';
@@ -9,6 +10,20 @@
   const id = $derived(caller.customer);
   const reading = $derived(id ? readCustomer(id) : undefined);
   const typed = $derived(typedContact(caller));
+
+  let questions: HTMLElement | undefined = $state();
+
+  // The questions that a typed number or address brings up may be below the edge of the window.
+  $effect(() => {
+    if (typed.phone || typed.email) void tick().then(reveal);
+  });
+  function reveal(): void {
+    const field = document.activeElement;
+    if (!field?.matches('[type=tel], [type=email]') || !field.closest('form')?.contains(questions ?? null)) return;
+    // With a phone's keyboard open there may be no room for both, and then the field comes first.
+    questions?.scrollIntoView({ block: 'nearest' });
+    field.scrollIntoView({ block: 'nearest' });
+  }
 
   const differsFrom = ({ emails, phone }: Profile): boolean =>
     !!(typed.phone && phone && typed.phone !== phone) ||
@@ -30,7 +45,7 @@
   {#if additions?.emails}<p class="small dim">{word('cus.record.adds_email')}</p>{/if}
   {#if record && differsFrom(record)}<p class="small dim">{word('cus.record.differs')}</p>{/if}
   {#if channels.length}
-    <fieldset>
+    <fieldset bind:this={questions} data-questions>
       <legend>{word('cus.consent')}</legend>
       <div class="stack">
         {#each channels as channel (`${id} ${channel}`)}

@@ -120,5 +120,6 @@
   @media (width > 50em) and (height > 30em) {
     .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); }
     form :global(:is(input, button)) { scroll-margin-block-end: var(--last-height); }
+    form :global(:is([type='tel'], [type='email'], select, [data-questions], [data-questions] *)) { scroll-margin-block: 4rem calc(var(--last-height) + 5rem); }
   }
 </style>
