@@ -1,7 +1,7 @@
 // A caller's contact details and consent: taken in a sale or reservation, and changed later.
 import assert from 'node:assert/strict';
 import { button, clerk, focused, hold, look, shows } from './clerk.mjs';
-import { until } from './demo.mjs';
+import { letters, until } from './demo.mjs';
 import { smallHouse } from './small-house.mjs';
 
 const IVY = { name: 'Ivy Marsh', email: 'ivy.marsh@example.org', phone: '07700 900412' };
@@ -27,6 +27,44 @@ function hasAnswers({ call }, customer, expected) {
 }
 
 export const callers = (demo) => ({
+  'customers: new contact details reach upcoming bookings, and so does a cancellation': async () => {
+    const house = await smallHouse(demo, 'Flint Street');
+    const { call, showtime } = house;
+    const old = { ...IVY, email: `ivy.${Date.now()}@example.org` };
+    const email = `new.${old.email}`;
+    const { id, customer } = await house.sell(['adult'], 'cash', old);
+    const held = await call('POST', `/showtimes/${showtime}/holds`, { places: ['r0s1'] });
+    await call('POST', '/reservations', { hold: held.id, ...old });
+    const buyer = async () => (await call('GET', `/orders/${id}`)).buyer;
+    const page = await clerk(demo, `/admin/customer/${customer}`, await house.member('box_office'));
+    const dialog = page.getByRole('dialog');
+    const box = dialog.getByLabel('Also update 2 upcoming bookings');
+
+    // Enter comes before the box has appeared.
+    await button(page, 'Edit details').click();
+    await field(dialog, /^E-mail/).fill(email);
+    await page.keyboard.press('Enter');
+    await page.getByText('2 upcoming bookings now have the new details.').waitFor();
+    assert.equal((await buyer()).email, email);
+    await look(page, 'caller-updated');
+
+    await button(page, 'Edit details').click();
+    await field(dialog, 'Phone').fill('07700 900999');
+    assert.ok(await box.isChecked());
+    await look(page, 'caller-edit');
+    await box.uncheck();
+    await button(dialog, 'Save').click();
+    await page.getByText('2 upcoming bookings still have the old details.').waitFor();
+    assert.equal((await buyer()).phone, IVY.phone);
+
+    await call('PATCH', `/showtimes/${showtime}`, { state: 'cancelled' });
+    const isTold = async (address) =>
+      (await letters(demo, address)).some(({ to, subject }) => to === address && /cancelled/i.test(subject));
+    await until('the cancellation goes to the new address', () => isTold(email));
+    assert.equal(await isTold(old.email), false);
+    assert.deepEqual(page.complaints, []);
+  },
+
   'customers: the desk takes a new caller’s phone number and consent by keyboard, and in a reservation': async () => {
     const house = await smallHouse(demo, 'Lantern Row');
     const page = await clerk(demo, `/admin/desk/${house.showtime}`, await house.member('box_office'));

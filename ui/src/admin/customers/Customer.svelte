@@ -10,6 +10,7 @@
   import { tell } from '../words';
   import AccessNeeds from './AccessNeeds.svelte';
   import Account from './Account.svelte';
+  import type { Bookings } from './bookings';
   import Choose from './Choose.svelte';
   import Consents from './Consents.svelte';
   import { contactLine, type Customer, customerName, pathOf, type Profile } from './customer';
@@ -32,10 +33,12 @@
   let asks: 'edit' | 'merge' | undefined = $state();
   let isLinking = $state(false);
   let isErased = $state(false);
+  let bookings: Bookings | undefined = $state.raw();
 
   const load = () =>
     work.do(async () => {
       const wanted = customer?.id ?? id;
+      bookings = undefined;
       const request = client.GET('/api/v1/customers/{customer}', pathOf(wanted));
       // Everything appears at once, so that no notice moves a button from under the pointer.
       const [found, { response }, duplicates, list] = await Promise.all([
@@ -52,6 +55,7 @@
   onMount(load);
   const close = () => (asks = other = undefined);
   const changed = () => load().then(close);
+  const saved = (_: Profile, outcome: Bookings) => changed().then(() => (bookings = outcome));
 </script>
 
 {#if isErased || work.problem?.status === 404}
@@ -71,6 +75,14 @@
     <a class="button main" href="/admin/desk?customer={customer.id}">{word('cus.sell')}</a>
   </Head>
   {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+  <div role="status" class:vh={!bookings?.count}>
+    {#if bookings?.count}
+      <p class="note" class:warn={!bookings.areUpdated}>
+        {word('cus.saved')}
+        {word(bookings.areUpdated ? 'cus.bookings.updated' : 'cus.bookings.kept', { n: bookings.count })}
+      </p>
+    {/if}
+  </div>
   <div class="record">
     <div class="stack">
       <AccessNeeds {customer} />
@@ -105,7 +117,7 @@
     <History {customer} onchange={load} />
   </div>
   {#if asks === 'edit'}
-    <Edit {customer} {etag} onstale={load} onsaved={changed} onno={close} />
+    <Edit {customer} {etag} onstale={load} onsaved={saved} onno={close} />
   {:else if other}
     <Merge pair={[customer, other]} ondone={changed} onno={close} />
   {:else if asks === 'merge'}

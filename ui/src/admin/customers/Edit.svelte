@@ -6,8 +6,10 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
+  import { type Bookings, countBookings } from './bookings';
   import { type Details, pathOf, type Profile } from './customer';
   import { changedFields, formOf, patchOf } from './form';
+  import UpdateBookings from './UpdateBookings.svelte';
   import { word } from './words';
 
   /** `onstale` reads `customer` and `etag` again. */
@@ -15,7 +17,7 @@
     customer?: Profile;
     etag?: string;
     onstale?: () => Promise<void>;
-    onsaved: (saved: Profile) => unknown;
+    onsaved: (saved: Profile, bookings: Bookings) => unknown;
     onno: () => void;
   };
   let { customer, etag, onstale, onsaved, onno }: Props = $props();
@@ -28,15 +30,25 @@
   const before = untrack(() => formOf(customer));
   const form = $state({ ...before });
   const latest = $derived(formOf(customer));
+  const patch = $derived(patchOf(before, form));
+  let updatesBookings = $state(true);
 
   const save = () =>
     work.do(async () => {
-      const body = patchOf(before, form) as Details;
+      const body = patch as Details;
+      // Save may be pressed before the box has appeared, or while it shows the number for an earlier input.
+      const count = customer ? await countBookings(customer.id, body) : 0;
+      const areUpdated = updatesBookings && count > 0;
+      const query = areUpdated ? { update_bookings: true } : {};
       const request = customer
-        ? client.PATCH('/api/v1/customers/{customer}', { ...pathOf(customer.id), headers: { 'if-match': etag }, body })
+        ? client.PATCH('/api/v1/customers/{customer}', {
+            params: { ...pathOf(customer.id).params, query },
+            headers: { 'if-match': etag },
+            body,
+          })
         : client.POST('/api/v1/customers', { body });
       if ((await request).response.status === 412) await onstale?.();
-      await onsaved(await given(request));
+      await onsaved(await given(request), { count, areUpdated });
     });
 </script>
 
@@ -66,6 +78,11 @@
       <input autocomplete="off" autocapitalize="off" spellcheck="false" bind:value={form[field]} />
       <span class="hint">{word(`cus.field.${field}.hint`)}</span>
     </label>
+    {#if customer && field === 'emails'}<UpdateBookings
+        customer={customer.id}
+        {patch}
+        bind:checked={updatesBookings}
+      />{/if}
   {/each}
   {#each TEXTS as [field, maxlength] (field)}
     <label class="field">
