@@ -55,7 +55,12 @@ export async function look(page, what) {
 }
 export const shows = (cells, ...expected) => until(`the page shows ${expected}`, async () => (await cells.allTextContents()).join() === expected.join(), 30_000);
 
-export async function downloaded(page, control) {
-  const [file] = await Promise.all([page.waitForEvent('download'), control.click()]);
+export async function confirmDownload(page, password) {
+  await page.getByLabel('Your password').fill(password);
+  await button(page.getByRole('dialog'), 'Download').click();
+}
+/** Give the password if the page asks for it first. */
+export async function downloaded(page, control, password = undefined) {
+  const [file] = await Promise.all([page.waitForEvent('download'), control.click().then(() => password && confirmDownload(page, password))]);
   return readFileSync(await file.path(), 'utf8');
 }

@@ -132,7 +132,7 @@ export const customers = (demo) => ({
     await dialog.getByLabel('Name').fill('Spring mailing');
     await button(dialog, 'Save').click();
     await nav(page, 'Spring mailing');
-    assert.deepEqual((await downloaded(page, button(page, 'Export CSV'))).match(/\w+@/g), ['joerg@']);
+    assert.deepEqual((await downloaded(page, button(page, 'Export CSV'), owner.password)).match(/\w+@/g), ['joerg@']);
     await look(page, 'customers');
 
     await page.getByRole('link', { name: 'Possible duplicates' }).click();

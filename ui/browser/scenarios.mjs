@@ -35,6 +35,7 @@ const FILES = {
   'desk-exchanges.mjs': 'deskExchanges',
   'customers.mjs': 'customers',
   'callers.mjs': 'callers',
+  'export.mjs': 'exportEverything',
   'customer-credit.mjs': 'customerCredit',
   'today.mjs': 'today',
   'promoter.mjs': 'promoter',

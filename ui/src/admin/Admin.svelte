@@ -89,7 +89,7 @@
   {#if house && may('manage')}{#key house}<Watch {address} />{/key}{/if}
   {#if known() && !works()}<footer class="foot no-print"><Choices /></footer>{/if}
 </div>
-{#if confirmation.answer}<ConfirmPassword onanswer={confirmation.answer} />{/if}
+{#if confirmation.answer}<ConfirmPassword purpose={confirmation.purpose} onanswer={confirmation.answer} />{/if}
 {#if finding}{#await import('./frame/Palette.svelte') then { default: Palette }}<Palette onclose={() => (finding = false)} />{/await}{/if}
 
 <style>

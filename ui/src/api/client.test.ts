@@ -52,7 +52,7 @@ test('a request that the page cancels is not repeated and closes no connections'
   expect(fetch).toHaveBeenCalledOnce();
 });
 
-test.each(['reports?by=method', 'months/2019-03/download?language=en', 'orders.csv', 'customer-counts?visits=3', 'customers?coming_days=7', 'customer-export?format=xlsx'])('%s is asked for once, although it takes most of a minute', async (path) => {
+test.each(['reports?by=method', 'months/2019-03/download?language=en', 'orders.csv', 'customer-counts?visits=3', 'customers?coming_days=7', 'customer-export?format=xlsx', 'organizations/org_1/export'])('%s is asked for once, although it takes most of a minute', async (path) => {
   vi.useFakeTimers();
   const slow = () => new Promise<Response>((done) => setTimeout(() => done(new Response('all')), 50_000));
   const fetch = vi.fn((_: string, { signal }: { signal: AbortSignal }) => Promise.race([slow(), silence(signal)]));

@@ -23,6 +23,9 @@ const LONG_MS = 60_000;
 /** Reports and exports may read years of orders, and asking again would only start that anew. It includes the download. */
 const REPORT_MS = 15 * 60_000;
 const REPORTS = /^\/api\/v1\/(reports|ledger|sales|months\/[^?]+|customer-(export|counts|duplicates)|[^?]+\.csv)(\?|$)/;
+/** The export of everything may be gigabytes on a slow line. It shows its progress and can be cancelled. */
+const EXPORT_MS = 24 * 3_600_000;
+const EXPORT = /^\/api\/v1\/organizations\/\w+\/export$/;
 /** Without a name to search for, a filter may read every customer. */
 const CUSTOMER_SCAN = /^\/api\/v1\/customers\?(?!(.*&)?q=)/;
 const LARGE_BYTES = 64 * 1024;
@@ -59,7 +62,7 @@ async function attempt(node: string, path: string, request: Request, body: Array
   if (least) headers.set('x-min-log-index', String(least));
   const size = body?.byteLength ?? 0;
   const isLong = size > LARGE_BYTES || CUSTOMER_SCAN.test(path) || headers.get('content-type')?.startsWith('image/') || /\/test(-payment)?$|cluster\/\w+\/settings$/.test(path);
-  const signal = deadline((REPORTS.test(path) ? REPORT_MS : isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000, request.signal);
+  const signal = deadline((EXPORT.test(path) ? EXPORT_MS : REPORTS.test(path) ? REPORT_MS : isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000, request.signal);
   try {
     return await globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });
   } catch (error) {

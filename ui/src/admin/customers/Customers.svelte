@@ -3,13 +3,13 @@
   import { onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { language, say } from '../../i18n/words.svelte';
-  import { save } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
+  import { saveConfirmed } from '../frame/confirmed-download';
   import Head from '../frame/Head.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
-  import { credentials, may } from '../session.svelte';
+  import { may } from '../session.svelte';
   import { tell } from '../words';
   import type { Customer } from './customer';
   import Edit from './Edit.svelte';
@@ -62,7 +62,7 @@
   }
   function exportAs(format: string): void {
     const wanted = new URLSearchParams({ ...filters, format, language: language() });
-    void saving.do(() => save(`/api/v1/customer-export?${wanted}`, credentials(), `customers.${format}`));
+    void saving.do(() => saveConfirmed(`/api/v1/customer-export?${wanted}`, `customers.${format}`));
   }
 </script>
 

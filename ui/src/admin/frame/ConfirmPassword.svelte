@@ -1,4 +1,4 @@
-<!-- Asks for the password before a change to where money goes or how long data is kept. -->
+<!-- Asks for the password before a change to where money goes or how long data is kept, and before an export. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { client, given } from '../../api/client';
@@ -6,9 +6,10 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { who } from '../session.svelte';
+  import type { Purpose } from './confirmation.svelte';
   import { tell } from './words';
 
-  let { onanswer }: { onanswer: (token?: string) => void } = $props();
+  let { purpose, onanswer }: { purpose: Purpose; onanswer: (token?: string) => void } = $props();
   const work = new Work();
   let password = $state('');
   let isOpen = true;
@@ -26,12 +27,12 @@
 <Confirm
   titleId="password-title"
   title={tell('password.title')}
-  does={tell('password.do')}
+  does={tell(purpose === 'download' ? 'password.download.do' : 'password.do')}
   busy={work.busy}
   onyes={confirm}
   onno={() => onanswer()}
 >
-  <p>{tell('password.more')}</p>
+  <p>{tell(purpose === 'download' ? 'password.download.more' : 'password.more')}</p>
   <input hidden readonly autocomplete="username" value={who()} />
   <label class="field">
     <span>{tell('password.label')}</span>

@@ -10,9 +10,11 @@
     (bytes / 1e6).toLocaleString(language(), { style: 'unit', unit: 'megabyte', maximumFractionDigits: 1 });
 </script>
 
+<svelte:window onbeforeunload={(event) => downloads.some(({ isLong }) => isLong) && event.preventDefault()} />
+
 <div class="downloads">
   {#each downloads as download (download)}
-    <Waiting text={tell('download.preparing', { name: download.name })}>
+    <Waiting text={tell('download.preparing', { name: download.name })} progress={download.progress}>
       {#if download.receivedBytes}<span class="num">{megabytes(download.receivedBytes)}</span>{/if}
       <button class="button small" type="button" onclick={download.cancel}>{tell('download.cancel')}</button>
     </Waiting>

@@ -1,9 +1,10 @@
 <!-- Says what staff are waiting for, unless it is over in a moment. -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import type { Progress } from '../../parts/downloads.svelte';
 
   const DELAY_MS = 1_000;
-  let { text, children }: { text: string; children?: Snippet } = $props();
+  let { text, progress, children }: { text: string; progress?: Progress; children?: Snippet } = $props();
   let isShown = $state(false);
   onMount(() => {
     const timer = setTimeout(() => (isShown = true), DELAY_MS);
@@ -14,7 +15,8 @@
 {#if isShown}
   <div class="note row no-print">
     <span aria-live="polite">{text}</span>
-    <progress aria-label={text}></progress>
+    {#if progress}<progress aria-label={text} max={progress.total} value={progress.done}></progress>
+    {:else}<progress aria-label={text}></progress>{/if}
     {@render children?.()}
   </div>
 {/if}

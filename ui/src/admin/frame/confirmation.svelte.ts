@@ -2,14 +2,17 @@
 import { client, drawn } from '../../api/client';
 import { read } from '../../api/problem';
 
+export type Purpose = 'change' | 'download';
+
 /** `answer` is set while the dialog is open. Without a token, the refusal stands. */
-export const confirmation: { answer?: (token?: string) => void } = $state({});
+export const confirmation: { answer?: (token?: string) => void; purpose: Purpose } = $state({ purpose: 'change' });
 
 /** A body can be read only once. */
 const copies = new WeakMap<Request, Request>();
 
-function askForToken(): Promise<string | undefined> {
+export function askForToken(purpose: Purpose): Promise<string | undefined> {
   const earlier = confirmation.answer;
+  confirmation.purpose = purpose;
   return new Promise((resolve) => {
     confirmation.answer = (token) => {
       confirmation.answer = undefined;
@@ -36,7 +39,7 @@ client.use({
     if (!copy || response.status !== 403) return response;
     // The request's time limit aborts an unread body, and the dialog may stay open for longer than that.
     const refusal = new Response(await response.arrayBuffer(), response);
-    const token = (await needsPassword(refusal)) && (await askForToken());
+    const token = (await needsPassword(refusal)) && (await askForToken('change'));
     if (!token) return refusal;
     // Other middleware may have added headers since the copy was made.
     request.headers.forEach((value, name) => copy.headers.set(name, value));

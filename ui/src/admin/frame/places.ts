@@ -94,6 +94,7 @@ export const places: Record<string, Place> = {
   keys: { under: ['settings'], for: ['own'], load: () => import('../Keys.svelte') },
   apps: { under: ['settings'], for: ['own'], load: () => import('../apps/Apps.svelte') },
   webhooks: { under: ['settings'], for: ['own'], load: () => import('../webhooks/Webhooks.svelte') },
+  export: { under: ['settings'], for: ['own'], load: () => import('../export/Export.svelte') },
   audit: { under: ['settings'], for: ['own', 'operator'], load: () => import('../audit/Audit.svelte') },
   services: { under: ['settings'], for: ['operator'], load: () => import('../services/Services.svelte') },
   health: { under: ['settings'], for: ['operator'], load: () => import('../health/Health.svelte') },

@@ -133,6 +133,7 @@ export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
     return { value: n ? word('settings.privacy.months', { n }) : word('settings.privacy.always') };
   },
   moving: () => ({ value: word('settings.moving.about') }),
+  export: () => ({ value: word('settings.export.about') }),
   async health() {
     const { nodes, conditions } = await given(client.GET('/api/v1/cluster/health'));
     const value = word('settings.health.nodes', { n: nodes.filter((node) => node.responds).length, all: nodes.length });

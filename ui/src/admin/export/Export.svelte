@@ -1,0 +1,64 @@
+<!-- Downloads all of the organisation's data as one ZIP file. -->
+<script lang="ts">
+  import { client, given } from '../../api/client';
+  import { downloads, type Progress } from '../../parts/downloads.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { saveConfirmed } from '../frame/confirmed-download';
+  import Head from '../frame/Head.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { organization } from '../session.svelte';
+  import { word as settings } from '../settings/words';
+  import { word } from './words';
+
+  let { id: _ }: { id: string } = $props();
+  const NAME = 'export.zip';
+  const work = new Work();
+  let savedAs: string | undefined = $state();
+  // The download goes on while the owner visits other pages.
+  const isRunning = $derived(downloads.some(({ name }) => name === NAME));
+
+  async function readProgress(organization: string): Promise<Progress | undefined> {
+    const params = { path: { organization } };
+    const progress = await given(client.GET('/api/v1/organizations/{organization}/export/progress', { params }));
+    return progress.running && progress.total ? progress : undefined;
+  }
+  function start(): void {
+    if (work.busy || isRunning) return;
+    const id = organization() ?? '';
+    savedAs = undefined;
+    void work.do(async () => {
+      savedAs = await saveConfirmed(`/api/v1/organizations/${id}/export`, NAME, () => readProgress(id));
+    });
+  }
+</script>
+
+<Head title={settings('settings.export')} />
+<section class="slip stack">
+  <p>{word('takeout.contents')}</p>
+  <p>{word('takeout.readme')}</p>
+  <p class="note warn">{word('takeout.care')}</p>
+  <div class="row">
+    <!-- Not `disabled`, so that the focus can return here from the password dialog. -->
+    <button class="button main" type="button" aria-disabled={work.busy || isRunning} onclick={start}>
+      {settings('settings.export')}
+    </button>
+    <span role="status">
+      {#if isRunning}{word('takeout.running')}{:else if savedAs}{word('takeout.done', { name: savedAs })}{/if}
+    </span>
+  </div>
+  {#if work.problem?.reason === 'export-running'}
+    <p class="note bad" role="alert">{word('takeout.busy')}</p>
+  {:else if work.problem?.status === 0}
+    <p class="note bad" role="alert">{word('takeout.broken')}</p>
+  {:else if work.problem}<Refusal problem={work.problem} />{/if}
+</section>
+
+<style>
+  section {
+    max-inline-size: 44rem;
+    overflow-wrap: anywhere;
+  }
+  p {
+    margin: 0;
+  }
+</style>
