@@ -13,6 +13,7 @@
     await update.save();
     if (!update.hasFailed) onback?.();
   }
+  const reveal = (notice: HTMLElement) => notice.scrollIntoView({ block: 'nearest' });
   function dismiss(update: RecordUpdate): void {
     update.dismiss();
     onback?.();
@@ -27,7 +28,7 @@
   {@const { customer, caller, hasFailed, keptRefusals, isEmailTaken, work } = update}
   {@const name = caller.name || caller.email}
   {#if hasFailed || (!work.busy && (keptRefusals.length || isEmailTaken))}
-    <div class="note warn row" role="alert" data-record-notice>
+    <div class="note warn row" role="alert" data-record-notice use:reveal>
       <div class="what">
         {#if hasFailed}
           <p>{word(caller.answers.length ? 'cus.record.failed' : 'cus.record.failed.details', { name })}</p>
@@ -65,5 +66,11 @@
   }
   p {
     margin: 0;
+  }
+  /* Phones have the menu at the bottom. */
+  @media (max-width: 40em) {
+    .note {
+      scroll-margin-block: 5rem;
+    }
   }
 </style>
