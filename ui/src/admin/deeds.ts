@@ -26,7 +26,7 @@ export function sentence(
   const name = role ? tell(`member.${role}`) : deed.name || '—';
   // Refunded as a whole, an order's tickets were not named.
   const action = deed.action === 'order_refunded' && !deed.count ? 'order_refunded.all' : deed.action;
-  const text = word(`did.${action}`, {
+  const text = word(action === 'customers_exported' && !deed.count ? 'did.customers_exported.all' : `did.${action}`, {
     who: actorOf(deed),
     whom: deed.object_name ?? word('audit.user.gone'),
     name,
