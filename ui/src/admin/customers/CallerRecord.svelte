@@ -25,9 +25,19 @@
     field.scrollIntoView({ block: 'nearest' });
   }
 
-  const differsFrom = ({ emails, phone }: Profile): boolean =>
-    !!(typed.phone && phone && typed.phone !== phone) ||
-    !!(typed.email && emails.length && !emails.some((one) => one.toLowerCase() === typed.email.toLowerCase()));
+  function hintsFor(record: Profile | undefined): string[] {
+    if (!record)
+      return caller.phone && !caller.name.trim() && !getsRecord(caller) ? [word('cus.record.needs_name')] : [];
+    const [{ phone, emails }, additions] = [record, additionsTo(record, caller)];
+    const hints = [];
+    if (additions.phone) hints.push(word('cus.record.adds_phone'));
+    else if (typed.phone && typed.phone !== phone) hints.push(word('cus.record.keeps_phone', { phone }));
+    if (additions.emails) hints.push(word('cus.record.adds_email'));
+    else if (typed.email && !emails.some((one) => one.toLowerCase() === typed.email.toLowerCase())) {
+      hints.push(word('cus.record.keeps_email', { email: emails[0] ?? '' }));
+    }
+    return hints;
+  }
 
   function setAnswer(channel: Channel, answer: Answer | undefined): void {
     const others = caller.answers.filter((one) => one.channel !== channel);
@@ -37,13 +47,7 @@
 
 {#await reading then record}
   {@const channels = channelsOf(caller, record)}
-  {@const additions = record && additionsTo(record, caller)}
-  {#if caller.phone && !caller.name.trim() && !getsRecord(caller)}<p class="small dim">
-      {word('cus.record.needs_name')}
-    </p>{/if}
-  {#if additions?.phone}<p class="small dim">{word('cus.record.adds_phone')}</p>{/if}
-  {#if additions?.emails}<p class="small dim">{word('cus.record.adds_email')}</p>{/if}
-  {#if record && differsFrom(record)}<p class="small dim">{word('cus.record.differs')}</p>{/if}
+  {#each hintsFor(record) as hint (hint)}<p class="small dim">{hint}</p>{/each}
   {#if channels.length}
     <fieldset bind:this={questions} data-questions>
       <legend>{word('cus.consent')}</legend>
@@ -66,6 +70,7 @@
 <style>
   p {
     margin: 0;
+    overflow-wrap: anywhere;
   }
   legend {
     margin-block-end: var(--s1);
