@@ -1,6 +1,7 @@
 //! Spreadsheets as tables: `.xlsx` (Excel) and `.ods` (LibreOffice) are XML files in a zip archive, which the browser unpacks itself.
-//! Loaded when somebody brings one. Of formats only this is read: which cells are dates, what is hidden or struck through, and the colours
+//! Loaded when somebody brings one. Of formats only this is read: which cells are dates, leading zeros, what is hidden or struck through, and the colours
 //! of cells, in which halls show their prices.
+import { shownDigits } from './digits';
 import type { Line } from './table';
 
 /** `hiddenColumns` count from 0. `isCut`: it has more lines or columns than are read. */
@@ -102,6 +103,12 @@ function datesOf(styles: Document): boolean[] {
   return all(styles, 'cellXfs').flatMap((of) => own(of, 'xf')).map((xf) => formats.has(named(xf, 'numFmtId')));
 }
 
+/** The number format of each style, unless it is a built-in one. */
+function formatsOf(styles: Document): (string | undefined)[] {
+  const codes = new Map(all(styles, 'numFmt').map((format) => [named(format, 'numFmtId'), named(format, 'formatCode')]));
+  return all(styles, 'cellXfs').flatMap((of) => own(of, 'xf')).map((xf) => codes.get(named(xf, 'numFmtId')));
+}
+
 const isOn = (value: string | null): boolean => value === '1' || value === 'true';
 /** Whether a row or column is hidden, by hand or by a filter, or has been dragged shut. */
 const isHidden = (of: Element, size: string): boolean => isOn(of.getAttribute('hidden')) || Number(of.getAttribute(size) ?? 1) === 0;
@@ -113,15 +120,18 @@ function strikesOf(styles: Document): boolean[] {
   return all(styles, 'cellXfs').flatMap((of) => own(of, 'xf')).map((xf) => fonts[Number(xf.getAttribute('fontId'))] ?? false);
 }
 
-async function excel(zip: Zip, withHidden: boolean): Promise<Sheet[]> {
+async function excel(zip: Zip, withHidden: boolean, withZeros: boolean): Promise<Sheet[]> {
   const [book, links, shared, styles] = await Promise.all(['xl/workbook.xml', 'xl/_rels/workbook.xml.rels', 'xl/sharedStrings.xml', 'xl/styles.xml'].map((name) => zip.xml(name))) as [Document, Document, Document, Document];
   const [colours, strikes] = [fillsOf(styles), strikesOf(styles)];
   const targets = new Map(all(links, 'Relationship').map((link) => [link.getAttribute('Id'), link.getAttribute('Target') ?? '']));
   const texts = all(shared, 'si').map(textOf);
   const from1904 = all(book, 'workbookPr').some((of) => ['1', 'true'].includes(named(of, 'date1904'))) ? datesOf(styles) : [];
+  const formats = withZeros ? formatsOf(styles) : [];
   const valueOf = (cell: Element): string => {
     const [type, value] = [cell.getAttribute('t'), own(cell, 'v')[0]?.textContent ?? ''];
     if (value && (type ?? 'n') === 'n' && from1904[Number(cell.getAttribute('s'))]) return String(Number(value) + DAYS_TO_1904);
+    const format = formats[Number(cell.getAttribute('s'))];
+    if (format && (type ?? 'n') === 'n') return shownDigits(value, format);
     // An error such as #N/A stays text, as in CSV: an empty price would mean the list price.
     return (type === 's' ? (texts[Number(value)] ?? '') : type === 'inlineStr' ? textOf(cell) : value).trim();
   };
@@ -158,7 +168,7 @@ async function excel(zip: Zip, withHidden: boolean): Promise<Sheet[]> {
   return sheets;
 }
 
-async function open(zip: Zip): Promise<Sheet[]> {
+async function open(zip: Zip, withZeros: boolean): Promise<Sheet[]> {
   const book = await zip.xml('content.xml');
   const colours = new Map(all(book, 'style').map((style) => [named(style, 'name'), all(style, 'table-cell-properties').map((of) => named(of, 'background-color')).join('').replace(/^(transparent|#ffffff)$/, '')]));
   const stylesWith = (part: string, test: (of: Element) => boolean) => new Set(all(book, 'style').filter((style) => all(style, part).some(test)).map((style) => named(style, 'name')));
@@ -180,7 +190,9 @@ async function open(zip: Zip): Promise<Sheet[]> {
       let [at, struck] = [0, false];
       for (const cell of [...row.children].filter((one) => one.localName.endsWith('table-cell'))) {
         const repeated = Number(named(cell, 'number-columns-repeated')) || 1;
-        const text = (named(cell, 'value-type') === 'float' ? named(cell, 'value') : own(cell, 'p').map((p) => p.textContent).join(' ')).trim();
+        const shown = own(cell, 'p').map((p) => p.textContent).join(' ');
+        const isNumber = named(cell, 'value-type') === 'float' && !(withZeros && /^[0+(][\d ()/-]+$/.test(shown));
+        const text = (isNumber ? named(cell, 'value') : shown).trim();
         const spans = Number(named(cell, 'number-rows-spanned')) || 1;
         if (spans > 1) merged.push({ top: line, left: at, bottom: line + spans - 1, right: at + (Number(named(cell, 'number-columns-spanned')) || 1) - 1 });
         // Empty cells are repeated to the end of the sheet.
@@ -197,10 +209,10 @@ async function open(zip: Zip): Promise<Sheet[]> {
   });
 }
 
-/** The tables of a spreadsheet that have anything in them. Throws [`NotASheet`]. */
-export async function sheetsOf(file: ArrayBuffer, { withHidden = false } = {}): Promise<Sheet[]> {
+/** The tables of a spreadsheet that have anything in them. `withZeros` reads postcodes and phone numbers as they are shown. Throws [`NotASheet`]. */
+export async function sheetsOf(file: ArrayBuffer, { withHidden = false, withZeros = false } = {}): Promise<Sheet[]> {
   const zip = new Zip(file);
-  const sheets = zip.has('xl/workbook.xml') ? await excel(zip, withHidden) : zip.has('content.xml') ? await open(zip) : undefined;
+  const sheets = zip.has('xl/workbook.xml') ? await excel(zip, withHidden, withZeros) : zip.has('content.xml') ? await open(zip, withZeros) : undefined;
   if (!sheets) throw new NotASheet('other');
   return sheets.filter(({ lines, hidden }) => lines.length && (withHidden || !hidden));
 }
