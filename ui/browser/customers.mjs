@@ -8,12 +8,13 @@ import { state, takeBest } from './visitor.mjs';
 const MARGARET = { name: 'Margaret Holloway', email: 'm.holloway@example.org', phone: '07700 900317' };
 const LIST = [
   'Stammgäste',
-  'Name;Vorname;E-Mail;Telefon;Newsletter',
-  'Müller;Jörg;joerg@example.org;030 5550123;ja',
-  'Müller;J.;jm@example.net;030/555 01 23;nein',
+  'Name;Vorname;E-Mail;Telefon;Newsletter;Keine Post;Geburtstag;Fax;Einwilligung',
+  'Müller;Jörg;joerg@example.org;030 5550123;ja;x;3.5.1961;;ja',
+  'Müller;J.;jm@example.net;030/555 01 23;ja',
   'Falsch;Fritz;fritz@;;',
   'Ohne;Olga;;;',
   'Müller;Ute;joerg@example.org;;',
+  'Müller;J.;jm@example.net, jm@;;nein',
 ].join('\r\n');
 
 /** The buyer is left with two seats and €20 of credit. */
@@ -117,7 +118,14 @@ export const customers = (demo) => ({
       .getByLabel('CSV or Excel file')
       .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST, 'latin1') });
     await page.getByLabel('The wording').fill('Send me the newsletter');
-    await button(page, 'Check 5 lines').click();
+    assert.equal(await page.getByLabel('Keine Post').inputValue(), 'refusal_post');
+    await button(page, 'Check 6 lines').click();
+    await page
+      .getByText('E-mail: 1 customer allows it. 1 customer refuses it. For 1 customer the list says yes')
+      .waitFor();
+    await page.getByText('Post: 0 customers allow it. 1 customer refuses it.').waitFor();
+    await page.getByText('Geburtstag and Einwilligung', { exact: true }).waitFor();
+    await page.getByText('Line 8: An e-mail address isn’t valid. Its refusal of marketing still counts.').waitFor();
     await page.getByText('Line 5: An e-mail address isn’t valid.').waitFor();
     await page.getByText('Line 6: There is no e-mail address').waitFor();
     await page.getByText('Line 7: Jörg Müller (line 3) has the same e-mail address').waitFor();

@@ -11,11 +11,14 @@
   import { tell } from '../../words';
   import { contactLine } from '../customer';
   import { word } from '../words';
-  import { COLUMNS, columnsIn, headingLine } from './columns';
+  import { columnsIn, headingLine } from './columns';
+  import ColumnMenus from './ColumnMenus.svelte';
+  import ConsentCounts from './ConsentCounts.svelte';
   import { type Tables, tablesOf } from './file';
   import Outcome from './Outcome.svelte';
-  import { rowsOf } from './rows';
+  import { needsWording, rowsOf } from './rows';
   import { Run } from './run.svelte';
+  import Unused from './Unused.svelte';
 
   let { id: _ }: { id: string } = $props();
   const SAMPLES = 3;
@@ -31,17 +34,17 @@
   // Staff may correct these two guesses.
   let header = $derived(headingLine(lines));
   let columns = $derived(columnsIn(lines, header));
-  const headings = $derived(lines.find(({ line }) => line === header)?.cells ?? []);
   const rows = $derived(rowsOf(lines, header, columns));
-  const sampleOf = (at: number) => lines.find(({ line, cells }) => line > header && cells[at])?.cells[at];
-  const knownColumns = ({ lines }: Sheet) => columnsIn(lines, headingLine(lines)).filter(Boolean).length;
+  const otherSheets = $derived(tables?.sheets.filter((_, at) => at !== sheet).map(({ name }) => name) ?? []);
+  const knownColumns = ({ lines }: Sheet) =>
+    columnsIn(lines, headingLine(lines)).filter(({ meaning }) => meaning).length;
 
   const read = (page?: CodePage) =>
     work.do(async () => {
       [run, error] = [undefined, ''];
       try {
         tables = file && (await tablesOf(file, language(), page));
-        const known = tables?.sheets.map(knownColumns) ?? [];
+        const known = tables && tables.sheets.length > 1 ? tables.sheets.map(knownColumns) : [0];
         sheet = known.indexOf(Math.max(...known));
       } catch (thrown) {
         tables = undefined;
@@ -104,22 +107,7 @@
           </label>
         </div>
         <h3>{moving('moving.columns')}</h3>
-        <div class="fields">
-          {#each columns as column, at (at)}
-            <label class="field">
-              <span>{headings[at] || moving('moving.column.of', { name: at + 1 })}</span>
-              <select
-                bind:value={
-                  () => column, (chosen) => (columns = columns.map((old, nth) => (nth === at ? chosen : old)))
-                }
-              >
-                <option value="">{moving('moving.column.none')}</option>
-                {#each COLUMNS as one (one)}<option value={one}>{word(`cus.field.${one}`)}</option>{/each}
-              </select>
-              <span class="hint">{sampleOf(at)}</span>
-            </label>
-          {/each}
-        </div>
+        <ColumnMenus bind:columns />
         <h3>{word(rows.length ? 'cus.import.samples' : 'cus.import.nothing')}</h3>
         <ul class="plain">
           {#each rows.slice(0, SAMPLES) as { line, details } (line)}<li>
@@ -127,7 +115,7 @@
               {contactLine(details)}
             </li>{/each}
         </ul>
-        {#if rows.some(({ consents }) => consents.some(({ granted }) => granted))}
+        {#if rows.some(needsWording)}
           <label class="field">
             <span>{word('cus.import.wording')}</span><input
               required
@@ -146,12 +134,17 @@
   <div class="stack" aria-live="polite">
     {#if run?.isDone}
       {@const n = run.counts.created + run.counts.completed}
-      <Outcome {run} />
+      <Outcome {run}>
+        {#if run.preview}
+          <ConsentCounts counts={run.consents} />
+          <Unused {columns} sheets={otherSheets} />
+        {/if}
+      </Outcome>
       {#if !run.preview}
         <a class="button main" href="/admin/customers">{word('cus.segment.all')}</a>
-      {:else if n}
+      {:else if n || run.hasLeftOutRefusals}
         <button class="button main" type="button" onclick={(event) => start(event, false)}>
-          {word('cus.import.do', { n })}
+          {n ? word('cus.import.do', { n }) : word('cus.import.do.refusals')}
         </button>
       {/if}
     {:else if run}

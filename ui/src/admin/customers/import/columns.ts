@@ -1,63 +1,124 @@
-// Which column of a list of customers is which.
-import { headerOf, type Line, meant, squeezed } from '../../venues/table';
+// Which column of a list of customers is which, judged by its heading and its values.
+import { CHANNELS } from '../../../marketing/channels';
+import { headerOf, type Line } from '../../venues/table';
+import { type Answer, answerOf } from './answers';
+import { cleaned, isEmail } from './cells';
+import { type Detail, detailOf, DETAILS, MEANT, NAME_PARTS, personOf, placeOf } from './headings';
+import { type Channel, marketingOf } from './marketing';
 
-const HEADINGS = {
-  name: ['name fullname customer customername contact contactname kunde kundenname adsoyad adisoyadi müşteri'],
-  first_name: ['firstname givenname forename middlename fname vorname ad adi isim'],
-  last_name: ['lastname surname familyname lname nachname familienname zuname soyad soyadi soyisim'],
-  company: ['company companyname organisation organization institution school firma schule kurum şirket okul'],
-  emails: [
-    'email emails emailaddress mail otheremails emailadresse mailadresse weitereemails',
-    'eposta epostaadresi diğerepostalar',
-  ],
-  phone: [
-    'phone phonenumber telephone telephonenumber tel telno mobile mobilephone mobilenumber homephone',
-    'telefon telefonnummer telefonnr telnr handy mobil ceptelefonu telefonno telefonnumarasi gsm',
-  ],
-  postal_address: [
-    'address addressline postaladdress street streetaddress',
-    'adresse anschrift postanschrift straße strasse str straßehausnummer straßenr adresszusatz',
-    'adres postaadresi sokak cadde mahalle ilçe',
-  ],
-  house_number: ['housenumber houseno hausnummer hausnr kapino binano'],
-  postcode: ['postcode postalcode zip zipcode plz postleitzahl postakodu'],
-  town: ['town city towncity ort stadt wohnort plzort şehir il'],
-  region: ['county country land bundesland ülke'],
-  access_needs: ['access accessneeds accessrequirements accessibility barrierefreiheit erişimihtiyaçlari'],
-  tags: ['tag tags labels schlagwort schlagwörter schlagworte etiket etiketler'],
-  notes: ['note notes comment comments notiz notizen bemerkung bemerkungen kommentar not notlar açiklama'],
-  consent_email: [
-    'newsletter optin emailoptin emailconsent emailmarketing marketingemail marketingbyemail',
-    'werbungperemail bülten epostaizni epostaylapazarlama',
-  ],
-  consent_post: ['postoptin postconsent marketingbypost werbungperpost postaizni postaylapazarlama'],
-  consent_phone: ['phoneoptin phoneconsent marketingbyphone werbungpertelefon aramaizni telefonlapazarlama'],
-  consent_sms: ['smsoptin smsconsent marketingbytextmessage werbungpersms smsizni smsilepazarlama'],
+export type Meaning = Detail | `${'consent' | 'wording'}_${Channel}` | `refusal_${Channel | 'all'}` | 'status';
+export type Column = {
+  /** Its place in a line, from 0. */
+  at: number;
+  heading: string;
+  sample: string;
+  meaning: Meaning | '';
+  /** It seems to be about marketing, but staff have to say what it means. */
+  isUnsure: boolean;
+  /** Its heading forbids marketing, so it never gives consent. */
+  forbids: boolean;
 };
-export type Column = keyof typeof HEADINGS;
-export const COLUMNS = Object.keys(HEADINGS) as Column[];
-export const MEANT = meant(
-  Object.fromEntries(COLUMNS.map((column) => [column, HEADINGS[column].join(' ')])) as Record<Column, string>,
-);
 
-/** Several columns may have the same meaning, as "Address 1" and "Address 2" do. */
-const meaningOf = (heading: string): Column | '' =>
-  MEANT.get(squeezed(heading.replace(/\(.*\)/, '')).replace(/\d+$/, '')) ?? '';
-const isEmail = (cell = '') => /^\S+@\S+\.\S+$/.test(cell);
+export const MENU = {
+  details: DETAILS,
+  consent: [...CHANNELS.map((channel) => `consent_${channel}` as const), 'status'],
+  refusal: [...CHANNELS, 'all' as const].map((channel) => `refusal_${channel}` as const),
+  wording: CHANNELS.map((channel) => `wording_${channel}` as const),
+} satisfies Record<string, Meaning[]>;
+
+const MAILING_WORDS = /subscri|opt|clean|contact|mail|gemeldet|abbestellt|werbung|abon/i;
+const SAYS: Answer[] = ['in', 'out', 'never'];
+const TITLES_MAX = 20;
+/** Longer text is no answer about marketing, and is not worth reading as one. */
+const ANSWER_CHARS_MAX = 40;
+
+/** Brackets are dropped only after they have been searched for words about marketing. */
+function readHeading(heading: string) {
+  const detail = detailOf(heading);
+  const marketing = detail ? undefined : marketingOf(heading);
+  return { marketing, detail: marketing ? undefined : (detail ?? detailOf(heading.replace(/\([^()]*\)/g, ''))) };
+}
+
+function knownIn({ cells }: Line): number {
+  if (cells.some(isEmail)) return 0;
+  const read = cells.map(readHeading);
+  return new Set(read.flatMap(({ detail, marketing }) => detail ?? (marketing ? 'marketing' : []))).size;
+}
 
 /** The number of the line with the headings, or 0. A line with an e-mail address is a customer. */
 export function headingLine(lines: Line[]): number {
+  const known = lines.slice(0, TITLES_MAX).map(knownIn);
+  const most = Math.max(0, ...known);
   const guess = headerOf(lines, MEANT);
   const found =
-    lines.find(({ line }) => line === guess) ?? lines.slice(0, 1).find(({ cells }) => cells.some(meaningOf));
+    most > 1 ? lines[known.indexOf(most)] : (lines.find(({ line }) => line === guess) ?? (known[0] ? lines[0] : null));
   return found && !found.cells.some(isEmail) ? found.line : 0;
 }
 
-export function columnsIn(lines: Line[], header: number): (Column | '')[] {
-  const headings = lines.find(({ line }) => line === header)?.cells;
-  const length = lines.reduce((most, { cells }) => Math.max(most, cells.length), 0);
-  return Array.from({ length }, (_, at) => {
-    if (headings) return meaningOf(headings[at] ?? '');
-    return isEmail(lines[0]?.cells[at]) ? 'emails' : '';
+function guess(heading: string, sample: string, values: Set<string>): Meaning | 'unsure' | '' {
+  const { detail, marketing } = readHeading(heading);
+  const answer = (value: string): Answer => (value.length > ANSWER_CHARS_MAX ? 'unreadable' : answerOf(value));
+  const some = (...wanted: Answer[]) => [...values].some((value) => wanted.includes(answer(value)));
+  const isYesOrNo = () => ['yes', 'no'].includes(answer(sample)) && !some('unreadable', 'date');
+
+  if (marketing?.kind === 'refusal') return `refusal_${marketing.channel}`;
+  if (detail === 'company' && /^\W*institution\b/i.test(heading) && isYesOrNo()) return 'institution';
+  if (detail === 'institution') return /^(individual|household|organi[sz]ation)$/i.test(sample) ? detail : '';
+  if (detail) return ['emails', 'phone'].includes(detail) && isYesOrNo() ? 'unsure' : detail;
+  if (isEmail(sample) && (!heading || (marketing && /mail|posta/i.test(heading)))) return 'emails';
+  if (marketing?.kind === 'consent' || marketing?.kind === 'wording') return `${marketing.kind}_${marketing.channel}`;
+
+  // Orders and memberships have a status too, which may be "declined" or "granted".
+  const isAboutMailings = [...values].some((value) => MAILING_WORDS.test(value) && SAYS.includes(answer(value)));
+  if (isAboutMailings && marketing?.kind === 'status') {
+    return marketing.channel === 'email' ? 'status' : `consent_${marketing.channel}`;
+  }
+  // The refusals in a column of unsure meaning count, and its consents do not.
+  if (isAboutMailings && some('out', 'never') && !some('yes', 'no', 'date', 'unreadable')) return 'refusal_email';
+  const isChannel = /^(post|sms|text)$/i.test(heading) && isYesOrNo();
+  return marketing?.kind === 'unsure' || isChannel || some('out', 'never') ? 'unsure' : '';
+}
+
+/** An order names a buyer and an attendee, or somebody to bill and somebody to deliver to. The first is the customer. */
+function withOnePerson(columns: Column[]): Column[] {
+  const whose = ({ heading, meaning }: Column) =>
+    personOf(heading) || (NAME_PARTS.includes(meaning) ? placeOf(heading).replace('other', '') : '');
+  const first = columns.find(({ meaning }) => NAME_PARTS.includes(meaning));
+  if (!first) return columns;
+  const own = new Set(columns.filter((column) => whose(column) === whose(first)).map(({ meaning }) => meaning));
+  return columns.map((column) => {
+    const { meaning } = column;
+    const isTaken = NAME_PARTS.includes(meaning) || (['emails', 'phone'].includes(meaning) && own.has(meaning));
+    return isTaken && whose(column) && whose(column) !== whose(first) ? { ...column, meaning: '' } : column;
   });
+}
+
+/** The columns that have data below the headings. */
+export function columnsIn(lines: Line[], header: number): Column[] {
+  const headings = lines.find(({ line }) => line === header)?.cells ?? [];
+  const values: Set<string>[] = [];
+  for (const { line, cells } of lines) {
+    if (line > header)
+      cells.forEach((cell, at) => cell && cell !== headings[at] && (values[at] ??= new Set()).add(cell));
+  }
+  // Mailchimp adds the region from which somebody opened an e-mail, which is no part of their address.
+  const isMailchimp = headings.includes('LEID') || headings.includes('MEMBER_RATING');
+  const columns = values.flatMap((all, at): Column[] => {
+    const heading = cleaned(headings[at] ?? '');
+    const sample = cleaned([...all].find(cleaned) ?? '');
+    if (!sample) return [];
+    const guessed = isMailchimp && heading === 'REGION' ? '' : guess(heading, sample, all);
+    const isUnsure = guessed === 'unsure';
+    return [
+      {
+        at,
+        heading,
+        sample,
+        meaning: isUnsure ? '' : guessed,
+        isUnsure,
+        forbids: readHeading(heading).marketing?.kind === 'refusal',
+      },
+    ];
+  });
+  return withOnePerson(columns);
 }

@@ -2,7 +2,7 @@
 import { NotASheet, type Sheet, sheetsOf } from '../../venues/sheets';
 import { tableOf } from '../../venues/table';
 import { type CodePage, isBinary, textOf } from '../../venues/text';
-import { MEANT } from './columns';
+import { MEANT } from './headings';
 
 /** `page` is set if the encoding had to be guessed. */
 export type Tables = { sheets: Sheet[]; page?: CodePage };
@@ -15,7 +15,7 @@ export async function tablesOf(file: Blob, language: string, chosen?: CodePage):
   const [first, second] = new Uint8Array(bytes);
   // A spreadsheet is a ZIP archive, or has the format of Excel before 2007.
   if ((first === 0x50 && second === 0x4b) || (first === 0xd0 && second === 0xcf)) {
-    const sheets = await sheetsOf(bytes);
+    const sheets = await sheetsOf(bytes, { withZeros: true });
     if (sheets.some(({ isCut }) => isCut)) throw new NotASheet('large');
     return { sheets };
   }

@@ -1,13 +1,6 @@
 import { expect, test } from 'vitest';
-import { tableOf } from '../../venues/table';
-import { columnsIn, headingLine, MEANT } from './columns';
-import { rowsOf, sharedAddresses } from './rows';
-
-function read(...text: string[]) {
-  const lines = tableOf(text.join('\r\n'), MEANT);
-  const header = headingLine(lines);
-  return rowsOf(lines, header, columnsIn(lines, header));
-}
+import { read } from './read-for-tests';
+import { sharedAddresses } from './rows';
 
 test.each([
   ['Name;Vorname;Straße;Haus-Nr.;PLZ;Ort', 'Groß;Jo;Weg;3;01067;Dresden', 'Jo Groß', 'Weg 3\n01067 Dresden'],
@@ -47,3 +40,22 @@ test('a second phone number is kept, and one that a spreadsheet has rounded is r
     { refused: 'phone' },
   ]);
 });
+
+test('a phone field that is too long keeps its first number, and the others go into the notes', () => {
+  const numbers = ['01632 960001 (mornings)', '01632 960002 (afternoons)', '07700 900003 (weekends)'];
+  expect(read('Name,Phone', `Jo,"${numbers.join(', ')}"`)).toMatchObject([
+    { details: { phone: numbers[0], notes: numbers.slice(1).join('\n') } },
+  ]);
+});
+
+test('a country alone is no address', () => {
+  expect(read('Name,Country', 'Jo,Wales')).toMatchObject([{ details: { postal_address: '', notes: 'Wales' } }]);
+});
+
+test.each([
+  '"Ash, Jo <a@example.org>; b@example.org"',
+  'a@example.org b@example.org',
+  '"mailto:a@example.org,B <b@example.org>"',
+])('finds both addresses in %s', (cell) =>
+  expect(read('Name,E-mail', `Jo,${cell}`)[0]?.details.emails).toEqual(['a@example.org', 'b@example.org']),
+);

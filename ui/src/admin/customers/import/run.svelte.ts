@@ -1,15 +1,23 @@
 // Sends rows to the server in batches, as a preview or for good. After a failure it carries on where it stopped.
-import { client, given } from '../../../api/client';
+import { client, given, type Schemas } from '../../../api/client';
+import { CHANNELS } from '../../../marketing/channels';
 import { Once } from '../../paying/once';
+import { personKey, refusalOnly } from './refusals';
 import { reasonOf, type Row } from './rows';
 
 const BATCH = { preview: 20_000, import: 500 };
+/** The server takes 16 MiB, and a character may need three bytes. */
+const BATCH_CHARS_MAX = 5_000_000;
 
 export class Run {
   counts = $state({ created: 0, completed: 0, unchanged: 0 });
+  /** Somebody whose lines are in several batches is counted in each, so only the preview's are worth showing. */
+  consents = $state(CHANNELS.map((channel) => ({ channel, granted: 0, refused: 0, overruled: 0 })));
   refused: Row[] = $state.raw([]);
   sent = $state(0);
-  readonly rows: Row[];
+  /** The rows to import, followed by the refusals of the lines that are left out. */
+  rows: Row[] = $state.raw([]);
+  #overruled: Record<string, true> = {};
   #once = new Once();
 
   constructor(
@@ -17,32 +25,75 @@ export class Run {
     readonly wording: string,
     readonly preview: boolean,
   ) {
-    this.rows = all.filter((row) => !row.refused);
     this.refused = all.filter((row) => row.refused);
+    this.rows = [...all.filter((row) => !row.refused), ...this.refused.flatMap((row) => refusalOnly(row) ?? [])];
   }
 
   get isDone(): boolean {
     return this.sent === this.rows.length;
   }
 
+  /** Whether there are refusals to save even if no customer is imported. */
+  get hasLeftOutRefusals(): boolean {
+    return this.refused.some(refusalOnly);
+  }
+
   async send(): Promise<void> {
-    const { preview, wording } = this;
     while (!this.isDone) {
-      const batch = this.rows.slice(this.sent, this.sent + BATCH[preview ? 'preview' : 'import']);
-      const customers = batch.map(({ details, consents }) => ({
-        details,
-        consents: consents.map((one) => ({ ...one, wording })),
-      }));
-      const { rows } = await this.#once.send((headers) =>
-        given(client.POST('/api/v1/customer-imports', { headers, body: { customers, preview } })),
+      const body = { customers: this.#nextBatch(), preview: this.preview };
+      this.#count(
+        await this.#once.send((headers) => given(client.POST('/api/v1/customer-imports', { headers, body }))),
       );
-      for (const { outcome } of rows) if (outcome !== 'refused') this.counts[outcome] += 1;
-      const refused = batch.flatMap((row, at) =>
-        rows[at]?.outcome === 'refused' ? [{ ...row, refused: reasonOf(rows[at].reason ?? '') }] : [],
-      );
-      this.refused = [...this.refused, ...refused].sort((a, b) => a.line - b.line);
-      this.sent += batch.length;
+      this.sent += body.customers.length;
       this.#once = new Once();
+    }
+  }
+
+  #nextBatch(): Schemas['ImportedCustomer'][] {
+    const customers = [];
+    let chars = 0;
+    for (const row of this.rows.slice(this.sent, this.sent + BATCH[this.preview ? 'preview' : 'import'])) {
+      const consents = row.consents.map((one) =>
+        one.granted ? { ...one, wording: one.wording || this.wording } : one,
+      );
+      const customer = { details: row.details, consents };
+      chars += JSON.stringify(customer).length;
+      if (chars > BATCH_CHARS_MAX && customers.length) break;
+      customers.push(customer);
+    }
+    return customers;
+  }
+
+  #count({ rows, consents }: Schemas['CustomerImportResult']): void {
+    const refused: Row[] = [];
+    for (const [at, { outcome, reason }] of rows.entries()) {
+      const row = this.rows[this.sent + at];
+      if (!row || row.refused) continue;
+      if (outcome === 'refused') {
+        refused.push({ ...row, refused: reasonOf(reason ?? '') });
+      } else {
+        this.counts[outcome] += 1;
+        this.#countOverruled(row);
+      }
+    }
+    for (const sum of this.consents) {
+      const batch = consents.find(({ channel }) => channel === sum.channel);
+      for (const count of ['granted', 'refused', 'overruled'] as const) sum[count] += batch?.[count] ?? 0;
+    }
+    this.refused = [...this.refused, ...refused].sort((a, b) => a.line - b.line);
+    // The server keeps the refusal of a row that it rejects only for customers with one of its e-mail addresses.
+    const again = refused.filter(({ details }) => !details.emails.length).flatMap((row) => refusalOnly(row) ?? []);
+    if (again.length) this.rows = [...this.rows, ...again];
+  }
+
+  /** The server never sees a yes that the page has already overruled. */
+  #countOverruled(row: Row): void {
+    if (!row.overruled.length) return;
+    for (const sum of this.consents) {
+      const key = `${sum.channel} ${personKey(row)}`;
+      if (!row.overruled.includes(sum.channel) || this.#overruled[key]) continue;
+      this.#overruled[key] = true;
+      sum.overruled += 1;
     }
   }
 }

@@ -1,0 +1,60 @@
+<!-- A menu for each column that has data, in which staff say what it holds. -->
+<script lang="ts" module>
+  import { word as moving } from '../../moving/words';
+  import { type Column, type Meaning, MENU } from './columns';
+
+  export const nameOf = ({ heading, at }: Column): string => heading || moving('moving.column.of', { name: at + 1 });
+</script>
+
+<script lang="ts">
+  import { word } from '../words';
+  import { isNegative } from './marketing';
+
+  let { columns = $bindable() }: { columns: Column[] } = $props();
+  const GROUPS = Object.keys(MENU) as (keyof typeof MENU)[];
+
+  function choose(column: Column, meaning: Meaning | ''): void {
+    columns = columns.map((other) => (other === column ? { ...column, meaning } : other));
+  }
+  function warningOf({ meaning, heading, isUnsure, forbids }: Column): string {
+    if (forbids && !meaning.startsWith('refusal')) return word('cus.import.column.forbids');
+    if (isUnsure && !meaning) return word('cus.import.column.unsure');
+    return meaning.startsWith('consent') && isNegative(heading) ? word('cus.import.column.negative') : '';
+  }
+</script>
+
+<div class="fields">
+  {#each columns as column (column.at)}
+    {@const warning = warningOf(column)}
+    <label class="field">
+      <span>{nameOf(column)}</span>
+      <select bind:value={() => column.meaning, (meaning) => choose(column, meaning)}>
+        <option value="">{moving('moving.column.none')}</option>
+        {#each GROUPS as group (group)}
+          <optgroup label={word(`cus.import.menu.${group}`)} disabled={group === 'consent' && column.forbids}>
+            {#each MENU[group] as one (one)}<option value={one}>{word(`cus.field.${one}`)}</option>{/each}
+          </optgroup>
+        {/each}
+      </select>
+      <span class="hint sample">{column.sample}</span>
+      {#if warning}<span class="hint warning">{warning}</span>{/if}
+    </label>
+  {/each}
+</div>
+
+<style>
+  .fields {
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 15rem), 1fr));
+  }
+  .field {
+    min-inline-size: 0;
+  }
+  .sample {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .warning {
+    color: var(--warn);
+  }
+</style>

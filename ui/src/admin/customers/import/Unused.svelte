@@ -1,0 +1,29 @@
+<!-- Names the columns and sheets that have data and are not imported. -->
+<script lang="ts">
+  import { list } from '../../../i18n/format';
+  import { word } from '../words';
+  import type { Column } from './columns';
+  import { nameOf } from './ColumnMenus.svelte';
+
+  let { columns, sheets }: { columns: Column[]; sheets: string[] } = $props();
+  const unused = $derived(columns.filter(({ meaning }) => !meaning));
+  const doubtful = $derived(unused.filter(({ isUnsure, forbids }) => isUnsure || forbids));
+</script>
+
+{#if unused.length}
+  <section>
+    <h3>{word('cus.import.unused')}</h3>
+    <p>{list(unused.map(nameOf))}</p>
+  </section>
+{/if}
+{#if doubtful.length}
+  <p class="note warn">{word('cus.import.unused.marketing', { names: list(doubtful.map(nameOf)) })}</p>
+{/if}
+{#if sheets.length}<p class="note">{word('cus.import.unused.sheets', { names: list(sheets) })}</p>{/if}
+
+<style>
+  p {
+    margin-block: var(--s1) 0;
+    overflow-wrap: anywhere;
+  }
+</style>
