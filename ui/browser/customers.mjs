@@ -1,5 +1,6 @@
 // Customers: serving a regular, looking after their records, and what they decide for themselves.
 import assert from 'node:assert/strict';
+import { fileURLToPath } from 'node:url';
 import { button, clerk, downloaded, focused, hold, look, nav, shows } from './clerk.mjs';
 import { letters, until } from './demo.mjs';
 import { smallHouse } from './small-house.mjs';
@@ -110,6 +111,18 @@ export const customers = (demo) => ({
     assert.deepEqual(places.map((place) => place.ticket_type).toSorted(), ['adult', 'child']);
   },
 
+  'customers: a spreadsheet keeps its leading zeros, and the refusal on a hidden line': async () => {
+    const { owner } = await smallHouse(demo, 'Elm Hall');
+    const page = await clerk(demo, '/admin/customers/import', owner);
+    const file = fileURLToPath(new URL('samples/customers-zeros.xlsx', import.meta.url));
+    await page.getByLabel('CSV or Excel file').setInputFiles(file);
+    await page.getByText('Eva Lenz 030 23125001 · 01067 Dresden').waitFor();
+    await page.getByLabel('Merkmal 7').selectOption('Refuses marketing by phone');
+    await button(page, 'Check 2 lines').click();
+    await page.getByText('Phone: 0 customers allow it. 1 customer refuses it.').waitFor();
+    await page.getByText(/Line 3:.*hidden.*Its refusal of marketing still counts/s).waitFor();
+  },
+
   'customers: a list is imported, filtered, merged, separated, edited and erased': async () => {
     const { owner, call } = await smallHouse(demo, 'Wick Hall');
     const page = await clerk(demo, '/admin/customers/import', owner);
@@ -124,7 +137,7 @@ export const customers = (demo) => ({
       .getByText('E-mail: 1 customer allows it. 1 customer refuses it. For 1 customer the list says yes')
       .waitFor();
     await page.getByText('Post: 0 customers allow it. 1 customer refuses it.').waitFor();
-    await page.getByText('Geburtstag and Einwilligung', { exact: true }).waitFor();
+    await page.getByText('Geburtstag · Einwilligung', { exact: true }).waitFor();
     await page.getByText('Line 8: An e-mail address isn’t valid. Its refusal of marketing still counts.').waitFor();
     await page.getByText('Line 5: An e-mail address isn’t valid.').waitFor();
     await page.getByText('Line 6: There is no e-mail address').waitFor();

@@ -13,7 +13,7 @@
 {#if unused.length}
   <section>
     <h3>{word('cus.import.unused')}</h3>
-    <p>{list(unused.map(nameOf))}</p>
+    <p>{unused.map(nameOf).join(' · ')}</p>
   </section>
 {/if}
 {#if doubtful.length}

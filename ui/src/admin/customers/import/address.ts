@@ -58,6 +58,6 @@ export function addressesOf(places: Column[][], texts: string[]): { main: string
   });
   const withAny = (...wanted: string[]) => found.find((parts) => parts.some(({ meaning }) => wanted.includes(meaning)));
   const main = joined(withAny('postal_address') ?? withAny('postcode', 'town') ?? []);
-  const others = found.map(joined).filter((address) => address !== main);
+  const others = (main && found.length === 1 ? [] : found).map(joined).filter((address) => address !== main);
   return { main, others: others.map((address) => address.replace(/\n+/g, ', ')) };
 }

@@ -27,4 +27,6 @@ const ANSWERS = new Map(
 const DATE = /^(\d{1,4}[./-]\d{1,2}[./-]\d{1,4}\b|\d{5}([.,]\d+)?$)/;
 
 export const answerOf = (text: string): Answer =>
-  ANSWERS.get(fold(whole(text)).replace(/[\s_,-]/g, '')) ?? (DATE.test(text) ? 'date' : 'unreadable');
+  ANSWERS.get(text) ??
+  ANSWERS.get(fold(whole(text)).replace(/[\s_,-]/g, '')) ??
+  (DATE.test(text) ? 'date' : 'unreadable');

@@ -7,8 +7,12 @@ const NOTHING = /^(#?[Nn]\/[Aa]|NULL|null|\\N|Info Requested|0+[./-]0+[./-]0+( [
 const BEFORE_FORMULA = /((?:^|[,;\t\r\n])[ "]*)'(?=[=+@＝＋－＠-])/g;
 const BEFORE_NUMBER = /^'(?=\D*\d)(?=[\d\s.,:/()%+eE-]+$)/;
 
-export const cleaned = (cell: string): string =>
-  cell
+/** Most cells need no cleaning, and a long list has a million of them. */
+const PLAIN = /^[A-Za-z\d][A-Za-z\d@.]*( [A-Za-z\d.]+){0,8}$/;
+
+export function cleaned(cell: string): string {
+  if (PLAIN.test(cell)) return NOTHING.test(cell) ? '' : cell;
+  return cell
     .replaceAll('_x000D_', '')
     .replace(BEFORE_FORMULA, '$1')
     .replace(BEFORE_NUMBER, '')
@@ -17,8 +21,11 @@ export const cleaned = (cell: string): string =>
     .join('\n')
     .trim()
     .replace(NOTHING, '');
+}
 
 /** Google Contacts joins several values in one cell. Empty ones are kept, because they line up with other cells. */
-export const valuesIn = (text: string): string[] => text.split(':::').map((value) => value.trim());
+export const valuesIn = (text: string): string[] =>
+  text.includes(':::') ? text.split(':::').map((value) => value.trim()) : [text];
 
-export const isEmail = (text: string): boolean => /^[^\s@]+@[^\s@.]+(\.[^\s@.]+)+\.?$/.test(text);
+/** Like the server, it takes only ASCII before the @. */
+export const isEmail = (text: string): boolean => /^[\w.!#$%&'*+/=?^`{|}~-]+@[^\s@.]+(\.[^\s@.]+)+\.?$/.test(text);

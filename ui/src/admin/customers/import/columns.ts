@@ -39,8 +39,10 @@ function readHeading(heading: string) {
   return { marketing, detail: marketing ? undefined : (detail ?? detailOf(heading.replace(/\([^()]*\)/g, ''))) };
 }
 
+const hasEmail = (cell: string) => /^\S+@\S+\.\S+$/.test(cell);
+
 function knownIn({ cells }: Line): number {
-  if (cells.some(isEmail)) return 0;
+  if (cells.some(hasEmail)) return 0;
   const read = cells.map(readHeading);
   return new Set(read.flatMap(({ detail, marketing }) => detail ?? (marketing ? 'marketing' : []))).size;
 }
@@ -52,7 +54,7 @@ export function headingLine(lines: Line[]): number {
   const guess = headerOf(lines, MEANT);
   const found =
     most > 1 ? lines[known.indexOf(most)] : (lines.find(({ line }) => line === guess) ?? (known[0] ? lines[0] : null));
-  return found && !found.cells.some(isEmail) ? found.line : 0;
+  return found && !found.cells.some(hasEmail) ? found.line : 0;
 }
 
 function guess(heading: string, sample: string, values: Set<string>): Meaning | 'unsure' | '' {

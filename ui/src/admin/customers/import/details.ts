@@ -15,7 +15,7 @@ const DIRECTORY_NAME = /^\/o=/i;
 /** Google Contacts adds these labels itself. */
 const SYSTEM_LABEL = /^\* (my ?contacts|starred)$/i;
 
-const distinct = (texts: string[]) => [...new Set(texts)].filter(Boolean);
+const distinct = (texts: string[]) => (texts.length > 1 ? [...new Set(texts)] : texts).filter(Boolean);
 
 function personOf(cells: Cells): string {
   const [first = '', last, name = ''] = (['first_name', 'last_name', 'name'] as const).map((meaning) =>

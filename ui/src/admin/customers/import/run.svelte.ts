@@ -81,8 +81,9 @@ export class Run {
       for (const count of ['granted', 'refused', 'overruled'] as const) sum[count] += batch?.[count] ?? 0;
     }
     this.refused = [...this.refused, ...refused].sort((a, b) => a.line - b.line);
-    // The server keeps the refusal of a row that it rejects only for customers with one of its e-mail addresses.
-    const again = refused.filter(({ details }) => !details.emails.length).flatMap((row) => refusalOnly(row) ?? []);
+    // The server keeps a rejected row's refusal only for customers who already have one of its e-mail addresses.
+    // A preview would count those twice.
+    const again = refused.flatMap((row) => (this.preview && row.details.emails.length ? [] : (refusalOnly(row) ?? [])));
     if (again.length) this.rows = [...this.rows, ...again];
   }
 
