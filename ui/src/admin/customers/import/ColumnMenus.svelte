@@ -30,8 +30,8 @@
       <span>{nameOf(column)}</span>
       <select bind:value={() => column.meaning, (meaning) => choose(column, meaning)}>
         <option value="">{moving('moving.column.none')}</option>
-        {#each GROUPS as group (group)}
-          <optgroup label={word(`cus.import.menu.${group}`)} disabled={group === 'consent' && column.forbids}>
+        {#each GROUPS.filter((group) => group !== 'consent' || !column.forbids) as group (group)}
+          <optgroup label={word(`cus.import.menu.${group}`)}>
             {#each MENU[group] as one (one)}<option value={one}>{word(`cus.field.${one}`)}</option>{/each}
           </optgroup>
         {/each}
