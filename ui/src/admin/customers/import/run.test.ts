@@ -37,7 +37,7 @@ test('a consent has its own wording or else the form’s', async () => {
     'b@example.org,yes,',
     'c@example.org,no,',
   );
-  expect(requests.flat().map(({ consents }) => consents[0]?.wording)).toEqual(['Own', 'From the form', '']);
+  expect(requests.flat().map(({ consents }) => consents?.[0]?.wording)).toEqual(['Own', 'From the form', '']);
 });
 
 test('the refusals of lines that the page or the server leaves out are sent alone, and count as no import', async () => {
@@ -52,6 +52,6 @@ test('the refusals of lines that the page or the server leaves out are sent alon
 test('a consent is never sent if a later batch refuses, and the counts of the batches add up', async () => {
   const others = Array.from({ length: 500 }, (_, at) => `n${at}@example.org,`);
   const run = await sent('E-mail,Newsletter', 'a@example.org,yes', 'a@example.org,yes', ...others, 'a@example.org,no');
-  expect(requests.flat().filter(({ consents }) => consents[0]?.granted)).toEqual([]);
+  expect(requests.flat().filter(({ consents }) => consents?.[0]?.granted)).toEqual([]);
   expect(run.consents[0]).toMatchObject({ granted: 2, overruled: 1 });
 });
