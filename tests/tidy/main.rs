@@ -64,8 +64,18 @@ const CONFINED: [(&str, &str); 1] = [("bincode", "raft/src/encoding/codec.rs")];
 
 /// The folders of `api/src` that every feature builds on.
 const API_FOUNDATION: [&str; 2] = ["http", "json"];
-const API_FEATURES: [&str; 9] =
-    ["catalogue", "customers", "finance", "identity", "integrations", "messages", "operations", "selling", "site"];
+const API_FEATURES: [&str; 10] = [
+    "catalogue",
+    "customers",
+    "export",
+    "finance",
+    "identity",
+    "integrations",
+    "messages",
+    "operations",
+    "selling",
+    "site",
+];
 /// The only files allowed directly in `api/src`. They wire the feature folders together.
 const API_WIRING: [&str; 6] = ["app.rs", "config.rs", "fuzz.rs", "internals.rs", "lib.rs", "routes.rs"];
 

@@ -44,8 +44,8 @@ use output::Output;
 
 /// The most chunks that are written before the client has received them.
 const CHUNKS_AHEAD: usize = 8;
-/// The lowest thread priority, so that sales come first.
-const NICE: i32 = 19;
+/// A low thread priority, so that sales come first but a busy node does not starve the download.
+const NICE: i32 = 10;
 
 #[derive(Debug, thiserror::Error)]
 enum Error {

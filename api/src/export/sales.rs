@@ -79,7 +79,7 @@ pub(super) fn order_table(source: &Source, output: &mut Output, name: &str) -> W
     })
 }
 
-/// With `is_for_holder`, a transferred ticket is an order of its holder, so that a new Usher writes to the right person.
+/// With `is_for_holder`, a transferred ticket is an order of its holder, to whom a new Usher then writes.
 fn ticket_row(
     source: &Source,
     order: &Order,

@@ -5,7 +5,8 @@ use serde_json::{Value, json};
 
 use crate::catalogue::runs::another;
 use crate::identity::accounts::register;
-use crate::messages::mailings::sell;
+use crate::messages::mailings::{sell, tick};
+use crate::selling::waitlist;
 use crate::support::{Fixture, Node, id};
 
 async fn get(node: &Node, path: &str) -> Value {
@@ -166,4 +167,78 @@ async fn an_import_does_what_its_preview_says_and_a_segment_is_exported() {
         Marketing by e-mail,Marketing by post,Marketing by phone,Marketing by text message";
     assert!(text.starts_with(columns) && text.lines().count() == 2, "{text}");
     assert!(text.contains(",'=Ada,ada@example.org,,,,Friend,0,,,no,,"), "{text}");
+}
+
+#[tokio::test]
+async fn an_import_counts_the_answers_and_keeps_the_refusal_of_a_row_that_it_cannot_read() {
+    let node = Node::start().await;
+    let row = |emails: &[&str], granted| json!({"details": {"name": "A", "emails": emails}, "consents": [{"channel": "email", "granted": granted, "wording": "News?"}]});
+    let rows = [
+        row(&["a@example.org", "not an address"], false),
+        row(&["nor this"], true),
+        row(&["a@example.org"], true),
+        row(&["b@example.org"], true),
+        row(&["B@example.org"], true),
+        row(&["c@example.org"], true),
+        row(&["c@example.org"], false),
+    ];
+    for preview in [true, false] {
+        let body = json!({"customers": rows, "preview": preview});
+        let result = node.staff("POST", "/api/v1/customer-imports", &body).await.expect(200);
+        let outcomes: Vec<_> = result["rows"].as_array().unwrap().iter().map(|row| &row["outcome"]).collect();
+        assert_eq!(outcomes, ["refused", "refused", "created", "created", "unchanged", "created", "completed"]);
+        assert_eq!(result["rows"][0]["reason"], "/emails/1");
+        assert_eq!(result["consents"][0], json!({"channel": "email", "granted": 1, "refused": 2, "overruled": 2}));
+    }
+    assert_eq!(get(&node, "customers?consent=email").await["items"][0]["emails"], json!(["b@example.org"]));
+}
+
+#[tokio::test]
+async fn each_of_two_numbers_in_the_phone_field_is_found() {
+    let node = Node::start().await;
+    create(&node, json!({"name": "Bea Noll", "phone": "030 23125010 / 0171 3920099"})).await;
+    for number in ["030+23125010", "0171+3920099", "%2B49+30+23125010"] {
+        assert_eq!(names(&node, &format!("q={number}")).await, ["Bea Noll"], "{number}");
+    }
+}
+
+#[tokio::test]
+async fn a_cancellation_goes_to_the_new_address_only_if_the_bookings_were_updated() {
+    let node = Node::start().await;
+    let (fixture, mut ids) = (Fixture::build(&node).await, Vec::new());
+    for (name, place) in [("ada", "1-1"), ("ben", "1-2")] {
+        ids.push(customer_of(&sell(&node, &fixture, &[place], name).await).to_owned());
+    }
+    let hold = id(&node.staff("POST", &fixture.holds_path(), &json!({"places": ["1-3"]})).await.expect(201));
+    let reservation = json!({"hold": hold, "name": "ada", "email": "ada@example.org"});
+    node.staff("POST", "/api/v1/reservations", &reservation).await.expect(201);
+    let full = another(&node, &fixture, "2099-01-02T19:00:00Z").await;
+    waitlist::sell_out(&node, &full).await;
+    let joined = node.staff("POST", &waitlist::waitlist_path(&full), &waitlist::join_body("ada", 1)).await;
+    assert!(joined.status.is_success());
+
+    let [ada, ben] = [0, 1].map(|nth| format!("/api/v1/customers/{}", ids[nth]));
+    let preview = async |patch: &Value| node.staff("POST", &format!("{ada}/bookings/preview"), patch).await.expect(200);
+    let patch = json!({"emails": ["ada@example.com"], "phone": "01632 960204"});
+    assert_eq!(
+        preview(&json!({"notes": "Rang"})).await,
+        json!({"orders": 0, "reservations": 0, "waitlist_entries": 0})
+    );
+    assert_eq!(preview(&patch).await, json!({"orders": 1, "reservations": 1, "waitlist_entries": 1}));
+    node.staff("PATCH", &format!("{ada}?update_bookings=true"), &patch).await.expect(200);
+    node.staff("PATCH", &ben, &json!({"emails": ["ben@example.com"]})).await.expect(200);
+    assert_eq!(get(&node, "reservations").await["items"][0]["phone"], "01632 960204");
+    let entries = get(&node, &format!("showtimes/{}/waitlist/entries", full.showtime)).await;
+    assert_eq!(entries["items"][0]["buyer"]["email"], "ada@example.com");
+
+    let sent = node.cluster.state().messages_before(None).count();
+    node.staff("PATCH", &format!("/api/v1/showtimes/{}", fixture.showtime), &json!({"state": "cancelled"}))
+        .await
+        .expect(200);
+    tick(&node).await;
+    let state = node.cluster.state();
+    let mut to: Vec<_> = state.messages_before(None).map(|message| &*message.to).collect();
+    to.truncate(to.len() - sent);
+    to.sort_unstable();
+    assert_eq!(to, ["ada@example.com", "ada@example.com", "ben@example.org"]);
 }

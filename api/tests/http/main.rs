@@ -5,6 +5,7 @@
 
 mod catalogue;
 mod customers;
+mod export;
 mod finance;
 mod http;
 mod identity;

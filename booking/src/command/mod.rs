@@ -225,7 +225,8 @@ impl Command {
         } else if let Self::RepeatLost(lost) = self {
             return lost.command.may_take_long(state);
         }
-        self.erases() || matches!(self, Self::ImportOrders(_) | Self::ChangeShowtimes(_))
+        self.erases()
+            || matches!(self, Self::ImportOrders(_) | Self::ChangeShowtimes(_) | Self::EditCustomerAndBookings(_))
     }
 
     /// Whether it erases a person on request.

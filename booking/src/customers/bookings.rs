@@ -10,12 +10,12 @@ use crate::command::rejection::Rejection;
 use crate::command::{Actor, EditCustomerAndBookings, text};
 use crate::identity::accounts::User;
 use crate::messages::contacts::{self, ContactId};
-use crate::rules_version;
 use crate::selling::orders::{self, Buyer, Order, OrderStep};
 use crate::selling::reservations::{self, Reservation};
 use crate::selling::waitlist::{Entry, joining};
 use crate::state::{Context, State};
 use crate::store::table::Stored as _;
+use crate::{limits, rules_version};
 
 /// The bookings that change, each with its new buyer.
 #[derive(Debug, Default)]
@@ -148,18 +148,22 @@ pub(crate) fn edit(
     Ok(())
 }
 
-/// Runs when the owner of an account has confirmed a new address. `user` still has the old one.
-pub(crate) fn follow_account(state: &mut State, cx: &mut Context, user: &User, email: &str) {
+/// Runs when the owner of an account has confirmed a new address. `user` still has the old one. Changes a bounded
+/// number of orders, and returns false if some are left.
+pub(crate) fn follow_account(state: &mut State, cx: &mut Context, user: &User, email: &str) -> bool {
     if !state.follows(rules_version::UPDATED_BOOKINGS) {
-        return;
+        return true;
     }
     let is_old = |buyer: &Buyer| text::is_same_address(&buyer.email, &user.email);
-    let updates = state.updates(
+    let mut updates = state.updates(
         state.orders_of_user(user).filter(|order| is_old(&order.buyer)),
         Reservation::scan(state).map(|(_, reservation)| reservation).filter(|one| is_old(&one.buyer)),
         |entry| is_old(&entry.buyer),
         |buyer| Buyer { email: email.into(), ..buyer.clone() },
         cx.now_ms,
     );
+    let is_all = updates.orders.len() <= limits::ORDERS_REWRITTEN_MAX;
+    updates.orders.truncate(limits::ORDERS_REWRITTEN_MAX);
     apply(state, cx, updates, Actor::User(user.id));
+    is_all
 }

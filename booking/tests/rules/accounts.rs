@@ -306,9 +306,10 @@ fn orders_survive_an_address_change_and_are_anonymized_with_the_account() {
     fixture.must(Command::AskLink(AskLink { id: LinkId(4), email: "new@x.org".into(), user: Some(GRACE) }));
     let mut change = || fixture.must(follow_link(4, GRACE, "hash")).reply;
     let more = Ok(Reply::Link(LinkId(4)));
-    assert_eq!([change(), change(), change()], [more.clone(), more, Ok(Reply::User(GRACE))]);
+    assert_eq!([change(), change(), change(), change()], [(); 4].map(|()| more.clone()));
+    assert_eq!(change(), Ok(Reply::User(GRACE)));
     let grace = fixture.state.user(GRACE).unwrap().clone();
-    assert_eq!((&*grace.email, fixture.state.orders_of_address("new@x.org").count()), ("new@x.org", 0));
+    assert_eq!((&*grace.email, fixture.state.orders_of_address("new@x.org").count()), ("new@x.org", ORDERS as usize));
     let found: Vec<_> = fixture.state.orders_of_user(&grace).map(|order| order.id).collect();
     assert!(found.is_sorted_by(|a, b| a > b) && found.len() == ORDERS as usize, "each once, the newest first");
     assert_invariants(&fixture);

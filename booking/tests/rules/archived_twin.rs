@@ -111,7 +111,10 @@ pub(crate) fn compare(state: &State, at: Position, proposal: &Proposal) {
     let command = &proposal.request.command;
     let is_small = (1..=ORDERS_MAX).contains(&state.orders_len()) && state.showtimes().nth(SHOWTIMES_MAX).is_none();
     let is_archiving = state.order_archive().is_some() || matches!(command, Command::ArchiveOrders(_));
-    let is_for_future = matches!(command, Command::PlaceHold(_) | Command::FindOrders(_) | Command::SendImported(_));
+    let is_for_future = matches!(
+        command,
+        Command::PlaceHold(_) | Command::FindOrders(_) | Command::SendImported(_) | Command::EditCustomerAndBookings(_)
+    );
     // Only a sample of the commands of long runs is repeated.
     let is_sampled = at.index < 100 || (at.index < 3_000 && at.index.is_multiple_of(at.index / 50));
     if !is_small || !is_sampled || is_archiving || is_for_future || !state.follows(booking::rules_version::ARCHIVE) {

@@ -17,23 +17,23 @@ use seeded::Rng;
 
 use crate::fixture::{self, Fixture, RowSpec, SHOP, SHOW_START_MS};
 
-struct Shop(Fixture);
+pub(crate) struct Shop(pub(crate) Fixture);
 
 impl Shop {
-    fn with_rules(rules: u32) -> Self {
+    pub(crate) fn with_rules(rules: u32) -> Self {
         let row = RowSpec { section: "stalls", label: "A", seats: 500, category: "front", gap: None, special: &[] };
         let mut shop = Self(Fixture::with_rules(rules));
         shop.0.open(1, &fixture::plan(PlanId(1), SHOP, VenueId(1), &[row], &[]));
         shop
     }
 
-    fn apply(&mut self, command: Command) -> Result<(), Rejection> {
+    pub(crate) fn apply(&mut self, command: Command) -> Result<(), Rejection> {
         let reply = self.0.apply(command, None).reply;
         assert_eq!(invariants::check(&self.0.state), [""; 0]);
         reply.map(drop)
     }
 
-    fn sell_with(&mut self, email: &str, edit: impl FnOnce(&mut PlaceOrder)) -> OrderId {
+    pub(crate) fn sell_with(&mut self, email: &str, edit: impl FnOnce(&mut PlaceOrder)) -> OrderId {
         let (id, seat) = (u128::from(self.0.index), self.0.state.orders_len() as u32);
         self.0.must(fixture::place_hold(id, ShowtimeId(1), PlanId(1), &[seat]));
         let Command::PlaceOrder(mut order) = fixture::sell(id, id) else { unreachable!() };
@@ -43,54 +43,54 @@ impl Shop {
         OrderId(id)
     }
 
-    fn sell(&mut self, email: &str) -> CustomerId {
+    pub(crate) fn sell(&mut self, email: &str) -> CustomerId {
         let order = self.sell_with(email, |_| ());
         self.customer_of(order).unwrap()
     }
 
-    fn customer_of(&self, order: OrderId) -> Option<CustomerId> {
+    pub(crate) fn customer_of(&self, order: OrderId) -> Option<CustomerId> {
         self.0.state.order(order).unwrap().customer.map(|id| self.0.state.customer(id).unwrap().id)
     }
 
-    fn record(&self, id: CustomerId) -> Arc<Customer> {
+    pub(crate) fn record(&self, id: CustomerId) -> Arc<Customer> {
         self.0.state.customer_record(id).unwrap().clone()
     }
 
-    fn change(&mut self, id: CustomerId, change: CustomerChange) -> Result<(), Rejection> {
+    pub(crate) fn change(&mut self, id: CustomerId, change: CustomerChange) -> Result<(), Rejection> {
         self.apply(Command::ChangeCustomer(ChangeCustomer { organization: SHOP, id, change }.into()))
     }
 
-    fn edit(&mut self, id: CustomerId, edit: impl FnOnce(&mut CustomerDetails)) -> Result<(), Rejection> {
+    pub(crate) fn edit(&mut self, id: CustomerId, edit: impl FnOnce(&mut CustomerDetails)) -> Result<(), Rejection> {
         let (expected, mut details) = (self.record(id).version, self.record(id).details.clone());
         edit(&mut details);
         self.change(id, Edit { expected, details })
     }
 
-    fn answer(&mut self, id: CustomerId, is_granted: bool) -> Result<(), Rejection> {
+    pub(crate) fn answer(&mut self, id: CustomerId, is_granted: bool) -> Result<(), Rejection> {
         self.change(id, CustomerChange::Consent(answer(is_granted)))
     }
 
-    fn consent(&self, id: CustomerId) -> Option<ConsentState> {
+    pub(crate) fn consent(&self, id: CustomerId) -> Option<ConsentState> {
         self.0.state.consent(id, Channel::Email).map(|consent| consent.state)
     }
 
-    fn import(&mut self, email: &str) -> Result<(), Rejection> {
+    pub(crate) fn import(&mut self, email: &str) -> Result<(), Rejection> {
         let details =
             CustomerDetails { name: "Imported".into(), emails: [email.into()].into(), ..CustomerDetails::default() };
-        let rows = vec![ImportedCustomer { details, consents: vec![answer(true)] }];
+        let rows = vec![ImportedCustomer { details, consents: vec![answer(true)], is_partial: booking::Added(None) }];
         self.apply(Command::ImportCustomers(ImportCustomers { organization: SHOP, rows }))
     }
 
-    fn erase(&mut self, email: &str) -> Result<(), Rejection> {
+    pub(crate) fn erase(&mut self, email: &str) -> Result<(), Rejection> {
         self.apply(Command::EraseBuyer(EraseBuyer { organization: SHOP, email: email.into(), after: OrderId(0) }))
     }
 
-    fn records(&self) -> Vec<CustomerId> {
+    pub(crate) fn records(&self) -> Vec<CustomerId> {
         self.0.state.customers_changed_from(SHOP, 0).map(|record| record.id).collect()
     }
 }
 
-fn answer(is_granted: bool) -> ConsentAnswer {
+pub(crate) fn answer(is_granted: bool) -> ConsentAnswer {
     ConsentAnswer { channel: Channel::Email, is_granted, wording: "News?".into(), source: Source::Staff }
 }
 

@@ -14,6 +14,7 @@ mod booking_references;
 mod books;
 mod bounds;
 mod certificates;
+mod customer_wishes;
 mod customers;
 mod deletion;
 mod example;

@@ -197,3 +197,32 @@ fn replacement_entries_are_durable_only_after_their_own_batch() {
     // The first entry was too large to stay in memory, so it is read from the file.
     assert_eq!(log.read(1..4, 1).unwrap(), [large(1)]);
 }
+
+#[test]
+fn closed_and_purged_entries_are_in_no_file_even_after_recycling() {
+    let disk = MemDisk::new();
+    let (log, mut writer, _) = open(&disk);
+    let append = |writer: &mut storage::LogWriter, indexes: std::ops::Range<u64>, text: &str| {
+        for index in indexes {
+            log.append(vec![Entry { id: id(1, index), body: text.repeat(20).into() }], ok());
+            writer.step();
+        }
+    };
+    let is_on_disk = |text: &str| {
+        let read = |name: &String| storage::read_all(disk.read(&format!("log/{name}")).unwrap().as_ref()).unwrap();
+        disk.list("log").unwrap().iter().any(|name| String::from_utf8_lossy(&read(name)).contains(text))
+    };
+    append(&mut writer, 0..60, "erased");
+    log.purge(id(1, 59), ok());
+    append(&mut writer, 60..85, "newer");
+    log.close_segment(ok());
+    append(&mut writer, 85..86, "newest");
+    assert!(is_on_disk("newer"));
+    log.purge(id(1, 84), ok());
+    log.delete_spares(ok());
+    while writer.step() > 0 {}
+    assert_eq!(["erased", "newer", "newest"].map(is_on_disk), [false, false, true]);
+    drop((log, writer));
+    disk.power_loss(storage::Keep::Nothing);
+    assert_eq!(open(&disk).0.read(85..86, u64::MAX).unwrap()[0].body, "newest".repeat(20));
+}

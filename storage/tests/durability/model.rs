@@ -32,6 +32,8 @@ fn random_operation(tracked: &mut Tracked, random: &mut Rng, term: &mut u64) {
             *term += 1;
             tracked.purge(id(*term, last + 1 + random.below(10)));
         }
+        18 if random.below(3) == 0 => tracked.log.close_segment(Box::new(drop)),
+        19 if random.below(3) == 0 => tracked.log.delete_spares(Box::new(drop)),
         _ => {
             tracked.writer.step();
         }

@@ -15,7 +15,7 @@ use tests::waiting::until;
 
 const DAY_S: i64 = 86_400;
 
-async fn cold_start(cluster: &mut Cluster, clocks: &[WallClock], ahead_s: [i64; 3]) {
+pub(crate) async fn cold_start(cluster: &mut Cluster, clocks: &[WallClock], ahead_s: [i64; 3]) {
     cluster.nodes.iter_mut().for_each(Node::kill);
     clocks.iter().zip(ahead_s).for_each(|(clock, seconds)| clock.jump(seconds));
     cluster.nodes.iter_mut().for_each(Node::start);

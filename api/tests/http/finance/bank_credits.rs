@@ -12,7 +12,7 @@ use crate::support::{Fixture, Node, TestResponse, id};
 /// An organization that takes bank transfers and issues invoices.
 pub(crate) struct Shop {
     pub(crate) node: Node,
-    fixture: Fixture,
+    pub(crate) fixture: Fixture,
 }
 
 /// Sends a file to a route.

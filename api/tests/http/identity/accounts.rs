@@ -214,6 +214,7 @@ async fn email_address_is_changed_through_a_link() {
     assert_eq!(followed.expect(200)["email"], "new@example.org");
     let orders = ada.request(&node, "GET", "/api/v1/account/orders", &Value::Null).await.expect(200);
     assert_eq!(id(&orders["items"][0]), guest, "what was bought with the old address stays hers");
+    assert_eq!(orders["items"][0]["buyer"]["email"], "new@example.org");
     assert_eq!(followed.header("set-cookie"), "", "a link to an address signs nobody in");
     assert_eq!(latest_link(&node, "ada@example.org").await.1["subject"], "Your address was changed");
     sign_in(&node, "ada@example.org", PASSWORD).await.problem(401, "sign-in-failed");

@@ -115,8 +115,9 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateUser) -> Res
 
 /// Changes a user's e-mail address to a verified one, and notifies the old address.
 ///
-/// Guest orders under the old address are first attached to the account, a bounded number per call. Returns `false` if
-/// some are left; the address is then unchanged and the command has to be repeated.
+/// Guest orders under the old address are first attached to the account, and upcoming bookings get the new one, a
+/// bounded number per call. Returns `false` if some are left; the address is then unchanged and the command has to be
+/// repeated.
 pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, email: &str) -> Result<bool, Rejection> {
     let before = state.accounts.users.get(&id).ok_or(Rejection::NotFound(Resource::User))?.clone();
     let key = text::address_key(email).ok_or_else(|| Violation::Empty { member: "email".into() })?;
@@ -124,10 +125,9 @@ pub(crate) fn change_address(state: &mut State, cx: &mut Context, id: UserId, em
         return Err(Conflict::AddressTaken.into());
     }
     state.require_in_memory(before.archive_keys())?;
-    if !editing::link_to_account(state, cx, &before) {
+    if !editing::link_to_account(state, cx, &before) || !bookings::follow_account(state, cx, &before, email) {
         return Ok(false);
     }
-    bookings::follow_account(state, cx, &before, email);
     change(state, cx, id, |user| user.email = email.into());
     messages::enqueue(state, cx, &before.email, MessageKind::AddressChanged);
     Ok(true)

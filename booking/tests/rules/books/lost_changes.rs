@@ -9,7 +9,7 @@ use booking::command::{
     ChangeCustomer, CustomerChange, EraseBuyer, MarkRestored, OpenSales, RefundShowtime, RevokeApiKey,
 };
 use booking::customers::consent::{Channel, ConsentAnswer, Source};
-use booking::finance::books::tenders::Method::Cash;
+use booking::finance::books::tenders::Method::{Cash, Invoice};
 use booking::finance::lost_sales::Obstacle;
 use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::ids::OrderId;
@@ -19,7 +19,7 @@ use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
 use booking::{Command, Payload};
 
 use super::exchanges::{FRIDAY, self_service};
-use super::{BoxOffice, SHOW, TICKET_PRICE, all_by};
+use super::{BoxOffice, SHOW, TICKET_PRICE, all_by, paying};
 use crate::fixture::{EXCHANGE_RULE, KEY, SHOP};
 
 const ADA: &str = "ada@example.org";
@@ -192,4 +192,15 @@ fn refunding_a_gift_voucher_of_which_a_part_has_gone_back_empties_it() {
     new.read_provider(&paid, &[(1_000, &[])]);
     new.refund(&bought, &[], false).unwrap();
     assert_eq!((new.left_on("PRESENT"), new.at_provider(), new.obstacles()), (Some((0, 0)), (4_000, 1), vec![]));
+}
+
+#[test]
+fn a_lost_payment_that_replaced_a_reversed_one_is_shown_in_full() {
+    let mut old = BoxOffice::new();
+    let order = old.sell(1, all_by(Invoice)).unwrap().id;
+    old.pay_invoice(order, paying(&[(Cash, Some(4_000), "")])).unwrap();
+    let mistake = old.fixture.state.postings_of(order).last().unwrap().0;
+    let new = old.losing(|old| old.reverse_posting(mistake, Some(paying(&[(Cash, Some(3_000), "")]))).unwrap());
+    let sale = new.fixture.state.lost_sale(order).unwrap();
+    assert_eq!(new.fixture.state.unbooked_invoice_amount(sale), 3_000);
 }

@@ -1,15 +1,18 @@
 //! Golden samples for customers.
 
 use booking::command::{
-    ChangeCustomer, CreateCustomer, CustomerChange, EraseCustomer, ImportCustomers, Reserve, SetCustomerSettings,
+    ChangeCustomer, CreateCustomer, CustomerChange, EditCustomerAndBookings, EraseCustomer, ImportCustomers,
+    ReportExport, Reserve, SetCustomerSettings,
 };
 use booking::customers::consent::{Channel, Consent, ConsentAnswer, ConsentRequest, ConsentState, Source};
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
+use booking::customers::refusals::KeptRefusals;
 use booking::customers::settings::CustomerSettings;
 use booking::customers::{Customer, CustomerDetails, CustomerProfile, Maintenance, Merge};
 use booking::ids::CustomerId;
 use booking::integrations::change_feed::Object;
 use booking::messages::MessageKind;
+use booking::messages::contacts::ContactId;
 use booking::selling::orders::Order;
 use booking::selling::reservations::Reservation;
 use booking::{Added, Command, Record, RecordKey, Rejection, Reply};
@@ -75,7 +78,7 @@ fn customer() -> Customer {
 
 fn commands() -> impl Iterator<Item = Command> {
     let answer = ConsentAnswer { channel: Channel::Post, is_granted: true, wording: "w".into(), source: Source::Api };
-    let rows = vec![ImportedCustomer { details: details(), consents: vec![answer.clone()] }];
+    let rows = vec![ImportedCustomer { details: details(), consents: vec![answer.clone()], is_partial: Added(None) }];
     let changes = [
         CustomerChange::Edit { expected: 1, details: details() },
         CustomerChange::Merge(CustomerId(2)),
@@ -114,8 +117,22 @@ fn commands() -> impl Iterator<Item = Command> {
         .chain(changes.map(|change| Command::ChangeCustomer(ChangeCustomer { organization, id: ID, change }.into())))
 }
 
+fn later_commands() -> [Command; 3] {
+    let (organization, sms_phones) = (ORG, vec![(ContactId::Order(order().id), "p".into())]);
+    let rows = vec![ImportedCustomer { details: details(), consents: Vec::new(), is_partial: Added(Some(true)) }];
+    [
+        Command::ImportCustomers(ImportCustomers { organization, rows }),
+        Command::EditCustomerAndBookings(
+            EditCustomerAndBookings { organization, id: ID, expected: 1, details: details(), sms_phones }.into(),
+        ),
+        Command::ReportExport(ReportExport { organization, is_whole: true, customers: 2 }),
+    ]
+}
+
 pub(super) fn pin(pinned: &mut Pinned) {
-    commands().for_each(|command| pinned.pin_command(&command));
+    commands().chain(later_commands()).for_each(|command| pinned.pin_command(&command));
+    pinned.pin("RecordKey", &RecordKey::KeptRefusals(ORG, 1));
+    pinned.pin("Record", &Record::KeptRefusals(KeptRefusals(customer().consents).into()));
     let outcomes = [
         RowOutcome::Created(ID),
         RowOutcome::Completed(CustomerId(1)),

@@ -1,6 +1,7 @@
 //! Tables of tickets as other ticket systems write them: which column is which, and what a line says. Pure.
 import type { Schemas } from '../../api/client';
 import { columnsOf, type Line, meant, type Remembered, squeezed } from '../venues/table';
+import { unescaped } from '../venues/unescaped';
 import { AMOUNT_HEADINGS, bareHeading, CANCELLED_HEADINGS, preferredColumns, QUANTITY_HEADINGS, REPEATABLE } from './headings';
 import { currencyCodeOf, isFree, quantityOf } from './quantities';
 import { type Meaning, statusOfLine } from './statuses';
@@ -76,7 +77,7 @@ export function entriesOf(columns: (Column | '')[], names: string[], rows: Line[
   const priceCurrency = currencyCodeOf(names[columns.indexOf('price')] ?? '');
   return rows.flatMap(({ line, cells }) => {
     const entry = { line, covers: 1 } as Entry;
-    for (const [column, at] of fields) entry[column] = at >= 0 && cells[at] ? tidy(cells[at]) : '';
+    for (const [column, at] of fields) entry[column] = at >= 0 && cells[at] ? tidy(unescaped(cells[at])) : '';
     const isTotal = TOTAL.test(squeezed(cells.find(Boolean) ?? '')) && !/\d/.test(entry.date) && !entry.email.includes('@');
     // Such as "Exported on 1 May", in the column of order numbers or codes.
     const isRemark = names.length > 2 && cells.filter(Boolean).length === 1 && /\p{L}{2}:? \S+ /u.test(entry.order || entry.code);

@@ -1,21 +1,16 @@
 // The text of a cell, without the marks that spreadsheets and exporting programs add.
 import { tidy } from '../../moving/columns';
+import { unescaped } from '../../venues/unescaped';
 
 /** What programs write into an empty cell. Outlook has a date of zeros, and Eventbrite asks for details later. */
 const NOTHING = /^(#?[Nn]\/[Aa]|NULL|null|\\N|Info Requested|0+[./-]0+[./-]0+( [0:]+)?)$/;
-/** Exports put an apostrophe before what a spreadsheet would take for a formula, also after a separator. */
-const BEFORE_FORMULA = /((?:^|[,;\t\r\n])[ "]*)'(?=[=+@＝＋－＠-])/g;
-const BEFORE_NUMBER = /^'(?=\D*\d)(?=[\d\s.,:/()%+eE-]+$)/;
 
 /** Most cells need no cleaning, and a long list has a million of them. */
 const PLAIN = /^[A-Za-z\d][A-Za-z\d@.]*( [A-Za-z\d.]+){0,8}$/;
 
 export function cleaned(cell: string): string {
   if (PLAIN.test(cell)) return NOTHING.test(cell) ? '' : cell;
-  return cell
-    .replaceAll('_x000D_', '')
-    .replace(BEFORE_FORMULA, '$1')
-    .replace(BEFORE_NUMBER, '')
+  return unescaped(cell.replaceAll('_x000D_', ''))
     .split(/\r\n?|\n/)
     .map((line) => tidy(line.replace(/\p{Cc}/gu, ' ')))
     .join('\n')
