@@ -138,7 +138,7 @@ pub const KEPT_REFUSALS: u32 = 11;
 pub const CONTACT_MATCHING: u32 = 11;
 /// New contact details of a customer or an account reach their upcoming bookings.
 pub const UPDATED_BOOKINGS: u32 = 11;
-/// An erasure also reaches the replies that are recorded for idempotency keys.
-pub const ERASED_REPLIES: u32 = 11;
+/// An erasure also reaches the reason for a waiver, and the replies that are recorded for idempotency keys.
+pub const ERASED_COPIES: u32 = 11;
 /// Exports of customers and of a whole organization are audited.
 pub const AUDITED_EXPORTS: u32 = 11;

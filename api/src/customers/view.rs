@@ -112,6 +112,9 @@ pub(crate) struct RecordJson {
     id: CustomerId,
     #[serde(flatten)]
     details: DetailsJson,
+    /// Addresses that were taken off the record, and that no customer has now. Not in the change feed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    former_emails: Vec<String>,
     /// The answer that counts, for each channel that the customer was asked about.
     consents: Vec<ConsentJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -127,6 +130,7 @@ impl RecordJson {
     pub(crate) fn for_feed(state: &State, record: &Customer) -> Self {
         let mut json = Self::new(state, record);
         (json.details.notes, json.details.access_needs) = (String::new(), String::new());
+        json.former_emails.clear();
         json
     }
 
@@ -134,7 +138,16 @@ impl RecordJson {
         let (merged_into, merged_at) =
             record.maintenance.merged.as_ref().map(|merge| (merge.into, Time(merge.at_ms))).unzip();
         let (details, consents) = (DetailsJson::new(&record.details), ConsentJson::current(state, &[record.id]));
-        Self { id: record.id, details, consents, merged_into, merged_at, created_at: Time(record.created_at_ms()) }
+        let former_emails = state.former_emails(record.id).into_iter().map(str::to_owned).collect();
+        Self {
+            id: record.id,
+            details,
+            former_emails,
+            consents,
+            merged_into,
+            merged_at,
+            created_at: Time(record.created_at_ms()),
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The files about venues, seating plans, events, performances, pictures and promo codes.
 
 use booking::catalogue::images::Image;
+use booking::catalogue::plans::Plan;
 use booking::ids::VoucherId;
 use documents::showtime_view::ShowtimeView;
 use plan_import::export::open_format;
@@ -22,7 +23,11 @@ pub(super) fn venues(source: &Source, output: &mut Output, name: &str) -> Writte
 
 pub(super) fn plans(source: &Source, output: &mut Output, name: &str) -> Written {
     let own = source.state.plans().filter(|plan| plan.organization == source.organization);
-    let own: Vec<_> = own.map(|plan| (plan, format!("plans/{}-{}.json", file_name(&plan.name), plan.id))).collect();
+    let file = |plan: &Plan| {
+        let venue = source.state.venue(plan.venue).map_or("", |venue| &venue.details.name);
+        format!("plans/{}--{}--{}.json", file_name(venue), file_name(&plan.name), plan.id)
+    };
+    let own: Vec<_> = own.map(|plan| (plan, file(plan))).collect();
     output.items(
         name,
         own.iter().map(|(plan, file)| with(plans::view(plan, Some(plan.id), None), json!({ "file": file }))),

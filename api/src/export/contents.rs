@@ -162,7 +162,8 @@ pub(super) const PARTS: &[Part] = &[
     },
     Part {
         name: "outbox.json",
-        about: "The e-mails and text messages of the last 30 days, without their personal links.",
+        about: "The e-mails and text messages of the last 30 days, without their personal links. \
+            Those about something that has ended, such as a reservation, have no text.",
         kinds: &["Message"],
         steps: |source| customers::own_messages(source).count() as u64,
         write: customers::messages,
@@ -242,7 +243,7 @@ pub(super) const PARTS: &[Part] = &[
 /// What is left out and why, with the names of its kinds of record.
 pub const EXCLUDED: &[(&str, &[&str])] = &[
     (
-        "Passwords, sessions, API keys, sign-in links, webhooks, connected apps, and the keys for Stripe and the \
+        "Passwords, sessions, API keys, invitations, webhooks, connected apps, and the keys for Stripe and the \
         wallets, because they give access. Customers' accounts belong to the customers, who can download them \
         themselves.",
         &["ApiKey", "Session", "Link", "SigningKey", "Client", "Grant", "Webhook", "Merchant", "Wallet"],
@@ -286,7 +287,8 @@ pub const EXCLUDED: &[(&str, &[&str])] = &[
     ),
     (
         "Usher's own notes of how far it has read your bank and your payment provider, what the columns of your \
-        bank's files mean, and which data are samples.",
+        bank's files mean, and which data are samples, because \
+        they say nothing about your sales.",
         &["Opening", "StatementEnd", "ColumnMapping", "BalanceCursor", "BalanceChange", "Example"],
     ),
     (

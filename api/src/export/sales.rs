@@ -4,11 +4,11 @@ use booking::State;
 use booking::catalogue::ShowtimeState;
 use booking::finance::money::Money;
 use booking::ids::{HoldId, OrderId};
-use booking::selling::orders::{Order, Ticket, TicketPlace};
+use booking::selling::orders::{Order, OrderState, Ticket, TicketPlace};
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use documents::spreadsheet::{BOM, Cell};
 use documents::time::format_local;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::output::{Output, with};
 use super::{Source, Written};
@@ -20,13 +20,14 @@ use crate::selling::reservations::ReservationView;
 use crate::selling::tickets::{sign, signing_key};
 
 const BATCH_LEN: usize = 250;
-/// The import of sold tickets recognises these, and leaves the last three out.
-const TICKET_COLUMNS: [&str; 21] = [
+/// The import of sold tickets recognises these, and leaves the last four out.
+const TICKET_COLUMNS: [&str; 23] = [
     "Ticket code",
     "Booking reference",
     "Event",
     "Date",
     "Venue",
+    "Seating plan",
     "Seat ID",
     "Section",
     "Row",
@@ -43,6 +44,7 @@ const TICKET_COLUMNS: [&str; 21] = [
     "Printed number",
     "Transferred to",
     "Transferred to (address)",
+    "Order still owes",
 ];
 
 /// Oldest first, with the archived ones.
@@ -58,6 +60,14 @@ fn each_order(source: &Source, mut visit: impl FnMut(&State, &Order) -> Written)
     }
 }
 
+/// The address of a payment's page may have a secret.
+fn without_payment_pages(mut order: Value) -> Value {
+    let remove_page = |payment: &mut Value| drop(payment.as_object_mut().and_then(|fields| fields.remove("page")));
+    order.get_mut("payments").and_then(Value::as_array_mut).into_iter().flatten().for_each(remove_page);
+    order.pointer_mut("/exchange_payment/payment").into_iter().for_each(remove_page);
+    order
+}
+
 pub(super) fn orders(source: &Source, output: &mut Output, name: &str) -> Written {
     output.list(name, |output| {
         each_order(source, |state, order| {
@@ -66,7 +76,11 @@ pub(super) fn orders(source: &Source, output: &mut Output, name: &str) -> Writte
                 ticket.scans.iter().map(|scan| with(scan_json(scan), json!({ "ticket": ticket.id })))
             });
             let more = json!({ "scans": scans.collect::<Vec<_>>() });
-            output.item(&with(view_in(&source.app, || state, order, &showtimes, OrderViewer::Staff), more))
+            let json = with(view_in(&source.app, || state, order, &showtimes, OrderViewer::Staff), more);
+            if order.state == OrderState::Pending || state.pending_exchange_order(order.id).is_some() {
+                return output.item(&without_payment_pages(serde_json::to_value(json)?));
+            }
+            output.item(&json)
         })
     })
 }
@@ -107,8 +121,10 @@ fn ticket_row(
     let text = |text: &str| Cell::Text(text.to_owned());
     let mut cells = Vec::from([&*code, &*reference, view.title()].map(text));
     cells.push(Cell::DateTime(format_local(details.starts_at_ms, &details.zone)));
-    cells
-        .extend([venue, place, section, row, seat, band, view.ticket_type_name(line.tier, line.ticket_type)].map(text));
+    cells.extend(
+        [venue, &view.plan.name, place, section, row, seat, band, view.ticket_type_name(line.tier, line.ticket_type)]
+            .map(text),
+    );
     cells.extend([
         Cell::Money(Money { amount: line.unit_total(), ..order.total }),
         text(&order.total.currency.to_string()),
@@ -116,6 +132,8 @@ fn ticket_row(
     let language = buyer.language.as_deref().unwrap_or_default();
     cells.extend([name, email, phone.unwrap_or_default(), language, status, &number].map(text));
     cells.extend(holder.unwrap_or_default().map(text));
+    let owed = source.state.unpaid(order.organization, order.id);
+    cells.push(if owed > 0 { Cell::Money(Money { amount: owed, ..order.total }) } else { Cell::Empty });
     Some(cells)
 }
 

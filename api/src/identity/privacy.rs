@@ -57,7 +57,7 @@ pub(crate) struct ErasureJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
-    /// All addresses that are erased.
+    /// All addresses that are erased, also the customer's former ones.
     #[schema(value_type = Vec<String>)]
     emails: Vec<Box<str>>,
     erased: bool,
@@ -83,7 +83,9 @@ impl ErasureJson {
             _ => return Err(Problem::malformed("body", "/email", "expected either an e-mail address or a customer")),
         };
         // The address that was typed goes last, so that it still finds the others if the request has to be repeated.
-        let mut emails = customer.map(|customer| customer.details.emails.to_vec()).unwrap_or_default();
+        let former = customer.into_iter().flat_map(|customer| state.former_emails(customer.id)).map(Box::from);
+        let current = customer.into_iter().flat_map(|customer| customer.details.emails.iter().cloned());
+        let mut emails: Vec<Box<str>> = former.chain(current).collect();
         emails.retain(|email| typed.as_ref().is_none_or(|typed| !typed.eq_ignore_ascii_case(email)));
         emails.extend(typed);
         Ok(Self::preview(state, organization, customer.map(|customer| customer.id), &emails))

@@ -242,3 +242,20 @@ async fn a_cancellation_goes_to_the_new_address_only_if_the_bookings_were_update
     to.sort_unstable();
     assert_eq!(to, ["ada@example.com", "ada@example.com", "ben@example.org"]);
 }
+
+#[tokio::test]
+async fn the_list_to_ring_has_each_phone_number_of_a_shared_address() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    for (place, phone) in [("1-1", "01632 960001"), ("1-2", "01632 960002"), ("1-3", "")] {
+        let order = format!("/api/v1/orders/{}", id(&sell(&node, &fixture, &[place], "school").await));
+        node.staff("PATCH", &order, &json!({"buyer": {"phone": phone}})).await.expect(200);
+    }
+    let cancellation = json!({"showtimes": [{"id": fixture.showtime, "patch": {"state": "cancelled"}}]});
+    let preview = node.staff("POST", "/api/v1/showtime-changes/preview", &cancellation).await.expect(200);
+    let phones: Vec<_> = preview["customers"]["to_phone"].as_array().unwrap().iter().map(|one| &one["phone"]).collect();
+    assert_eq!(
+        (json!(phones), &preview["customers"]["by_email"]),
+        (json!(["01632 960001", "01632 960002"]), &json!(1))
+    );
+}

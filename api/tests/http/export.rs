@@ -108,6 +108,8 @@ async fn it_has_everything_of_one_organization_and_no_secrets() {
     let cells =
         ["Notes", "Access needs", "Marketing by post", "Marketing by post: wording"].map(|heading| &ada[heading]);
     assert_eq!(cells, ["'=Aisle", "Loop", "yes", "Brochure?"]);
+    let owed: Vec<_> = rows(&files, "upcoming-tickets.csv").iter().map(|row| row["Order still owes"].clone()).collect();
+    assert_eq!(owed, ["93.00", "93.00", ""]);
     assert_eq!(rows(&files, "gift-vouchers.csv")[0]["Balance"], "46.50");
     assert_eq!(json(&files, "reservations.json")[0]["name"], "Caller");
     assert_eq!(json(&files, "staff.json")[0]["email"], "owner@example.org");
@@ -200,4 +202,14 @@ async fn a_slow_download_shows_its_progress_and_one_moment() {
         tokio::task::yield_now().await;
     }
     assert!(progress().await["failure"].as_str().unwrap().contains("cancelled"));
+}
+
+#[tokio::test]
+async fn the_page_of_a_running_payment_is_left_out() {
+    let shop = crate::finance::payments::Shop::start(std::sync::Arc::new(raft::SystemClock)).await;
+    let (_, order) = shop.order(&json!(["1-1"])).await;
+    assert!(order["payments"][0]["page"].is_string(), "{order}");
+    let files = unzip(shop.node.staff("GET", &path_of(&organization(&shop.node).await), &Value::Null).await.body);
+    let exported = &json(&files, "orders.json")[0];
+    assert_eq!((&exported["id"], exported["payments"][0].get("page")), (&order["id"], None));
 }

@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::activity::is_upcoming;
-use super::{Customer, CustomerDetails, editing, find};
+use super::{Customer, CustomerDetails, editing, find, separating, update};
 use crate::command::rejection::Rejection;
 use crate::command::{Actor, EditCustomerAndBookings, text};
 use crate::identity::accounts::User;
+use crate::ids::CustomerId;
 use crate::messages::contacts::{self, ContactId};
 use crate::selling::orders::{self, Buyer, Order, OrderStep};
 use crate::selling::reservations::{self, Reservation};
@@ -26,8 +27,16 @@ pub struct Updates {
 }
 
 /// The address that takes the place of `email`, if it has been removed or is no longer the main one.
-fn new_email<'a>(before: &CustomerDetails, after: &'a CustomerDetails, email: &str) -> Option<&'a str> {
-    let main = after.emails.first()?;
+fn new_email<'a>(
+    before: &CustomerDetails,
+    after: &'a CustomerDetails,
+    former: &[&str],
+    email: &str,
+) -> Option<&'a str> {
+    let main = after.emails.first().filter(|_| after.emails != before.emails)?;
+    if !after.has_email(email) && former.iter().any(|old| text::is_same_address(old, email)) {
+        return Some(main);
+    }
     if email.is_empty() {
         return (!before.has_email(main)).then_some(main);
     }
@@ -41,12 +50,12 @@ fn new_email<'a>(before: &CustomerDetails, after: &'a CustomerDetails, email: &s
     Some(added.nth(removed_earlier).unwrap_or(main))
 }
 
-fn corrected(before: &CustomerDetails, after: &CustomerDetails, buyer: &Buyer) -> Buyer {
+fn corrected(before: &CustomerDetails, after: &CustomerDetails, former: &[&str], buyer: &Buyer) -> Buyer {
     let mut buyer = buyer.clone();
     if buyer.name == before.name && !after.name.is_empty() {
         buyer.name.clone_from(&after.name);
     }
-    if let Some(email) = new_email(before, after, &buyer.email) {
+    if let Some(email) = new_email(before, after, former, &buyer.email) {
         buyer.email = email.into();
     }
     let numbers = super::phone_numbers(&before.phone);
@@ -95,12 +104,14 @@ impl State {
 
     /// What changes in a customer's bookings if it gets these details.
     pub fn booking_updates(&self, customer: &Customer, after: &CustomerDetails, now_ms: u64) -> Updates {
-        let before = &customer.details;
+        let (before, former) = (&customer.details, self.former_emails(customer.id));
+        let is_own =
+            |email: &str| before.has_email(email) || former.iter().any(|old| text::is_same_address(old, email));
         self.updates(
             self.orders_in_memory_of_customer(customer.id),
             self.reservations_of_customer(customer.id),
-            |entry| entry.organization == customer.organization && before.has_email(&entry.buyer.email),
-            |buyer| corrected(before, after, buyer),
+            |entry| entry.organization == customer.organization && is_own(&entry.buyer.email),
+            |buyer| corrected(before, after, &former, buyer),
             now_ms,
         )
     }
@@ -145,7 +156,36 @@ pub(crate) fn edit(
         contacts::updates::redirect(state, cx, id, phone)?;
     }
     apply(state, cx, updates, actor);
+    for id in state.records_of_customer(c.id).into_iter().skip(1).map(|record| record.id).collect::<Vec<_>>() {
+        update(state, cx, id, |record| {
+            if let Some(merge) = &mut record.maintenance.merged {
+                *merge.has_updated_bookings = Some(());
+            }
+        });
+    }
     Ok(())
+}
+
+/// Takes the other person's details off the bookings that each of two had before their merge, which has been undone.
+/// Staff decide about later ones (see `separating`).
+pub(super) fn separate(state: &mut State, cx: &mut Context, ids: [CustomerId; 2], merged_at_ms: u64) {
+    let [Some(first), Some(second)] = ids.map(|id| state.customer_record(id).cloned()) else { return };
+    for (own, other) in [(&first, &second), (&second, &first)] {
+        let right =
+            |buyer: &Buyer| Some(separating::corrected(buyer, &own.details, &other.details)).filter(|new| new != buyer);
+        let was_changed = |order: &&Arc<Order>| {
+            let mut steps = order.history.iter().filter(|(at_ms, ..)| *at_ms >= merged_at_ms);
+            order.placed_at_ms < merged_at_ms && steps.any(|(.., step)| *step == OrderStep::BuyerChanged)
+        };
+        let changed = state.orders_in_memory_of_customer(own.id).filter(was_changed);
+        for (id, buyer) in changed.filter_map(|order| Some((order.id, right(&order.buyer)?))).collect::<Vec<_>>() {
+            orders::editing::reassign(state, cx, cx.actor, id, None, Some(buyer));
+        }
+        let earlier = state.reservations_of_customer(own.id).filter(|one| one.created_at_ms < merged_at_ms);
+        for (hold, buyer) in earlier.filter_map(|one| Some((one.hold, right(&one.buyer)?))).collect::<Vec<_>>() {
+            reservations::reassign(state, cx, hold, None, Some(buyer));
+        }
+    }
 }
 
 /// Runs when the owner of an account has confirmed a new address. `user` still has the old one. Changes a bounded

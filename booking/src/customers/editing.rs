@@ -1,6 +1,6 @@
 //! Creating and changing a customer.
 
-use super::{Customer, CustomerDetails, consent, find, maintain, merging, refusals};
+use super::{Customer, CustomerDetails, consent, find, former_emails, maintain, merging, refusals};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ChangeCustomer, CreateCustomer, CustomerChange, text};
 use crate::finance::refunds;
@@ -41,6 +41,7 @@ pub(super) fn set_details(state: &mut State, cx: &mut Context, id: CustomerId, d
     let (refused, remaining) = (refusals::of_customer(state, id), details.keys().collect::<Vec<_>>());
     let lost = before.details.keys().filter(|key| !remaining.contains(key));
     refusals::keep(state, cx, before.organization, lost, &refused);
+    former_emails::note(state, cx, id, details);
     maintain(state, cx, id, |customer| customer.details = details.clone());
     refusals::recall(state, cx, id);
     let merged: Vec<_> = state.records_of_customer(id).into_iter().skip(1).map(|record| record.id).collect();

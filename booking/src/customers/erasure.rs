@@ -1,6 +1,6 @@
 //! Removes customers with all their merged records: on request, or when neither orders nor staff keep them.
 
-use super::{editing, find, refusals, update};
+use super::{editing, find, former_emails, refusals, update};
 use crate::command::change::Change;
 use crate::command::rejection::Rejection;
 use crate::command::reply::Erased;
@@ -76,12 +76,16 @@ pub(crate) fn erase_address(
     organization: OrganizationId,
     email: &str,
 ) -> bool {
-    let Some(customer) = state.customer_by_email(organization, email).cloned() else { return true };
-    let mut details = customer.details.clone();
-    details.retain_emails(|own| !text::is_same_address(own, email));
-    if details.emails.is_empty() && !details.is_institution {
-        return erase_orders(state, cx, actor, customer.id).upto.is_none();
+    let mut is_finished = true;
+    if let Some(customer) = state.customer_by_email(organization, email).cloned() {
+        let mut details = customer.details.clone();
+        details.retain_emails(|own| !text::is_same_address(own, email));
+        if details.emails.is_empty() && !details.is_institution {
+            is_finished = erase_orders(state, cx, actor, customer.id).upto.is_none();
+        } else {
+            editing::set_details(state, cx, customer.id, &details);
+        }
     }
-    editing::set_details(state, cx, customer.id, &details);
-    true
+    former_emails::forget(state, cx, organization, email);
+    is_finished
 }

@@ -4,12 +4,12 @@
 use std::sync::Arc;
 
 use super::consent::{self, Channel, ConsentState};
-use super::{Customer, CustomerDetails, Merge, UndoneMerge, find, maintain, update};
+use super::{Customer, CustomerDetails, Merge, UndoneMerge, bookings, find, former_emails, maintain, update};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::text;
 use crate::ids::CustomerId;
 use crate::state::{Context, State};
-use crate::{limits, rules_version};
+use crate::{Added, limits, rules_version};
 
 impl State {
     /// The record of a customer that brought an e-mail address.
@@ -45,7 +45,7 @@ impl State {
 
 pub(super) fn merge(state: &mut State, cx: &mut Context, kept: &Customer, other: CustomerId) -> Result<(), Rejection> {
     let [details, added] = state.merged_details(kept, other)?;
-    let merge = Merge { into: kept.id, at_ms: cx.now_ms, index: cx.at.index, added };
+    let merge = Merge { into: kept.id, at_ms: cx.now_ms, index: cx.at.index, added, has_updated_bookings: Added(None) };
     update(state, cx, other, |record| record.maintenance.merged = Some(merge.into()));
     maintain(state, cx, kept.id, |customer| customer.details = details);
     Ok(())
@@ -69,6 +69,10 @@ pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: 
             consent::push(record, refusal);
         }
     });
+    former_emails::give_back(state, cx, kept.id, other, merge.index);
+    if merge.has_updated_bookings.is_some() {
+        bookings::separate(state, cx, [kept.id, other], merge.at_ms);
+    }
     if state.follows(rules_version::NAMED_CREDIT) {
         for (id, other) in [(kept.id, other), (other, kept.id)] {
             let undone = UndoneMerge { other, merged_at_ms: merge.at_ms, undone_at_ms: cx.now_ms };

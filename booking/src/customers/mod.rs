@@ -4,7 +4,7 @@
 //! - `index`, `details`: the tables, and what staff know about a customer
 //! - `matching`, `linking`: recognising a customer, and finding or creating the customer of an order or a reservation
 //! - `editing`, `merging`, `separating`, `importing`, `settings`: the commands of staff
-//! - `bookings`: giving upcoming bookings new contact details
+//! - `bookings`, `former_emails`: giving upcoming bookings new contact details, and the addresses that were replaced
 //! - `consent`, `refusals`: who may be sent marketing, and the refusals that outlast their customer
 //! - `erasure`: removing a customer, on request or when nothing keeps the record
 //! - `activity`: visits and usual seats, which follow from the orders
@@ -23,6 +23,7 @@ pub mod consent;
 mod details;
 pub(crate) mod editing;
 pub(crate) mod erasure;
+pub mod former_emails;
 pub mod importing;
 mod index;
 pub(crate) mod linking;
@@ -76,6 +77,8 @@ pub struct Maintenance {
     pub maintained_at_ms: Option<u64>,
     /// The last merges with this record that were undone, oldest first.
     pub undone_merges: Added<Vec<UndoneMerge>, 11>,
+    /// The last addresses that were taken off this record, oldest first.
+    pub former_emails: Added<Vec<former_emails::FormerEmail>, 11>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -101,6 +104,8 @@ pub struct Merge {
     pub index: u64,
     /// The details that the other record gained.
     pub added: CustomerDetails,
+    /// Present once upcoming bookings have been given the details that the two have together.
+    pub has_updated_bookings: Added<(), 11>,
 }
 
 impl Customer {

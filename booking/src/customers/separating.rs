@@ -74,7 +74,7 @@ impl Pair {
     }
 }
 
-fn corrected(buyer: &Buyer, own: &CustomerDetails, others: &CustomerDetails) -> Buyer {
+pub(super) fn corrected(buyer: &Buyer, own: &CustomerDetails, others: &CustomerDetails) -> Buyer {
     let mut right = buyer.clone();
     if others.has_email(&buyer.email) && !own.has_email(&buyer.email) {
         right.email = own.emails.first().cloned().unwrap_or_default();

@@ -198,7 +198,7 @@ fn erased_reply(state: &State, reply: &Reply) -> Option<Reply> {
 
 /// Runs after an erasure, so that repeating an earlier request does not show the person again.
 pub(crate) fn erase_replies(state: &mut State, cx: &mut Context) {
-    if !state.follows(rules_version::ERASED_REPLIES) {
+    if !state.follows(rules_version::ERASED_COPIES) {
         return;
     }
     let all = IdempotencyRecord::scan(state);

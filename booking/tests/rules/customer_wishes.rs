@@ -1,13 +1,14 @@
 //! What customers have said is kept: refusals outlast erasures and imports, and new contact details reach bookings.
 
 use booking::command::CustomerChange::{Consent, Merge};
-use booking::command::{EditCustomerAndBookings, EraseCustomer, ImportCustomers, SetRetention};
+use booking::command::{EditCustomerAndBookings, EraseCustomer, ImportCustomers, SetRetention, UndoMerge};
 use booking::customers::consent::ConsentState::{Granted, Refused};
 use booking::customers::consent::{Channel, ConsentAnswer, Source};
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
 use booking::customers::{CustomerDetails, CustomerProfile, phone_numbers};
 use booking::ids::{CustomerId, OrderId, PlanId, ShowtimeId};
 use booking::limits::DAY_MS;
+use booking::selling::orders::Waiver;
 use booking::{Added, Command, Idempotency, Payload as _, RULES_VERSION, Reply};
 
 use crate::customers::{Shop, answer};
@@ -187,6 +188,52 @@ fn a_persons_new_details_reach_upcoming_orders_of_merged_records_too_and_no_past
 }
 
 #[test]
+fn a_later_change_reaches_a_booking_that_an_earlier_one_left_alone() {
+    let mut shop = Shop::with_rules(RULES_VERSION);
+    let order = shop.sell_with("first@example.org", |_| ());
+    let id = shop.customer_of(order).unwrap();
+    shop.edit(id, |details| details.emails = ["second@example.org".into()].into()).unwrap();
+    edit_with_bookings(&mut shop, id, |details| details.profile.notes = "Rang".into());
+    assert_eq!(contact(&shop, order), "Ada first@example.org -");
+    edit_with_bookings(&mut shop, id, |details| details.emails = ["third@example.org".into()].into());
+    assert_eq!(contact(&shop, order), "Ada third@example.org -");
+
+    assert_eq!(shop.0.state.former_emails(id), ["first@example.org", "second@example.org"]);
+    shop.sell("first@example.org");
+    shop.erase("second@example.org").unwrap();
+    assert_eq!(shop.0.state.former_emails(id), [""; 0], "one is a stranger's now, and one is erased");
+}
+
+#[test]
+fn undoing_a_merge_takes_the_other_persons_new_details_off_earlier_bookings() {
+    let mut shop = Shop::with_rules(RULES_VERSION);
+    let orders = [("Mark", "mk@example.org", "0664 400001"), ("Marc", "mg@example.org", "0664 400002")].map(
+        |(name, email, phone)| {
+            shop.sell_with(email, |order| (order.buyer.name, order.buyer.phone) = (name.into(), Some(phone.into())))
+        },
+    );
+    let [mark, marc] = orders.map(|order| shop.customer_of(order).unwrap());
+    shop.0.now_ms += 1;
+    shop.change(mark, Merge(marc)).unwrap();
+    edit_with_bookings(&mut shop, mark, |details| *details = person("Mark", &["new@example.org"], "0664 400009", ""));
+    let (moved_orders, moved_reservations, corrects_contacts, restores_credit) = Default::default();
+    let undo = UndoMerge {
+        organization: SHOP,
+        id: mark,
+        other: marc,
+        moved_orders,
+        moved_reservations,
+        corrects_contacts,
+        restores_credit,
+    };
+    shop.apply(undo.into_command()).unwrap();
+    let expected = ["Mark new@example.org 0664 400009", "Marc mg@example.org 0664 400002"];
+    assert_eq!(orders.map(|order| contact(&shop, order)), expected);
+    assert_eq!(shop.sell("mg@example.org"), marc);
+    assert_eq!(shop.0.state.former_emails(mark), ["mk@example.org"]);
+}
+
+#[test]
 fn a_schools_bookings_keep_the_teachers_who_stay() {
     let mut shop = Shop::with_rules(RULES_VERSION);
     let school =
@@ -207,6 +254,7 @@ fn an_erasure_leaves_the_name_in_no_record_and_a_repeated_sale_still_happens_onc
     shop.0.must(fixture::place_hold(1, ShowtimeId(1), PlanId(1), &[0]));
     let Command::PlaceOrder(mut sale) = fixture::sell(1, 1) else { unreachable!() };
     (sale.buyer.name, sale.buyer.email) = ("Quillfeather".into(), "quill@example.org".into());
+    *sale.waiver = Some(Waiver { reason: "Friend of Quillfeather".into(), ..Waiver::default() }.into());
     let (sale, key) = (Command::PlaceOrder(sale), Some(Idempotency { key: 1, fingerprint: 2, minted: false }));
     shop.0.apply(sale.clone(), key).reply.unwrap();
     let id = shop.customer_of(OrderId(1)).unwrap();

@@ -26,7 +26,8 @@ impl Download {
         let partial_path = PathBuf::from(format!("{}.partial", path.display()));
         // Only the owner may read the file, because it contains personal data.
         let open = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&partial_path);
-        let file = open.with_context(|| partial_path.display().to_string())?;
+        let file =
+            open.with_context(|| format!("cannot write {} by way of {}", path.display(), partial_path.display()))?;
         Ok(Self { file, partial_path, path: path.to_owned() })
     }
 

@@ -32,6 +32,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const OVERDUE_GRACE: Duration = Duration::from_secs(3);
 /// After this, a step is given up and the wipe begins again.
 const STEP_TIMEOUT: Duration = Duration::from_mins(30);
+/// Where time is set forward again and again, as in a benchmark, a node pauses this many times as long as a wipe took.
+const PAUSE_FACTOR: u32 = 4;
 const RETRY_DELAY: Duration = Duration::from_mins(1);
 
 #[derive(Debug, Clone, Copy)]
@@ -77,7 +79,10 @@ pub(crate) async fn run(node: Arc<Node>, raft: Raft) {
         }
         let began = Instant::now();
         match wipe(&node, &raft, previous, marked).await {
-            Ok(mark) => (last, marked) = (Some(mark), began),
+            Ok(mark) => {
+                (last, marked) = (Some(mark), began);
+                tokio::time::sleep(began.elapsed().saturating_sub(OVERDUE_GRACE) * PAUSE_FACTOR).await;
+            }
             Err(Error::Stopped) => return,
             Err(error) => {
                 tracing::warn!(%error, "cannot remove old data from the data folder; will retry");

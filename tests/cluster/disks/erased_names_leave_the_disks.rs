@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use lz4_flex::block::{decompress, decompress_size_prepended};
 use serde_json::{Value, json};
 
 use tests::faults::WallClock;
@@ -21,13 +22,24 @@ const DAY_S: i64 = 86_400;
 const SETTLED_S: i64 = 1_938_038_400;
 const WAIT: Duration = Duration::from_mins(2);
 
-/// The records of an archive segment, which is the only kind of file that compresses them.
-fn decompressed(file: &[u8]) -> Vec<u8> {
+/// The records of an archive segment or a snapshot, which are compressed. Other files stay as they are.
+fn decompressed(file: Vec<u8>) -> Vec<u8> {
     let number = |at: usize| u32::from_le_bytes(file[at..at + 4].try_into().unwrap()) as usize;
-    let (mut at, mut all) = (16, Vec::new());
-    while at < number(12) {
-        all.extend(lz4_flex::block::decompress_size_prepended(&file[at + 8..at + 8 + number(at)]).unwrap());
-        at += 8 + number(at);
+    let mut all = Vec::new();
+    if file.starts_with(b"USHERARC") {
+        let mut at = 16;
+        while at < number(12) {
+            all.extend(decompress_size_prepended(&file[at + 8..at + 8 + number(at)]).unwrap());
+            at += 8 + number(at);
+        }
+    } else if file.starts_with(b"USHRSNAP") {
+        let mut at = 24 + number(16);
+        while number(at) > 0 {
+            all.extend(decompress(&file[at + 12..at + 12 + number(at + 4)], number(at)).unwrap());
+            at += 12 + number(at + 4);
+        }
+    } else {
+        return file;
     }
     all
 }
@@ -37,10 +49,9 @@ fn files_with(folder: &Path, word: &str) -> Vec<PathBuf> {
         if path.is_dir() {
             return files_with(&path, word);
         }
-        let mut bytes = fs::read(&path).unwrap_or_default();
-        if bytes.starts_with(b"USHERARC") && path.extension().is_none_or(|extension| extension != "tmp") {
-            bytes = decompressed(&bytes);
-        }
+        let bytes = fs::read(&path).unwrap_or_default();
+        let is_unfinished = path.extension().is_some_and(|extension| extension == "tmp" || extension == "part");
+        let bytes = if is_unfinished { bytes } else { decompressed(bytes) };
         Vec::from_iter(String::from_utf8_lossy(&bytes).contains(word).then_some(path))
     };
     fs::read_dir(folder).into_iter().flatten().flatten().flat_map(|entry| search(entry.path())).collect()
@@ -115,6 +126,10 @@ async fn from_the_log_the_state_the_snapshots_and_the_archive() {
     };
     until("the order is archived", WAIT, is_everywhere).await;
     cluster.call_as_staff(erase_archived).await.expect(200);
+    // These days last only seconds, so the leader must first have recalled the rest of the segment.
+    let is_recalled = async || folders_with(&cluster, "bystander").contains("log").then_some(());
+    until("the segment is rewritten", WAIT, is_recalled).await;
+    cluster.settle().await;
     for day in [2, 4, 6] {
         let before = wipes(&cluster);
         cold_start(&mut cluster, &clocks, [ahead_s + day * DAY_S; 3]).await;

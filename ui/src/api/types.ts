@@ -7592,6 +7592,8 @@ export interface components {
              * @default []
              */
             emails: string[];
+            /** @description Addresses that were taken off the record, and that no customer has now. Not in the change feed. */
+            former_emails?: string[];
             id: string;
             /**
              * @description A school or a company, not a person.
@@ -7911,7 +7913,7 @@ export interface components {
             credit?: components["schemas"]["Money"][];
             /** @description The customer that is erased, with its merged records. */
             customer?: string | null;
-            /** @description All addresses that are erased. */
+            /** @description All addresses that are erased, also the customer's former ones. */
             emails: string[];
             erased: boolean;
             /** @description The number of this buyer's orders. */

@@ -261,13 +261,17 @@ pub(crate) enum ScannedCode {
     Forged,
 }
 
+/// A code from another ticket system stands for its ticket's generation 0.
+async fn imported_ticket(app: &App, organization: OrganizationId, text: &str) -> Result<Option<ScannedCode>, Problem> {
+    let Some(old) = codes::hash_code(organization, text) else { return Ok(None) };
+    let ticket = app.find(|state| state.ticket_of_old_code(organization, old)).await?;
+    Ok(ticket.map(|ticket| ScannedCode::Ticket(ticket, 0)))
+}
+
 /// Verifies a code that was scanned at an organization's door.
 pub(crate) async fn verify_code(app: &App, organization: OrganizationId, text: &str) -> Result<ScannedCode, Problem> {
     let Some(signed) = code::parse(text) else {
-        // The text may be a code imported from another ticket system. Such a code stands for the ticket's generation 0.
-        let Some(old) = codes::hash_code(organization, text) else { return Ok(ScannedCode::Unreadable) };
-        let imported_ticket = app.find(|state| state.ticket_of_old_code(organization, old)).await?;
-        return Ok(imported_ticket.map_or(ScannedCode::Unreadable, |ticket| ScannedCode::Ticket(ticket, 0)));
+        return Ok(imported_ticket(app, organization, text).await?.unwrap_or(ScannedCode::Unreadable));
     };
     let newest = |state: &State| state.organization(organization).map(|record| record.ticket_key);
     // The key may have just been created through another node.
@@ -278,7 +282,8 @@ pub(crate) async fn verify_code(app: &App, organization: OrganizationId, text: &
     let was_restored = app.cluster.state().last_restore().is_some();
     let later = newest.filter(|_| was_restored).map(|newest| newest.saturating_add(code::ACCEPTED_KEYS / 2));
     if !newest.into_iter().chain(later).any(|newest| signed.is_signed_by(&app.tokens, organization, newest)) {
-        return Ok(ScannedCode::Forged);
+        // The ticket may have been imported from another Usher.
+        return Ok(imported_ticket(app, organization, text).await?.unwrap_or(ScannedCode::Forged));
     }
     let code::CodeClaims { ticket, generation, showtime, .. } = signed.claims;
     let known = |state: &State| (!state.was_issued_after_backup(ticket, generation)).then_some(());

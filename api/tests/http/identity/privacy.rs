@@ -77,3 +77,23 @@ async fn the_preview_says_what_the_buyer_is_still_owed() {
     let preview = node.staff("POST", &erasures, &json!({"email": "ada@example.org", "preview": true})).await;
     assert_eq!(preview.expect(200)["owed"], json!([order["total"]]));
 }
+
+#[tokio::test]
+async fn an_erasure_reaches_a_ticket_that_was_transferred_to_a_former_address() {
+    let node = start_node(Arc::new(SystemClock), false).await;
+    let fixture = Fixture::build(&node).await;
+    let (own, given) = (sell(&node, &fixture, &["1-1"], "wexmoor").await, sell(&node, &fixture, &["1-2"], "ben").await);
+    let transfer = format!("/api/v1/tickets/{}/transfer", id(&given["tickets"][0]));
+    assert!(
+        node.staff("POST", &transfer, &json!({"name": "wexmoor", "email": "wexmoor@example.org"}))
+            .await
+            .status
+            .is_success()
+    );
+    let customer = format!("/api/v1/customers/{}?update_bookings=true", own["customer"].as_str().unwrap());
+    node.staff("PATCH", &customer, &json!({"emails": ["wexmoor@example.com"]})).await.expect(200);
+    let erasures = format!("/api/v1/organizations/{}/erasures", own["organization"].as_str().unwrap());
+    let erased = node.staff("POST", &erasures, &json!({"email": "wexmoor@example.com"})).await.expect(200);
+    assert_eq!(erased["emails"], json!(["wexmoor@example.org", "wexmoor@example.com"]));
+    node.cluster.state().records(&mut |key, record| assert!(!format!("{record:?}").contains("wexmoor"), "{key:?}"));
+}

@@ -25,7 +25,7 @@ pub struct Customers {
     pub by_email: usize,
     /// One for each order or reservation without an address.
     pub without_email: Vec<Buyer>,
-    /// The other buyers, one for each address.
+    /// The other buyers, one for each phone number with an address, and one for each further address.
     pub with_email: Vec<Buyer>,
     pub reservations: usize,
     pub pending_orders: usize,
@@ -73,10 +73,15 @@ impl Customers {
                 sums.unpaid += state.unpaid(order.organization, order.id).min(amount).max(0);
             }
         }
-        let by_address: BTreeMap<_, _> =
-            buyers.iter().filter_map(|buyer| Some((text::address_key(&buyer.email)?, *buyer))).collect();
-        found.with_email = by_address.values().copied().cloned().collect();
-        addresses.extend(by_address.into_keys());
+        let by_contact: BTreeMap<_, _> = buyers
+            .iter()
+            .filter_map(|buyer| Some(((text::address_key(&buyer.email)?, buyer.phone.as_deref()), *buyer)))
+            .collect();
+        let with_phone: BTreeSet<_> =
+            by_contact.keys().filter_map(|(address, phone)| phone.map(|_| *address)).collect();
+        let listed = by_contact.iter().filter(|((address, phone), _)| phone.is_some() || !with_phone.contains(address));
+        found.with_email = listed.map(|(_, buyer)| Buyer::clone(buyer)).collect();
+        addresses.extend(by_contact.into_keys().map(|(address, _)| address));
         let without_email = buyers.into_iter().filter(|buyer| buyer.email.trim_ascii().is_empty()).cloned().collect();
         Self { by_email: addresses.len(), without_email, ..found }
     }

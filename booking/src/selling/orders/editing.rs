@@ -172,8 +172,9 @@ pub(crate) fn erase_personal_data(
         return;
     }
     let (tickets, payment) = (after.tickets.clone(), after.payment.clone());
+    let waiver = if state.follows(rules_version::ERASED_COPIES) { &after.waiver } else { &before.waiver }.clone();
     rewrite(state, cx, after, |order, now_ms| {
-        (order.tickets, order.payment) = (tickets, payment);
+        (order.tickets, order.payment, order.waiver) = (tickets, payment, waiver);
         add_step(order, now_ms, actor, OrderStep::BuyerErased);
     });
 }

@@ -5,6 +5,7 @@ use booking::command::{
     ReportExport, Reserve, SetCustomerSettings,
 };
 use booking::customers::consent::{Channel, Consent, ConsentAnswer, ConsentRequest, ConsentState, Source};
+use booking::customers::former_emails::FormerEmail;
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
 use booking::customers::refusals::KeptRefusals;
 use booking::customers::settings::CustomerSettings;
@@ -65,9 +66,13 @@ fn customer() -> Customer {
         details: details(),
         consents: (0..sources.len()).map(consent).collect(),
         maintenance: Maintenance {
-            merged: Some(Merge { into: CustomerId(3), at_ms: 4, index: 5, added: details() }.into()),
+            merged: Some(
+                Merge { into: CustomerId(3), at_ms: 4, index: 5, added: details(), has_updated_bookings: Added(None) }
+                    .into(),
+            ),
             not_duplicates: [CustomerId(6)].into(),
             undone_merges: Added(None),
+            former_emails: Added(None),
             maintained_at_ms: Some(7),
         }
         .into(),
@@ -131,6 +136,10 @@ fn later_commands() -> [Command; 3] {
 
 pub(super) fn pin(pinned: &mut Pinned) {
     commands().chain(later_commands()).for_each(|command| pinned.pin_command(&command));
+    let mut edited = customer();
+    *edited.maintenance.former_emails = Some(vec![FormerEmail { email: "f".into(), index: 1 }]);
+    *edited.maintenance.merged.as_mut().unwrap().has_updated_bookings = Some(());
+    pinned.pin("Record", &Record::Customer(edited.into()));
     pinned.pin("RecordKey", &RecordKey::KeptRefusals(ORG, 1));
     pinned.pin("Record", &Record::KeptRefusals(KeptRefusals(customer().consents).into()));
     let outcomes = [
