@@ -13,12 +13,14 @@
   let { columns = $bindable() }: { columns: Column[] } = $props();
   const GROUPS = Object.keys(MENU) as (keyof typeof MENU)[];
 
-  function choose(column: Column, meaning: Meaning | ''): void {
-    columns = columns.map((other) => (other === column ? { ...column, meaning } : other));
+  function choose(column: Column, meaning: Meaning | '' | 'unsure'): void {
+    if (meaning === 'unsure') return;
+    const chosen = { ...column, meaning, isUnsure: false, isDismissed: !meaning };
+    columns = columns.map((other) => (other === column ? chosen : other));
   }
   function warningOf({ meaning, heading, isUnsure, forbids }: Column): string {
     if (forbids && !meaning.startsWith('refusal')) return word('cus.import.column.forbids');
-    if (isUnsure && !meaning) return word('cus.import.column.unsure');
+    if (isUnsure) return word('cus.import.column.unsure');
     return meaning.startsWith('consent') && isNegative(heading) ? word('cus.import.column.negative') : '';
   }
 </script>
@@ -28,7 +30,8 @@
     {@const warning = warningOf(column)}
     <label class="field">
       <span>{nameOf(column)}</span>
-      <select bind:value={() => column.meaning, (meaning) => choose(column, meaning)}>
+      <select bind:value={() => (column.isUnsure ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>
+        {#if column.isUnsure}<option value="unsure" disabled>{word('cus.import.column.choose')}</option>{/if}
         <option value="">{moving('moving.column.none')}</option>
         {#each GROUPS.filter((group) => group !== 'consent' || !column.forbids) as group (group)}
           <optgroup label={word(`cus.import.menu.${group}`)}>

@@ -19,6 +19,7 @@
   import { needsWording, rowsOf } from './rows';
   import { Run } from './run.svelte';
   import Unused from './Unused.svelte';
+  import WithheldConsents from './WithheldConsents.svelte';
 
   let { id: _ }: { id: string } = $props();
   const SAMPLES = 3;
@@ -137,6 +138,7 @@
       <Outcome {run}>
         {#if run.preview}
           <ConsentCounts counts={run.consents} />
+          <WithheldConsents {rows} />
           <Unused {columns} sheets={otherSheets} />
         {/if}
       </Outcome>

@@ -4,7 +4,7 @@ import { headerOf, type Line } from '../../venues/table';
 import { type Answer, answerOf } from './answers';
 import { cleaned, isEmail } from './cells';
 import { type Detail, detailOf, DETAILS, MEANT, NAME_PARTS, personOf, placeOf } from './headings';
-import { type Channel, marketingOf } from './marketing';
+import { type Channel, channelsNamedIn, marketingOf, namesRegister } from './marketing';
 
 export type Meaning = Detail | `${'consent' | 'wording'}_${Channel}` | `refusal_${Channel | 'all'}` | 'status';
 export type Column = {
@@ -15,6 +15,8 @@ export type Column = {
   meaning: Meaning | '';
   /** It seems to be about marketing, but staff have to say what it means. */
   isUnsure: boolean;
+  /** Staff have chosen not to import it. */
+  isDismissed?: boolean;
   /** Its heading forbids marketing, so it never gives consent. */
   forbids: boolean;
 };
@@ -47,6 +49,16 @@ function knownIn({ cells }: Line): number {
   return new Set(read.flatMap(({ detail, marketing }) => detail ?? (marketing ? 'marketing' : []))).size;
 }
 
+/** The most headings that one of the first lines has with a clear meaning. */
+export function countHeadings(lines: Line[]): number {
+  const isClear = (heading: string) => {
+    const { detail, marketing } = readHeading(heading);
+    return detail ?? (marketing && marketing.kind !== 'unsure');
+  };
+  const titles = lines.slice(0, TITLES_MAX).filter(({ cells }) => !cells.some(hasEmail));
+  return Math.max(0, ...titles.map(({ cells }) => cells.filter(isClear).length));
+}
+
 /** The number of the line with the headings, or 0. A line with an e-mail address is a customer. */
 export function headingLine(lines: Line[]): number {
   const known = lines.slice(0, TITLES_MAX).map(knownIn);
@@ -70,15 +82,30 @@ function guess(heading: string, sample: string, values: Set<string>): Meaning | 
   if (isEmail(sample) && (!heading || (marketing && /mail|posta/i.test(heading)))) return 'emails';
   if (marketing?.kind === 'consent' || marketing?.kind === 'wording') return `${marketing.kind}_${marketing.channel}`;
 
+  const onlyRefuses = () => some('out', 'never') && !some('yes', 'no', 'date', 'unreadable');
+  if (marketing?.kind === 'status' && namesRegister(heading) && onlyRefuses()) {
+    return `refusal_${channelsNamedIn(heading)[0] ?? 'all'}`;
+  }
   // Orders and memberships have a status too, which may be "declined" or "granted".
   const isAboutMailings = [...values].some((value) => MAILING_WORDS.test(value) && SAYS.includes(answer(value)));
   if (isAboutMailings && marketing?.kind === 'status') {
     return marketing.channel === 'email' ? 'status' : `consent_${marketing.channel}`;
   }
   // The refusals in a column of unsure meaning count, and its consents do not.
-  if (isAboutMailings && some('out', 'never') && !some('yes', 'no', 'date', 'unreadable')) return 'refusal_email';
+  if (isAboutMailings && onlyRefuses()) return 'refusal_email';
   const isChannel = /^(post|sms|text)$/i.test(heading) && isYesOrNo();
-  return marketing?.kind === 'unsure' || isChannel || some('out', 'never') ? 'unsure' : '';
+  return marketing || isChannel || some('out', 'never') ? 'unsure' : '';
+}
+
+/** Beside a column of consents, "Cancelled" is taken to be about them. The status must not give consent itself. */
+function withStatus(columns: Column[], values: Set<string>[]): Column[] {
+  if (!columns.some(({ meaning }) => meaning.startsWith('consent'))) return columns;
+  return columns.map((column) => {
+    const marketing = column.isUnsure ? marketingOf(column.heading) : undefined;
+    if (marketing?.kind !== 'status' || marketing.channel !== 'email') return column;
+    const grants = [...(values[column.at] ?? [])].some((value) => answerOf(cleaned(value)) === 'in');
+    return grants ? column : { ...column, meaning: 'status', isUnsure: false };
+  });
 }
 
 /** An order names a buyer and an attendee, or somebody to bill and somebody to deliver to. The first is the customer. */
@@ -122,5 +149,5 @@ export function columnsIn(lines: Line[], header: number): Column[] {
       },
     ];
   });
-  return withOnePerson(columns);
+  return withOnePerson(withStatus(columns, values));
 }

@@ -22,7 +22,7 @@ function readerOf({ meaning, heading, forbids }: Column): (text: string) => Said
   return (text) => {
     const answer = answerOf(text);
     if (yes.includes(answer)) return 'granted';
-    if (answer === 'out' || answer === 'no') return 'refused';
+    if (['out', 'ended', 'no'].includes(answer)) return 'refused';
     return answer === 'open' || meaning === 'status' ? undefined : 'unreadable';
   };
 }

@@ -16,12 +16,16 @@ const ROLES = {
   sms: /^(sms|texts?|texting|textmessages?)$/,
   mail: /^mail$/,
   newsletter: /^(newsletters?|e?bulten\w*)$/,
-  marketing: /^(marketing|mailings?|promotions?|offers|werbung|werbe|pazarlama|reklam|ileti|prospection)$/,
+  marketing: /^(marketing|mailings?|promotions?|offers|werbung|werbe|verteiler|pazarlama|reklam|ileti|prospection)$/,
   contact: /^(contact(ed)?|solicit\w*|kontakt(ieren)?|iletisim)$/,
   optin: /^(optin|subscribed?|subscriber|subscription|abonniert|abo|abone(lik\w*)?)$/,
   allows: /^(accepts?|allow(s|ed)?|consent(s|ed)?|permissions?|ok|einwilligung|zustimmung|erlaubt|izni|izin|onayi?)$/,
   unsubscribed: /^(unsub\w*|cleaned|abgemeldet|abmeld\w*|abbestell\w*|ausgetragen)$/,
-  optout: /^(optout|dnc|deceased|suppress(ed|ion)?|b(lo|la)cklist(ed)?|verstorben|robinson\w*|vefat)$/,
+  optout:
+    /^(optout|dnc|deceased|suppress(ed|ion)?|b(lo|la)cklist(ed)?|karaliste\w*|sperrliste|verstorben|robinson\w*|vefat)$/,
+  objects:
+    /^(object(ions?|ed)|withdrawn|revoked|revocation|wider(spr|ruf)\w*|sperr(e|vermerk)|gesperrt|ret|itiraz\w*)$/,
+  ends: /^(cancel\w*|remov\w+|left|leave|ended|gekundigt|kundig\w+|entfern\w+|streichen|gestrichen|ayril\w+)$/,
   forbids:
     /^(donot|refus\w+|declin\w+|object\w+|withdr\w+|revoked|stop|block(ed)?|exclu\w+|kein\w*|wider(spr|ruf)\w+|sperr\w*|gesperrt|verbot|abgelehnt|unerwunscht|isteme\w+|istemiyor\w*|gonder(il)?me(sin|yin)?|re[dt]|reddi|iptali?|yasa[gk]i?|engel\w*|cik(ti|is|an|ma)\w*)$/,
   unwanted: /^unwanted$/,
@@ -30,11 +34,14 @@ const ROLES = {
   time: /^(time|timestamp|dated?|since|at|datum|am|seit|tarihi?)$/,
   wording: /^(wording|wortlaut|metni|metin)$/,
   status: /^(status|durumu?)$/,
+  register: /^iys$/,
   technical: /^(ip|url|link|token|count|rate)$/,
   filler:
     /^(by|via|to|for|is|has|the|our|me|and|or|any|all|bulk|user|member|send|receives?|wants?|given|per|und|oder|senden|erhalten|erwunscht|ile|ve|ticari|par|\d+)$/,
 };
 const UNKNOWN_WORDS_MAX = 2;
+/** A cross or another sign in a heading may turn its meaning round. */
+const SIGN = /(?![✓✔☑✅])[\p{So}×¬≠]/u;
 type Role = keyof typeof ROLES | 'unknown';
 
 const PHRASES: [RegExp, string][] = [
@@ -47,6 +54,8 @@ const PHRASES: [RegExp, string][] = [
   [/\b(direct|postal|snail) mail\b|\bcourrier\b/g, 'post'],
   [/\b(per|keine) mail\b/g, '$1 email'],
   [/\bclean (?=time|campaign)/g, 'cleaned '],
+  [/\b(kara|black|block) (?=list)/g, '$1'],
+  [/^(customer|contact|list|kunden|kontakt|musteri) ?(?=status|durum)/, ''],
   [/\bno of\b/g, 'count'],
   // In "Contact no" and "Subscriber no." it is a number.
   [/ no\b(?! (any|bulk|more|further|e?mail|post|news|market|contact|call|phone|sms|text))/g, ' number'],
@@ -54,7 +63,10 @@ const PHRASES: [RegExp, string][] = [
   [/\b(donot|not) (want|wish|like)\b|\b(prefer|rather) not\b|\b(mochte|wunsche?t?) kein\w*/g, 'unwanted'],
   [/\b(aranmasin|aramayin)\b/g, 'arama donot'],
   // German joins words, as in "Werbesperre" and "Telefonwerbung".
-  [/\b(werbe|newsletter|email|post|brief|telefon|kontakt|sms)(?=werbung|sperr|verbot|wider|einwill|abmeld)/g, '$1 '],
+  [
+    /\b(werbe|newsletter|email|post|brief|telefon|kontakt|sms)(?=werbung|kundig|sperr|verbot|wider|einwill|abmeld)/g,
+    '$1 ',
+  ],
 ];
 
 /** The words of a heading in lower case and without accents, also those of `DoNotEmail` and `Address1`. */
@@ -66,32 +78,52 @@ export const wordsOf = (heading: string): string[] =>
 function rolesOf(heading: string): Role[] {
   const text = PHRASES.reduce((text, [phrase, word]) => text.replace(phrase, word), wordsOf(heading).join(' '));
   const roles = Object.keys(ROLES) as (keyof typeof ROLES)[];
-  return (text.match(/\S+/g) ?? []).map((word) => roles.find((role) => ROLES[role].test(word)) ?? 'unknown');
+  const found = (text.match(/\S+/g) ?? []).map((word) => roles.find((role) => ROLES[role].test(word)) ?? 'unknown');
+  return SIGN.test(heading) ? [...found, 'unknown'] : found;
 }
 
 /** Whether the column says when something happened, so that a date in it is a yes. */
 export const namesTime = (heading: string): boolean => rolesOf(heading).includes('time');
 /** Whether a yes under this heading could be a refusal. */
 export const isNegative = (heading: string): boolean =>
-  rolesOf(heading).some((role) => ['unsubscribed', 'optout', 'forbids', 'unwanted', 'not'].includes(role));
+  rolesOf(heading).some((role) =>
+    ['unsubscribed', 'optout', 'objects', 'ends', 'forbids', 'unwanted', 'not'].includes(role),
+  );
+/** Whether a no under this heading could be a refusal. */
+export const isPositive = (heading: string): boolean => !isNegative(heading) && !rolesOf(heading).includes('unknown');
+/** İYS is the Turkish register of consents, which covers every channel. */
+export const namesRegister = (heading: string): boolean => rolesOf(heading).includes('register');
+
+export function channelsNamedIn(heading: string): Channel[] {
+  const roles = rolesOf(heading);
+  return (['email', 'post', 'phone', 'sms'] as const).filter((channel) => roles.includes(channel));
+}
 
 export function marketingOf(heading: string): Marketing | undefined {
   const roles = rolesOf(heading);
   const has = (...wanted: Role[]) => wanted.some((role) => roles.includes(role));
   if (has('technical')) return undefined;
-  const named = (['email', 'post', 'phone', 'sms'] as const).filter((channel) => has(channel));
+  const named = channelsNamedIn(heading);
   const isPlain = !has('unknown');
   const isOnTopic = has('newsletter', 'marketing', 'optin', 'allows');
   const isOptOut = has('unsubscribed', 'optout');
+  // "Subscription cancelled" may be about a season ticket.
+  const forbids = has('forbids', 'objects') || (has('ends') && has('newsletter', 'marketing', 'allows'));
 
-  if (isOptOut || has('forbids', 'unwanted', 'not')) {
+  if (isOptOut || forbids || has('unwanted', 'not')) {
     const namesWay = named.length > 0 || has('mail', 'contact');
-    if (!isOptOut && !isOnTopic && !namesWay) return undefined;
+    if (!isOptOut && !isOnTopic && !namesWay) {
+      if (!has('objects')) return undefined;
+      if (!isPlain || has('not')) return { kind: 'unsure' };
+    }
     // "Not unsubscribed" and "Opt-in/opt-out" do not say what a yes means.
     const pairs = roles.filter((role) => role !== 'filler').join(' ');
-    const isTwoWay = /(optin|not|forbids) (optout|unsubscribed)|(optout|unsubscribed) (optin|forbids)/.test(pairs);
+    const isTwoWay =
+      /(optin|not|forbids|objects) (optout|unsubscribed)|(optout|unsubscribed) (optin|forbids|objects)|not (ends|objects)/.test(
+        pairs,
+      );
     // "E-mail not verified" and "Non-subscriber" are no refusals.
-    const isWeak = !isOptOut && !has('forbids', 'unwanted', 'newsletter', 'marketing');
+    const isWeak = !isOptOut && !forbids && !has('unwanted', 'newsletter', 'marketing');
     const isVague = isWeak && (!isPlain || !(namesWay || has('allows')));
     // A form's question may go on with "We do not share your data" or "Unsubscribe at any time".
     const isAside = has('reassures') || roles.filter((role) => role === 'unknown').length > UNKNOWN_WORDS_MAX;
@@ -102,9 +134,9 @@ export function marketingOf(heading: string): Marketing | undefined {
   }
 
   const channel = named[0] ?? (has('newsletter', 'optin') ? 'email' : undefined);
-  const isClear = isPlain && named.length < 2 && !has('mail', 'time', 'reassures');
-  if (isClear && has('status') && !isOnTopic) return { kind: 'status', channel: channel ?? 'email' };
-  if (!isOnTopic) return undefined;
+  const isClear = isPlain && named.length < 2 && !has('mail', 'time', 'reassures', 'ends');
+  if (isClear && has('status', 'register') && !isOnTopic) return { kind: 'status', channel: channel ?? 'email' };
+  if (!isOnTopic && !has('register')) return undefined;
   // A subscriber may have a season ticket rather than the newsletter.
   const isSeason = !named.length && /^(subscri(ber|ption)|abo|abone(lik)?)$/.test(wordsOf(heading).join(''));
   return isClear && channel && !isSeason

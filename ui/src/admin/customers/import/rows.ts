@@ -1,4 +1,5 @@
 // Turns the lines of a file into the customers that the server takes.
+import { CHANNELS } from '../../../marketing/channels';
 import { fold } from '../../fold';
 import { TOTAL } from '../../moving/columns';
 import { type Line, squeezed } from '../../venues/table';
@@ -8,11 +9,14 @@ import { cleaned, isEmail } from './cells';
 import type { Column } from './columns';
 import { type Wishes, wishesReader } from './consents';
 import { type Cells, detailsOf, phonesOf } from './details';
+import { type Doubt, doubtsReader } from './doubts';
 import { isRounded, withSharedRefusals } from './refusals';
+import { dividerIn } from './remarks';
+import { withoutDoubtful } from './withheld';
 
 export type Reason = 'email' | 'taken' | 'contact' | 'name' | 'phone' | 'consent' | 'hidden' | 'other';
-/** `refused` says why the line is left out. */
-export type Row = Wishes & { line: number; details: Details; refused?: Reason };
+/** `refused` says why the line is left out, and `withheld` why a yes on it does not count. */
+export type Row = Wishes & { line: number; details: Details; refused?: Reason; withheld?: Doubt };
 
 function faultOf({ name, emails }: Details, cells: Cells): Reason | undefined {
   if (!name && !emails.length) return 'name';
@@ -20,13 +24,18 @@ function faultOf({ name, emails }: Details, cells: Cells): Reason | undefined {
   return phonesOf(cells).some(isRounded) ? 'phone' : undefined;
 }
 
-/** Skips the lines above the headings, repeated headings, totals, and lines with nothing in the chosen columns. */
+/** Skips the lines above the headings, repeated headings, dividers, totals, and lines with nothing in the chosen columns. */
 export function rowsOf(lines: Line[], header: number, columns: Column[]): Row[] {
   const used = columns.filter(({ meaning }) => meaning);
   const places = addressColumns(used);
   const wishesOf = wishesReader(used);
+  const doubtsOf = doubtsReader(columns);
+  const doubts = new Map<number, Doubt[]>();
+  let above: Doubt[] = [];
   const rows = lines.flatMap(({ line, cells: raw, hidden, struck }): Row[] => {
-    if (line <= header) return [];
+    const divider = line === header ? undefined : dividerIn(raw);
+    if (divider) above = divider.refuses ? [{ kind: 'divider', text: divider.text, channels: CHANNELS }] : [];
+    if (divider || line <= header) return [];
     const texts: string[] = [];
     const byMeaning = new Map<string, string[]>();
     for (const { at, meaning } of used) {
@@ -42,9 +51,11 @@ export function rowsOf(lines: Line[], header: number, columns: Column[]): Row[] 
     const { isUnreadable, ...wishes } = wishesOf(texts, details.tags);
     // People hide or strike out those who have left the list.
     const refused = hidden || struck ? 'hidden' : (faultOf(details, cells) ?? (isUnreadable ? 'consent' : undefined));
+    const found = [...above, ...doubtsOf(raw)];
+    if (found.length) doubts.set(line, found);
     return [{ line, details, ...wishes, refused }];
   });
-  return withSharedRefusals(rows);
+  return withoutDoubtful(withSharedRefusals(rows), doubts);
 }
 
 export const needsWording = ({ refused, consents }: Row): boolean =>
