@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { additionsTo, type Answer, callerOf, channelsOf, liftsUnseenRefusal, unknownCaller } from './caller';
+import {
+  additionsTo,
+  type Answer,
+  callerOf,
+  channelsOf,
+  liftsUnseenRefusal,
+  recognised,
+  setContact,
+  unknownCaller,
+} from './caller';
 import type { Details } from './customer';
 
 const nobody = unknownCaller('en');
@@ -23,6 +32,31 @@ test('a reservation does not bring back a number that was removed from the recor
   const caller = callerOf({ customer: 'cus_1', name: 'Ada', phone: '0123' }, 'en');
   expect(additionsTo(record({}), caller)).toEqual({});
   expect(channelsOf(caller, record({}))).toEqual([]);
+});
+
+const [yesToEmail, yesToCalls, noToTexts] = [
+  { channel: 'email', granted: true, wording: '' },
+  { channel: 'phone', granted: true, wording: '' },
+  { channel: 'sms', granted: false, wording: '' },
+] as const;
+const answered = () => ({ ...nobody, email: 'ada@ex', phone: '0123', answers: [yesToEmail, yesToCalls, noToTexts] });
+
+test('a no stays when the caller turns out to be a customer, but does not pass from one customer to another', () => {
+  const ada = recognised(answered(), { ...record({}), id: 'cus_1' });
+  expect(ada).toMatchObject({ customer: 'cus_1', answers: [noToTexts] });
+  expect(recognised(ada, { ...record({}), id: 'cus_2' }).answers).toEqual([]);
+  expect(recognised(ada, undefined).answers).toEqual([]);
+});
+
+test('a yes stays while its contact detail is completed, and goes when that is replaced', () => {
+  const caller = answered();
+  setContact(caller, 'email', 'ada@example.org');
+  setContact(caller, 'phone', '0123 456');
+  expect(caller.answers).toHaveLength(3);
+  setContact(caller, 'email', 'b');
+  expect(caller).toMatchObject({ email: 'b', answers: [yesToCalls, noToTexts] });
+  setContact(caller, 'phone', '0');
+  expect(caller.answers).toEqual([noToTexts]);
 });
 
 test('only the refusal that the clerk saw may be lifted', () => {

@@ -33,6 +33,28 @@ export function callerOf(
 export const callerFor = (customer: (Details & { id: string }) | undefined, language: string): Caller =>
   callerOf({ ...customer, email: customer?.emails[0], customer: customer?.id }, language);
 
+/** The caller has turned out to be this customer. A no that they have just given still counts. */
+export function recognised(caller: Caller, customer: Parameters<typeof callerFor>[0]): Caller {
+  const isSamePerson = customer && (!caller.customer || caller.customer === customer.id);
+  const answers = isSamePerson ? caller.answers.filter(({ granted }) => !granted) : [];
+  return { ...callerFor(customer, caller.language), answers };
+}
+
+function isCompleted(detail: keyof Contact, before: string, now: string): boolean {
+  if (detail === 'email') return now.trim().toLowerCase().startsWith(before.trim().toLowerCase());
+  const digits = (phone: string) => phone.replace(/\D/g, '');
+  return digits(now).startsWith(digits(before));
+}
+
+/** A yes does not pass to another address or number, which may be somebody else's. */
+export function setContact(caller: Caller, detail: keyof Contact, text: string): void {
+  if (!caller.customer && !isCompleted(detail, caller[detail], text)) {
+    const channels: Channel[] = detail === 'email' ? ['email'] : ['phone', 'sms'];
+    caller.answers = caller.answers.filter(({ channel, granted }) => !granted || !channels.includes(channel));
+  }
+  caller[detail] = text;
+}
+
 export const hasDetails = ({ name, email, phone }: Caller): boolean => !!(name || email || phone);
 
 /** Leaves out what was filled in, because an old reservation must not bring back a detail that has been removed. */

@@ -17,7 +17,7 @@
   import Reserve from '../reservations/Reserve.svelte';
   import { tell } from '../words';
   import { sumOf } from './basket';
-  import { forCustomer, openFor } from './customer';
+  import { forCustomer, openFor, setBuyer } from './customer';
   import Grid from './Grid.svelte';
   import { shortcuts } from './keys';
   import { recallSale, rememberSale } from './last-sale';
@@ -167,7 +167,7 @@
 {:else if asks === 'reserve' && sale.ready}
   {@const parts = sale.items.map((item) => ({ ...item, startsAt: item.showtime.starts_at }))}
   {@const known = sale.items.findLast((item) => item.reservation)?.reservation}
-  <Reserve {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} caller={sale.buyer} ondone={onreserved} onno={back} />
+  <Reserve {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} caller={sale.buyer} ondone={onreserved} onno={(caller) => { setBuyer(sale, caller); back(); }} />
 {/if}
 
 <style>

@@ -4,7 +4,7 @@
   import type { Problem } from '../../api/problem';
   import { dayShort, languageName, time } from '../../i18n/format';
   import { LANGUAGES, say } from '../../i18n/words.svelte';
-  import { hasDetails } from '../customers/caller';
+  import { hasDetails, recognised, setContact } from '../customers/caller';
   import CallerRecord from '../customers/CallerRecord.svelte';
   import Chosen from '../customers/Chosen.svelte';
   import NameField from '../customers/NameField.svelte';
@@ -15,7 +15,7 @@
   import Refusal from '../Refusal.svelte';
   import { sumOf } from './basket';
   import Bill from './Bill.svelte';
-  import { setCustomer } from './customer';
+  import { setBuyer, setCustomer } from './customer';
   import Held from './Held.svelte';
   import { GROUP_MAX, lifting } from './overrides';
   import { ticketsIn } from './places';
@@ -87,9 +87,9 @@
   {#if ready}<Waiver {sale} {tickets} />{/if}
   {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}
   {#if naming || sale.needsName || sale.buyer.customer || hasDetails(sale.buyer)}
-    <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={sale.buyer.name} onfocus={() => (naming = true)} onpick={(customer) => { setCustomer(sale, customer); scrollTo(0, 0); void focus(); }} />
-    <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={sale.buyer.phone} onfocus={() => (naming = true)} /></label>
-    <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={sale.buyer.email} onfocus={() => (naming = true)} /></label>
+    <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={sale.buyer.name} onfocus={() => (naming = true)} onpick={(customer) => { setBuyer(sale, recognised(sale.buyer, customer)); scrollTo(0, 0); void focus(); }} />
+    <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => sale.buyer.phone, (text) => setContact(sale.buyer, 'phone', text)} onfocus={() => (naming = true)} /></label>
+    <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => sale.buyer.email, (text) => setContact(sale.buyer, 'email', text)} onfocus={() => (naming = true)} /></label>
     <label class="field"><span>{word('desk.language')}</span><select bind:value={sale.buyer.language}>{#each new Set([...Object.keys(LANGUAGES), sale.buyer.language]) as code (code)}<option value={code}>{languageName(code)}</option>{/each}</select></label>
     <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
   {/if}

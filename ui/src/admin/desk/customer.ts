@@ -1,6 +1,6 @@
 // Whom a sale is for, when the clerk picks a customer or comes from their page.
 import { problemOf } from '../../api/problem';
-import { callerFor } from '../customers/caller';
+import { type Caller, callerFor } from '../customers/caller';
 import { type Customer, readCustomer } from '../customers/customer';
 import { type Chosen, seatsOf, type Typed } from './basket';
 import { chosenAt } from './finding';
@@ -8,11 +8,14 @@ import type { Sale } from './sale.svelte';
 
 export const forCustomer = (id: string | null | undefined): string => (id ? `?customer=${encodeURIComponent(id)}` : '');
 
-export function setCustomer(sale: Sale, customer?: Customer): void {
+export function setBuyer(sale: Sale, buyer: Caller): void {
   // One customer's credit must not pay for another.
-  if (sale.buyer.customer && sale.buyer.customer !== customer?.id) sale.payment.reset();
-  sale.buyer = callerFor(customer, sale.buyer.language);
+  if (sale.buyer.customer && sale.buyer.customer !== buyer.customer) sale.payment.reset();
+  sale.buyer = buyer;
 }
+
+export const setCustomer = (sale: Sale, customer?: Customer): void =>
+  setBuyer(sale, callerFor(customer, sale.buyer.language));
 
 /** A seat gets the default type if its own is not offered here, or is hidden, as free tickets for the press are. */
 function countTypes(sale: Sale, seats: Chosen[]): Typed {

@@ -8,7 +8,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { type Caller, callerFor, callerOf } from '../customers/caller';
+  import { type Caller, callerOf, recognised, setContact } from '../customers/caller';
   import CallerRecord from '../customers/CallerRecord.svelte';
   import Chosen from '../customers/Chosen.svelte';
   import type { Customer } from '../customers/customer';
@@ -38,7 +38,8 @@
     ticketsLink?: string;
     onmove?: () => void;
     ondone: (reservation: Reservation) => void;
-    onno: () => void;
+    /** Gets what has been taken down here, so that the desk can keep it. */
+    onno: (caller: Caller) => void;
   };
   let { parts, zone, total, terms, waiver, known = {}, caller, ticketsLink, onmove, ondone, onno }: Props = $props();
   const dates = $derived(parts.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt)));
@@ -49,7 +50,11 @@
   let reason = $state(untrack(() => waiver?.reason ?? ''));
 
   function pick(customer?: Customer): void {
-    who = { ...callerFor(customer, who.language), note: who.note };
+    who = { ...recognised(who, customer), note: who.note };
+  }
+  function goBack(): void {
+    const { note: _, ...taken } = $state.snapshot(who);
+    onno(taken);
   }
   const save = () => work.do(async () => {
     const [email, phone] = [who.email.trim(), who.phone.trim()];
@@ -62,7 +67,7 @@
   });
 </script>
 
-<Confirm title={word(known.hold ? 'reserve.change.title' : 'reserve.title')} does={known.hold ? say('save') : word('reserve.do', { n: tickets })} busy={work.busy} ready={!!total && isAhead(deadline, dates, zone, now())} onyes={save} {onno}>
+<Confirm title={word(known.hold ? 'reserve.change.title' : 'reserve.title')} does={known.hold ? say('save') : word('reserve.do', { n: tickets })} busy={work.busy} ready={!!total && isAhead(deadline, dates, zone, now())} onyes={save} onno={goBack}>
   {#each dates as { hold, title, startsAt, zone: own } (hold.id)}
     <p>{title}, <Exact text="{dayShort(startsAt, own)}, {time(startsAt, own)}" /><br /><span class="dim"><Exact text={placesIn([hold])} /></span></p>
   {/each}
@@ -74,8 +79,8 @@
   {#if onmove}<p><button class="button" type="button" onclick={onmove}>{word('reserve.move')}</button></p>{/if}
   <div class="fields">
     <NameField label={say('form.name')} required bind:value={who.name} onpick={pick} />
-    <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={who.phone} /></label>
-    <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={who.email} /><span class="hint">{word('reserve.email.hint')}</span></label>
+    <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => who.phone, (text) => setContact(who, 'phone', text)} /></label>
+    <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => who.email, (text) => setContact(who, 'email', text)} /><span class="hint">{word('reserve.email.hint')}</span></label>
     {#if who.email}<label class="field"><span>{say('language')}</span><select bind:value={who.language}>{#each Object.entries(LANGUAGES) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}</select></label>{/if}
   </div>
   {#if who.customer}<Chosen id={who.customer} onremove={() => pick()} />{/if}
