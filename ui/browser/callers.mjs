@@ -100,6 +100,12 @@ export const callers = (demo) => ({
     assert.ok(await choice(dialog, 'sms', 'Yes').isChecked());
     await field(dialog, 'E-mail').fill('tom@example.org');
     await choice(dialog, 'email', 'Yes').check();
+    await button(dialog, 'Go back').click();
+    assert.ok(await choice(page, 'email', 'Yes').isChecked());
+    await button(page, /^Reserve/).click();
+    assert.ok(await choice(dialog, 'email', 'Yes').isChecked());
+    await field(dialog, 'E-mail').fill('tim@example.org');
+    assert.ok(await choice(dialog, 'email', 'Not asked').isChecked(), 'a yes does not pass to another address');
     await field(dialog, 'E-mail').fill('');
     await look(page, 'caller-reserve');
     const reservation = await sent(page, '/reservations', () => button(dialog, /^Reserve/).click());

@@ -130,6 +130,10 @@ export const customers = (demo) => ({
     await page
       .getByLabel('CSV or Excel file')
       .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST, 'latin1') });
+    await button(page, 'Check 6 lines').click();
+    await page.getByText('Einwilligung is filled in, and you haven’t chosen what it means. 1 line: 3').waitFor();
+    await look(page, 'customer-import-withheld');
+    await page.getByRole('combobox', { name: /^Einwilligung/ }).selectOption('');
     await page.getByLabel('The wording').fill('Send me the newsletter');
     assert.equal(await page.getByLabel('Keine Post').inputValue(), 'refusal_post');
     await button(page, 'Check 6 lines').click();
