@@ -1,5 +1,5 @@
 //! A door by its list: codes that the house signed, once each, as long as the list says so.
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { oldCodeHash } from './codes';
 import { base45, claimOf, DoorList } from './door-list';
 import { ticketNumberOf } from './ticket-number';
@@ -33,6 +33,12 @@ beforeAll(async () => {
 function door(of: { generation?: number; inside?: boolean; came?: boolean; transferred?: boolean; showtime?: string } = {}, slots: { id: string; starts_at: string }[] = []): DoorList {
   const list = new DoorList(SHOWTIME);
   list.learn([{ ticket: TICKET, number: 'K7TM-4QXP-H3D', label: 'Stalls A-1', ticket_type_name: 'Child', generation: 0, inside: false, ...of }], [{ kid: '3', x, crv: 'Ed25519', kty: 'OKP', use: 'sig' }], '', slots);
+  return list;
+}
+const IMPORTED = `tkt_${'0'.repeat(25)}8`;
+async function doorWithImported(oldCode: string): Promise<DoorList> {
+  const list = new DoorList(SHOWTIME);
+  list.learn([{ ticket: IMPORTED, number: 'K7TM-4QXP-H3D', label: 'Stalls A-1', ticket_type_name: '', generation: 1, inside: false, old_code: await oldCodeHash('org', oldCode) }], [{ kid: '3', x, crv: 'Ed25519', kty: 'OKP', use: 'sig' }], 'org');
   return list;
 }
 
@@ -90,4 +96,20 @@ test('a code from another ticket system finds its ticket, once', async () => {
   expect((await list.judge('ab12', 'in')).word).toBe('admitted');
   expect(await list.judge('AB12', 'in')).toEqual({ word: 'already_inside', ticket: TICKET, label: 'Stalls A-1' });
   expect((await list.judge('AB13', 'in')).word).toBe('no.code');
+});
+test.each([
+  ['an unknown key', () => code({ key: 4, showtime: 6 })],
+  ['a key with the same number as ours', () => code({ spoil: true, showtime: 6 })],
+  ['a later format', async () => 'USHER2:AB C'],
+])('an imported code from another Usher, with %s, finds its ticket', async (_, made) => {
+  const text = await made();
+  const list = await doorWithImported(text);
+  expect(await list.judge(text, 'in')).toEqual({ word: 'admitted', ticket: IMPORTED, label: 'Stalls A-1' });
+  expect((await list.judge(text, 'in')).word).toBe('already_inside');
+  expect((await list.judge(await code({ key: 5 }), 'in')).word).toBe('forged');
+});
+test('a browser that cannot check signatures also finds such a ticket', async () => {
+  const text = await code({ spoil: true, showtime: 6 });
+  vi.spyOn(crypto.subtle, 'importKey').mockRejectedValueOnce(new Error('Unrecognized name'));
+  expect((await (await doorWithImported(text)).judge(text, 'in')).word).toBe('admitted');
 });

@@ -2,7 +2,7 @@
 //! list that was read before, and nobody is in with it. Pure but for the browser's own cryptography.
 //! Deliberately not here: scans that wait to be brought in (see `offline-door.svelte`).
 import type { Schemas } from '../api/client';
-import { oldCodeHash, oldCodeOf, scanOf } from './codes';
+import { oldCodeHash, scanOf } from './codes';
 import { outOfTime, type Slot } from './door/times';
 
 const PREFIX = 'USHER1:';
@@ -95,12 +95,17 @@ export class DoorList {
   /** With `now`, a first entry outside the ticket's slot is refused. */
   async judge(text: string, way: Schemas['Way'], now?: number): Promise<Found> {
     const what = scanOf(text);
-    const claim = what && 'code' in what ? claimOf(what.code) : undefined;
-    const ticket = claim?.ticket ?? (what && 'ticket' in what ? what.ticket : await this.byOldCode(text));
-    if (!ticket) return { word: 'no.code' };
-    if (claim && !(await this.isOurs(claim))) return { word: 'forged' };
-    if (claim && claim.showtime !== this.showtime && !this.slots.has(claim.showtime)) return { word: 'wrong_showtime', ticket };
-    return this.admit(ticket, claim?.generation ?? Infinity, way, now);
+    if (what && 'ticket' in what) return this.admit(what.ticket, Infinity, way, now);
+    const claim = what && claimOf(what.code);
+    const signature = claim && (await this.signatureOf(claim));
+    // A ticket that was imported from another Usher has a code in our format, signed with a key that we do not have.
+    const imported = signature === 'valid' ? undefined : await this.byOldCode(text);
+    if (imported) return this.admit(imported, Infinity, way, now);
+    if (!claim) return { word: 'no.code' };
+    if (signature === 'invalid') return { word: 'forged' };
+    const { ticket, showtime, generation } = claim;
+    if (showtime !== this.showtime && !this.slots.has(showtime)) return { word: 'wrong_showtime', ticket };
+    return this.admit(ticket, generation, way, now);
   }
 
   /** As at a node, a number admits a reprint, but not a transferred ticket: whoever passed it on knows it too. */
@@ -123,20 +128,19 @@ export class DoorList {
   }
 
   private async byOldCode(text: string): Promise<string | undefined> {
-    const code = this.hasOld ? oldCodeOf(text) : undefined;
-    return code && this.old.get(await oldCodeHash(this.organization, code));
+    return this.hasOld ? this.old.get(await oldCodeHash(this.organization, text)) : undefined;
   }
 
   /** A browser that cannot check signatures believes a code as much as a number that was typed in: the list decides. */
-  private async isOurs(claim: Claim): Promise<boolean> {
+  private async signatureOf(claim: Claim): Promise<'valid' | 'invalid' | 'unchecked'> {
     const key = this.keys.get(claim.key);
-    if (!key) return false;
+    if (!key) return 'invalid';
     let known: CryptoKey;
     try {
       known = await crypto.subtle.importKey('raw', key, 'Ed25519', false, ['verify']);
     } catch {
-      return true;
+      return 'unchecked';
     }
-    return crypto.subtle.verify('Ed25519', known, claim.signature, claim.signed);
+    return (await crypto.subtle.verify('Ed25519', known, claim.signature, claim.signed)) ? 'valid' : 'invalid';
   }
 }
