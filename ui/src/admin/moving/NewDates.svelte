@@ -6,6 +6,8 @@
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
   import { zones } from '../venues/venue';
+  import PlanOptions from './PlanOptions.svelte';
+  import { BEST_FIT } from './plans';
   import { CURRENCIES } from './pricing';
   import type { Hall } from './proposal';
   import type { Setup } from './setup.svelte';
@@ -33,6 +35,7 @@
   {#each setup.halls as hall (hall.key)}
     {@const { key, draft } = hall}
     {@const isDrafted = !!hall.venue && hall.plan === CREATE}
+    {@const missing = [...new Set(dates.flatMap((of) => (of.hall.key === key && of.missingPlan) || []))]}
     <div class="in stack hall" role="group" aria-label={hall.text || undefined}>
       {#if hall.text}<h3><Exact text={hall.text} /></h3>{/if}
       <div class="fields">
@@ -49,8 +52,9 @@
           <label class="field"><span>{word('moving.zone')}</span><select value={hall.zone} onchange={(e) => setup.choose(key, { zone: e.currentTarget.value })}>{#each zones(hall.zone) as zone (zone)}<option value={zone}>{zone.replaceAll('_', ' ')}</option>{/each}</select></label>
         {:else if hall.venue}
           <label class="field"><span>{word('moving.plan')}</span>
-            <select value={hall.plan} onchange={(e) => setup.choose(key, { plan: e.currentTarget.value })}>
-              {#each venues.find(({ id }) => id === hall.venue)?.plans ?? [] as { id, name } (id)}<option value={id}>{name}</option>{/each}
+            <select value={hall.plan} onchange={(e) => setup.choosePlan(hall, e.currentTarget.value)}>
+              {#if hall.plans.length > 1}<option value={BEST_FIT}>{word('moving.plan.best')}</option>{/if}
+              <PlanOptions plans={hall.plans} />
               <option value={CREATE}>{word('moving.plan.new')}</option>
             </select>
           </label>
@@ -62,6 +66,7 @@
           </label>
         {/each}
       </div>
+      {#if hall.venue && missing.length}<div class="note warn"><p>{word('moving.plan.missing', { names: list(missing) })} <a href="/admin/venues">{word('moving.venues')}</a></p></div>{/if}
       {#if isDrafted && draft.unreadable}<div class="note bad"><p>{word('moving.plan.ids', { id: draft.unreadable })} <a href="/admin/venues">{word('moving.venues')}</a></p></div>
       {:else if isDrafted && draft.seats.length}<div class="note warn"><p>{word('moving.plan.partial', { n: draft.seats.length })}</p></div>{/if}
     </div>
@@ -85,13 +90,20 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="table-scroll" tabindex="0" role="region" aria-label={word('moving.count.date', { n: dates.length })}>
       <table class="list-table">
-        <thead><tr><th scope="col">{word('moving.start')}</th><th scope="col">{word('moving.column.event')}</th><th scope="col">{word('moving.column.venue')}</th><th scope="col">{word('moving.prices')}</th></tr></thead>
+        <thead><tr><th scope="col">{word('moving.start')}</th><th scope="col">{word('moving.column.event')}</th><th scope="col">{word('moving.column.venue')}</th><th scope="col">{word('moving.plan')}</th><th scope="col">{word('moving.prices')}</th></tr></thead>
         <tbody>
-          {#each dates as { shows, starts_at, title, event, hall, tiers, unpriced } (shows[0])}
+          {#each dates as { shows, starts_at, title, event, hall, plan, tiers, unpriced } (shows[0])}
+            {@const when = `${date(starts_at, hall.zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, ${time(starts_at, hall.zone)}`}
             <tr>
-              <th scope="row"><Exact text="{date(starts_at, hall.zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, {time(starts_at, hall.zone)}" /></th>
+              <th scope="row"><Exact text={when} /></th>
               <td>{@render named(title, !event)}</td>
               <td>{@render named(hall.name, hall.venue === CREATE)}</td>
+              <td>
+                {#if plan === CREATE}{word('moving.plan.new')}
+                {:else if hall.plans.length > 1}
+                  <select data-plan aria-label={word('moving.plan.of', { name: `${title}, ${when}` })} value={plan} onchange={(e) => setup.enter(shows[0] ?? '', { plan: e.currentTarget.value })}><PlanOptions plans={hall.plans} /></select>
+                {:else}<Exact text={hall.plans[0]?.name ?? ''} />{/if}
+              </td>
               <td>
                 {#each tiers as { id, name, ticket_types: types } (id)}{#if types}<div><Exact text="{name}: {types.map(priced).join(' · ')}" /></div>{/if}{/each}
                 {#if unpriced.length}<div class="dim">{word('moving.unpriced', { names: list(unpriced) })}</div>{/if}
@@ -110,4 +122,5 @@
   .in .fields { grid-template-columns: repeat(auto-fill, minmax(min(100%, 13rem), 1fr)); }
   .table-scroll { max-block-size: 28rem; overflow-y: auto; }
   .list-table td { padding-block: var(--s2); white-space: normal; }
+  td select { min-inline-size: 9rem; max-inline-size: 14rem; }
 </style>

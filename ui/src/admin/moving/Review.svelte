@@ -146,6 +146,12 @@
         </fieldset>
       {/if}
 
+      {#if review.owing.length}
+        <div class="note warn" data-owing>
+          <p>{word('moving.owing')}</p>
+          <Lines lines={review.owing} />
+        </div>
+      {/if}
       {#if review.assumesOne}<p>{word('moving.quantity.none')}</p>{/if}
       {#if review.sharedCodes.length}<div>
           <p>{word('moving.why.one_code')}</p>

@@ -6,7 +6,7 @@ import { AMOUNT_HEADINGS, bareHeading, CANCELLED_HEADINGS, preferredColumns, QUA
 import { currencyCodeOf, isFree, quantityOf } from './quantities';
 import { type Meaning, statusOfLine } from './statuses';
 
-export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'venue', 'place', 'section', 'row', 'seat', 'category', 'ticket_type', 'quantity', 'price', 'currency', 'first_name', 'name', 'email', 'phone', 'language', 'blocked', 'cancelled', 'status'] as const;
+export const COLUMNS = ['code', 'order', 'event', 'date', 'time', 'venue', 'plan', 'place', 'section', 'row', 'seat', 'category', 'ticket_type', 'quantity', 'price', 'currency', 'first_name', 'name', 'email', 'phone', 'language', 'blocked', 'cancelled', 'status'] as const;
 export type Column = (typeof COLUMNS)[number];
 
 /** What they are called in English, German and Turkish, as `squeezed` leaves it; the first ones are those of pretix. */
@@ -17,6 +17,7 @@ export const MEANT = meant<Column>({
   date: 'date startdate showdate eventdate eventstart eventstarts eventstartdate performancedate performancedatetime instancedate instancestart eventinstancedate begin start starts startsat datum termin beginn startdatum vorstellungsdatum veranstaltungsdatum tarih etkinliktarihi gösterimtarihi',
   time: 'time starttime showtime eventtime eventstarttime performancetime uhrzeit zeit beginnzeit saat',
   venue: 'venue venuename location hall room spielort spielstätte veranstaltungsort saal bühne mekan mekân salon sahne',
+  plan: 'seatingplan seatplan seatingchart seatmap saalplan sitzplan bestuhlungsplan oturmaplani salonplani',
   place: 'place seatid seatguid seatname seatlabel sitzplatz sitzplatzid platzbezeichnung platzid koltukid yer',
   section: 'section zone seatzone block stand area seatingarea bereich sektor sektion abschnitt platzbereich bölüm blok',
   row: 'row seatrow rownumber reihe sitzreihe reihennummer sira sirano',

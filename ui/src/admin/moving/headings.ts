@@ -63,6 +63,11 @@ const rankOfAmount = (key: string): number => AMOUNT_HEADINGS.findIndex(([, name
 export const amountKindOf = (heading: string): AmountKind | undefined =>
   AMOUNT_HEADINGS[rankOfAmount(squeezed(bareHeading(heading)))]?.[0];
 
+const OWED =
+  /^((order)?stillowes|(balance|amount)(due|owed|outstanding)|outstanding(amount|balance)?|offenerbetrag|restbetrag|kalan(tutar|borç))$/;
+/** Whether a column says what an order has yet to pay. */
+export const isOwedHeading = (heading: string): boolean => OWED.test(squeezed(bareHeading(heading)));
+
 const isNumeric = (value: string): boolean => /^\D{0,4}\d[\d.,' ]*\D{0,4}$/.test(value);
 
 function sampleOf(rows: Line[], at: number): string[] {

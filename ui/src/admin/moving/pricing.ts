@@ -30,7 +30,7 @@ export type Priced = { tiers: Schemas['PriceTier'][]; unpriced: string[]; lackin
 export type Pricing = { currency: string; type: string; fallback: number | undefined };
 
 /** Prices for the dates of one event on one plan. What was not sold on a date costs what it does on the others. */
-export function pricesOf(dates: Entry[][], categories: Categories, { currency, type: standard, fallback }: Pricing): Priced[] {
+export function pricesOf(dates: Entry[][], categories: Pick<Categories, 'all' | 'of'>, { currency, type: standard, fallback }: Pricing): Priced[] {
   const typeOf = (entry: Entry, category: string) => (entry.ticket_type || (keyOf(entry.category) === keyOf(category) ? '' : entry.category) || standard).slice(0, LABEL_MAX);
   const paid = dates.map((entries) => entries.flatMap((entry): Paid[] => {
     const amount = paidOf(entry.price, currency);

@@ -2,7 +2,7 @@
 import type { Sheet } from '../venues/sheets';
 import type { Line } from '../venues/table';
 import { type Column, type Entry, isTicket, MEANT } from './columns';
-import { amountKindOf, suspectedColumn } from './headings';
+import { amountKindOf, isOwedHeading, suspectedColumn } from './headings';
 import { mayRepeatQuantity, oneForEachSeat, type PriceFor, readingsOfPrice, withPricesFor } from './quantities';
 import { grouped } from './shows';
 import type { Meaning } from './statuses';
@@ -68,6 +68,14 @@ function swallowing(names: string[], rows: Line[]): number[] {
       .slice(1)
       .some(isRow);
   return names.length < 2 ? [] : rows.filter(({ cells }) => cells.some(hasRows)).map(({ line }) => line);
+}
+
+/** The lines of imported tickets whose orders are not paid in full. */
+function owingLines(ignored: IgnoredColumn[], rows: Line[], sold: Entry[]): number[] {
+  const owed = ignored.filter(({ heading }) => isOwedHeading(heading));
+  const imported = new Set(sold.filter(isTicket).map(({ line }) => line));
+  const owes = ({ cells }: Line) => owed.some(({ at }) => /^[^-−(]*[1-9]/.test(cells[at] ?? ''));
+  return rows.filter((row) => imported.has(row.line) && owes(row)).map(({ line }) => line);
 }
 
 /** Makes a status unknown where the other lines cast doubt on it. */
@@ -149,6 +157,7 @@ export function reviewOf({ lines, header, columns, entries, hiddenColumns = [], 
     skipped,
     swallowed,
     sharedCodes,
+    owing: owingLines(ignored, rows, sold),
     isCut,
     priceHeading,
     /** The headings of hidden columns that are read. */

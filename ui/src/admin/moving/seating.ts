@@ -75,7 +75,12 @@ export function seatingOf({ places, rows, sections, areas, categories }: Schemas
 }
 
 /** The price categories of a plan, and those that a line's price is for. Which seat a ticket gets is decided by the server. */
-export type Categories = { all: string[]; of: (entry: Entry) => string[] };
+export type Categories = {
+  all: string[];
+  of: (entry: Entry) => string[];
+  /** How well these tickets fit the plan. Only good for comparing plans. */
+  fit: (entries: Entry[]) => number;
+};
 export function categoriesOf({ seats, areas }: Seating): Categories {
   const all = [...new Set([...seats, ...areas].map(({ category }) => category))];
   const ids = new Map(seats.filter(({ id }) => id).map((seat) => [seat.id, seat]));
@@ -98,7 +103,19 @@ export function categoriesOf({ seats, areas }: Seating): Categories {
     const same = all.filter((category) => keyOf(category) === name);
     return same.length ? same : [...new Set((sections.get(keyOf(entry.section)) ?? [placeOf(entry)]).flatMap((of) => of?.category ?? []))];
   }
-  // Prices are worked out again after every change to the form.
+  /** Two halls often both have a seat A 1, so the same id and the same section each count as well. */
+  function fitOf(entry: Entry): number {
+    const { place, section, row, seat } = entry;
+    const found = placeOf(entry);
+    return found ? 1 + Number(!!place && found.id === place) + Number(whole.has(wordsOf(section, row, seat))) : 0;
+  }
+  // Plans and prices are worked out again after every change to the form.
+  const fits = new WeakMap<Entry[], number>();
+  function fit(entries: Entry[]): number {
+    const sum = fits.get(entries) ?? entries.filter(isTicket).reduce((sum, entry) => sum + fitOf(entry), 0);
+    fits.set(entries, sum);
+    return sum;
+  }
   const known = new WeakMap<Entry, string[]>();
-  return { all, of: (entry) => known.get(entry) ?? (known.set(entry, find(entry)).get(entry) as string[]) };
+  return { all, fit, of: (entry) => known.get(entry) ?? (known.set(entry, find(entry)).get(entry) as string[]) };
 }

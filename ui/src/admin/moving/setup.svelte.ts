@@ -7,9 +7,9 @@ import { currencyOf } from '../prices/sheet';
 import { type Listed, toCome } from '../programme';
 import { type Kept, plansOf } from '../venues/trial.svelte';
 import { currencyIn } from './pricing';
-import { type Catalogue, type Choice, type Entered, hallOf, proposalOf, sourcesOf } from './proposal';
+import { type Catalogue, type Choice, type Entered, type Hall, hallOf, proposalOf, sourcesOf } from './proposal';
 import { type Categories, categoriesOf, seatingOf } from './seating';
-import { CREATE, type Show } from './shows';
+import type { Show } from './shows';
 import { stepsOf } from './steps';
 import { word } from './words';
 
@@ -42,21 +42,24 @@ export class Setup {
     const withPlans = await Promise.all(places.map(async (venue) => {
       // A colleague may have just deleted the venue.
       const plans = await plansOf(venue.id).catch((error): Promise<Kept[]> | Kept[] => (problemOf(error).status === 404 ? [] : Promise.reject(error)));
-      // Only the newest version of each.
-      return { ...venue, plans: plans.filter((plan) => plan === plans.find(({ name }) => name === plan.name)) };
+      return { ...venue, plans };
     }));
     this.dates = dates;
     this.catalogue = { venues: withPlans, events: titles, dates: dates.filter(({ state }) => state !== 'cancelled').map((of) => ({ ...of, venue: of.venue ?? '' })) };
   }
-  /** Loads the seats of the chosen plans, which say what category a price is for. */
+  /** Loads the seats of the plans in question, which say which plan fits and what category a price is for. */
   async loadPlans(): Promise<void> {
-    const missing = [...new Set(this.halls.map(({ plan }) => plan))].filter((plan) => plan !== CREATE && !this.plans[plan]);
-    const loaded = await Promise.all(missing.map(async (plan) => [plan, categoriesOf(seatingOf(await given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan } } }))))]));
+    const loaded = await Promise.all(this.proposal.unloaded.map(async (plan) => [plan, categoriesOf(seatingOf(await given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan } } }))))]));
     if (loaded.length) this.plans = { ...this.plans, ...Object.fromEntries(loaded) };
   }
 
   choose(hall: string, change: Partial<Choice>): void {
     this.chosen = { ...this.chosen, [hall]: { ...this.chosen[hall], ...change } };
+  }
+  /** Replaces what was chosen for single performances there. */
+  choosePlan({ key, shows }: Hall, plan: string): void {
+    this.choose(key, { plan });
+    for (const { text } of shows) if (this.entered[text]?.plan) this.enter(text, { plan: '' });
   }
   enter(show: string, change: Entered): void {
     this.entered = { ...this.entered, [show]: { ...this.entered[show], ...change } };

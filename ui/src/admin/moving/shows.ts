@@ -6,8 +6,8 @@ import { type First, firstIn, readable, whenOf } from './when';
 /** Instead of the id of a date: the show is left out, or a date is created for it. */
 export const [NONE, CREATE] = ['-', '+'];
 
-/** `text` is how the file names it, and `label` the same with a spreadsheet's day number written as a date. */
-export type Show = { text: string; label: string; event: string; venue: string; when: string[]; entries: Entry[]; tickets: number };
+/** `text` is how the file names it, and `label` the same with a spreadsheet's day number written as a date. `plan` is the name of its seating plan. */
+export type Show = { text: string; label: string; event: string; venue: string; plan: string; when: string[]; entries: Entry[]; tickets: number };
 
 /** What names are compared by. A title such as `!!!` has no letters, and stays as it is. */
 export const keyOf = (name: string): string => squeezed(name) || name.trim();
@@ -26,7 +26,8 @@ export function showsIn(all: Entry[], first: First | undefined = firstIn(new Set
   return [...grouped(all, (of) => joined(of.event, of.date, of.time, of.venue))].map(([text, entries]) => {
     const [{ event, date, time, venue }] = entries;
     const when = whenOf(date, time, first);
-    return { text, label: joined(event, readable(date), readable(time), venue), event, venue, when, entries, tickets: ticketsIn(entries) };
+    const plan = entries.find((entry) => entry.plan)?.plan ?? '';
+    return { text, label: joined(event, readable(date), readable(time), venue), event, venue, plan, when, entries, tickets: ticketsIn(entries) };
   });
 }
 

@@ -25,10 +25,10 @@ export function stepsOf(dates: NewDate[], planName: string): Step[] {
     if (!steps.has(key)) steps.set(key, { ...thing, run });
     return id;
   }
-  dates.forEach(({ hall, title, event: known, starts_at, tiers, shows }, nth) => {
+  dates.forEach(({ hall, plan: chosen, title, event: known, starts_at, tiers, shows }, nth) => {
     const name = hall.name.trim();
     const venue = hall.venue !== CREATE ? () => hall.venue : once(keyOf(name), { kind: 'venue', name }, () => given(client.POST('/api/v1/venues', { body: { name, zone: hall.zone } })));
-    const plan = hall.plan !== CREATE ? () => hall.plan : once(hall.key, { kind: 'plan', name, partial: hall.draft.seats.length > 0 }, () => given(client.POST('/api/v1/venues/{venue}/plans', {
+    const plan = chosen !== CREATE ? () => chosen : once(hall.key, { kind: 'plan', name, partial: hall.draft.seats.length > 0 }, () => given(client.POST('/api/v1/venues/{venue}/plans', {
       // Plans with the same name count as versions of one plan, and a venue may have several halls.
       params: { path: { venue: venue() }, query: { name: hall.text ? `${planName}: ${hall.text}` : planName } },
       headers: { 'content-type': 'text/csv; charset=utf-8' }, body: planOf(hall) as never, bodySerializer: (text) => text as unknown as BodyInit,
