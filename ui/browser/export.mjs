@@ -9,12 +9,17 @@ const BUYER = { name: 'Ivy Marsh', email: 'ivy.marsh@example.org' };
 /** Sends 2 MB of the export and then waits, as a large one does, until `window.breakOff` is called. */
 function stallExport() {
   const { fetch } = window;
+  let progress;
   window.fetch = async (url, options) => {
-    if (String(url).endsWith('/export/progress')) return Response.json({ running: true, done: 3, total: 12 });
+    if (String(url).endsWith('/export/progress')) return Response.json(progress);
     if (!String(url).endsWith('/export')) return fetch(url, options);
     const start = (stream) => {
       stream.enqueue(new Uint8Array(2e6));
-      window.breakOff = () => stream.error(new TypeError('network error'));
+      progress = { running: true, done: 3, total: 12 };
+      window.breakOff = () => {
+        progress = { ...progress, running: false, failure: 'a picture is missing' };
+        stream.error(new TypeError('network error'));
+      };
       options.signal.addEventListener('abort', window.breakOff);
     };
     return new Response(new ReadableStream({ start }));
@@ -72,6 +77,7 @@ export const exportEverything = (demo) => ({
     await page.getByText('2 MB').waitFor();
     await page.evaluate(() => window.breakOff());
     await page.getByText('so nothing was saved').waitFor();
+    await page.getByText('Reason: a picture is missing').waitFor();
     assert.deepEqual(saved, []);
   },
 });

@@ -14,20 +14,39 @@
   const NAME = 'export.zip';
   const work = new Work();
   let savedAs: string | undefined = $state();
+  let failure: string | undefined = $state();
   // The download goes on while the owner visits other pages.
   const isRunning = $derived(downloads.some(({ name }) => name === NAME));
 
-  async function readProgress(organization: string): Promise<Progress | undefined> {
+  function latestExport(organization: string) {
     const params = { path: { organization } };
-    const progress = await given(client.GET('/api/v1/organizations/{organization}/export/progress', { params }));
+    return given(client.GET('/api/v1/organizations/{organization}/export/progress', { params }));
+  }
+  async function readProgress(organization: string): Promise<Progress | undefined> {
+    const progress = await latestExport(organization);
     return progress.running && progress.total ? progress : undefined;
+  }
+  async function readFailure(organization: string): Promise<void> {
+    // Without a connection there is no reason to add.
+    const latest = await latestExport(organization).catch(() => undefined);
+    failure = latest?.failure ?? undefined;
   }
   function start(): void {
     if (work.busy || isRunning) return;
     const id = organization() ?? '';
-    savedAs = undefined;
+    savedAs = failure = undefined;
     void work.do(async () => {
-      savedAs = await saveConfirmed(`/api/v1/organizations/${id}/export`, NAME, () => readProgress(id));
+      let hasBegun = false;
+      try {
+        savedAs = await saveConfirmed(`/api/v1/organizations/${id}/export`, NAME, () => {
+          hasBegun = true;
+          return readProgress(id);
+        });
+      } catch (error) {
+        // If this export never began, the server's reason would be that of an earlier one.
+        if (hasBegun) void readFailure(id);
+        throw error;
+      }
     });
   }
 </script>
@@ -49,7 +68,10 @@
   {#if work.problem?.reason === 'export-running'}
     <p class="note bad" role="alert">{word('takeout.busy')}</p>
   {:else if work.problem?.status === 0}
-    <p class="note bad" role="alert">{word('takeout.broken')}</p>
+    <div class="note bad" role="alert">
+      <p>{word('takeout.broken')}</p>
+      {#if failure}<p>{word('takeout.reason', { reason: failure })}</p>{/if}
+    </div>
   {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </section>
 
