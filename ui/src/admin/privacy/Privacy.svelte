@@ -67,7 +67,7 @@
       {#if found?.erased}
         <p>{tell('privacy.done', { email: found.email })}</p>
       {:else if found}
-        <div class="card in stack">
+        <div class="slip stack">
           <p>{found.orders ? tell('privacy.orders', { n: found.orders, email: found.email }) : tell('privacy.none', { email: found.email })}</p>
           <OpenMoney {found} />
           <AlsoErased {found} />
