@@ -101,7 +101,9 @@
               <td>
                 {#if plan === CREATE}{word('moving.plan.new')}
                 {:else if hall.plans.length > 1}
-                  <select data-plan aria-label={word('moving.plan.of', { name: `${title}, ${when}` })} value={plan} onchange={(e) => setup.enter(shows[0] ?? '', { plan: e.currentTarget.value })}><PlanOptions plans={hall.plans} /></select>
+                  <label class="field"><span class="vh">{word('moving.plan.of', { name: `${title}, ${when}` })}</span>
+                    <select data-plan value={plan} onchange={(e) => setup.enter(shows[0] ?? '', { plan: e.currentTarget.value })}><PlanOptions plans={hall.plans} /></select>
+                  </label>
                 {:else}<Exact text={hall.plans[0]?.name ?? ''} />{/if}
               </td>
               <td>
@@ -122,5 +124,5 @@
   .in .fields { grid-template-columns: repeat(auto-fill, minmax(min(100%, 13rem), 1fr)); }
   .table-scroll { max-block-size: 28rem; overflow-y: auto; }
   .list-table td { padding-block: var(--s2); white-space: normal; }
-  td select { min-inline-size: 9rem; max-inline-size: 14rem; }
+  td .field { position: relative; margin: 0; min-inline-size: 9rem; max-inline-size: 14rem; }
 </style>
