@@ -140,7 +140,7 @@ pub(crate) async fn download(
     let write = move || {
         // On Linux this affects only the calling thread. If it fails, the thread just keeps its normal priority.
         rustix::process::setpriority_process(None, NICE).ok();
-        Output::write(sender, progress, now_ms, |output| contents::write(&source, output));
+        Output::write(&sender, progress, now_ms, |output| contents::write(&source, output));
     };
     std::thread::Builder::new().name("export".to_owned()).spawn(write).map_err(|error| {
         tracing::error!(%error, "cannot start a thread for an export");

@@ -61,7 +61,7 @@ fn modified_at(now_ms: u64) -> Option<DateTime> {
 impl Output {
     /// Runs `fill` and ends the file, or breaks the response off if that fails. Blocks.
     pub(super) fn write(
-        sender: Sender<io::Result<Bytes>>,
+        sender: &Sender<io::Result<Bytes>>,
         running: Running,
         now_ms: u64,
         fill: impl FnOnce(&mut Self) -> Written,

@@ -152,7 +152,9 @@ pub(super) fn upcoming_tickets(source: &Source, output: &mut Output, name: &str)
     let upcoming = source.showtimes().filter(|showtime| match showtime.details.state {
         ShowtimeState::Cancelled => false,
         ShowtimeState::Postponed => true,
-        _ => source.now_ms < showtime.details.ends_at_ms.unwrap_or(showtime.details.starts_at_ms),
+        ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => {
+            source.now_ms < showtime.details.ends_at_ms.unwrap_or(showtime.details.starts_at_ms)
+        }
     });
     source.each(upcoming, |state, showtime| {
         state.orders_of_showtime(showtime.id).try_for_each(|order| {

@@ -212,15 +212,15 @@ fn undoing_a_merge_takes_the_other_persons_new_details_off_earlier_bookings() {
             shop.sell_with(email, |order| (order.buyer.name, order.buyer.phone) = (name.into(), Some(phone.into())))
         },
     );
-    let [mark, marc] = orders.map(|order| shop.customer_of(order).unwrap());
+    let [mark, namesake] = orders.map(|order| shop.customer_of(order).unwrap());
     shop.0.now_ms += 1;
-    shop.change(mark, Merge(marc)).unwrap();
+    shop.change(mark, Merge(namesake)).unwrap();
     edit_with_bookings(&mut shop, mark, |details| *details = person("Mark", &["new@example.org"], "0664 400009", ""));
     let (moved_orders, moved_reservations, corrects_contacts, restores_credit) = Default::default();
     let undo = UndoMerge {
         organization: SHOP,
         id: mark,
-        other: marc,
+        other: namesake,
         moved_orders,
         moved_reservations,
         corrects_contacts,
@@ -229,7 +229,7 @@ fn undoing_a_merge_takes_the_other_persons_new_details_off_earlier_bookings() {
     shop.apply(undo.into_command()).unwrap();
     let expected = ["Mark new@example.org 0664 400009", "Marc mg@example.org 0664 400002"];
     assert_eq!(orders.map(|order| contact(&shop, order)), expected);
-    assert_eq!(shop.sell("mg@example.org"), marc);
+    assert_eq!(shop.sell("mg@example.org"), namesake);
     assert_eq!(shop.0.state.former_emails(mark), ["mk@example.org"]);
 }
 

@@ -66,10 +66,10 @@ async fn a_backup_has_the_archive_and_a_lost_segment_is_reported() {
         h.node(0).backup(&file).await.unwrap();
         raft::count_missing_segments(&storage::snapshots::open_file(&file).unwrap()).unwrap()
     };
-    assert_eq!(missing_from_backup("whole").await, 0);
+    assert_eq!(Box::pin(missing_from_backup("whole")).await, 0);
     assert!(h.disks[0].flip_bit(&path(&segment.file), 20, 1));
     assert_eq!(numbers(h.node(0), &segment).await, Err(Error::SegmentMissing));
-    assert_eq!(missing_from_backup("incomplete").await, 1);
+    assert_eq!(Box::pin(missing_from_backup("incomplete")).await, 1);
     wait_for("a report", || (h.node(0).metrics().segments_missing == 1).then_some(())).await;
     h.join(1).await;
 
