@@ -150,6 +150,7 @@ fn the_expired_replies_of_a_rush_ask_for_ticks() {
     assert!(!fixture.state.has_purge_backlog());
     advance(&mut fixture, DAY_MS);
     assert!(fixture.state.has_purge_backlog());
-    (0..20).for_each(|_| advance(&mut fixture, 1));
-    assert!(!fixture.state.has_purge_backlog());
+    // Replies may have names, so none may stay long after it has expired.
+    (0..2_000 / booking::limits::PURGED_PER_PROPOSAL_MAX).for_each(|_| advance(&mut fixture, 1));
+    assert_eq!((fixture.state.has_purge_backlog(), fixture.state.idempotency_records_len()), (false, 0));
 }

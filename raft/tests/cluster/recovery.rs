@@ -73,24 +73,25 @@ async fn a_node_that_fell_behind_the_log_gets_a_snapshot() {
 
 /// Most clusters never write enough log to trigger a snapshot by size, so they rely on the daily one.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn snapshot_is_made_daily_if_there_was_activity() {
-    let a_day_passes = |h: &Harness| h.clocks.iter().for_each(|clock| clock.advance(24 * 3_600_000));
-    let h = Harness::cluster(3).await;
+async fn snapshot_is_made_at_intervals_if_there_was_activity() {
+    let an_interval_passes = |h: &Harness| h.clocks.iter().for_each(|clock| clock.advance(8 * 3_600_000));
+    // The test ends before the first wipe, which makes a snapshot even without activity.
+    let h = Harness::with_options(3, |options| options.snapshot_every = Duration::from_hours(8)).await;
     h.make_organization(0, 1).await.unwrap();
     let first = h.wait_until_settled().await.0;
-    assert!(h.running().all(|(_, node)| node.status().snapshot == 0), "the day has just begun");
-    a_day_passes(&h);
+    assert!(h.running().all(|(_, node)| node.status().snapshot == 0), "the interval has just begun");
+    an_interval_passes(&h);
     wait_for("all have one", || h.running().all(|(_, node)| node.status().snapshot >= first).then_some(())).await;
     // Ticks alone do not cause a new snapshot.
     let made = |h: &Harness| h.running().map(|(_, node)| node.metrics().snapshots_made).sum::<u64>();
     assert_eq!(made(&h), 3);
-    a_day_passes(&h);
+    an_interval_passes(&h);
     let tick = Request::from_node(Command::Tick);
     h.node(0).propose(None, tick).await.unwrap();
     let another = wait_for("another", || (made(&h) > 3).then_some(()));
     assert!(tokio::time::timeout(Duration::from_secs(3), another).await.is_err());
     let second = h.make_organization(0, 2).await.unwrap().index;
-    a_day_passes(&h);
+    an_interval_passes(&h);
     wait_for("all have a new one", || h.running().all(|(_, node)| node.status().snapshot >= second).then_some(()))
         .await;
     h.shutdown().await;

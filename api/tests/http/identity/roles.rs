@@ -7,7 +7,7 @@ use booking::identity::api_keys::Scope;
 use serde_json::{Value, json};
 
 use crate::identity::accounts::{Browser, invite_member, register};
-use crate::support::{Fixture, Node, id};
+use crate::support::{Fixture, Node, TestResponse, id};
 
 /// The scopes of each role, parsed from the table in the manual.
 fn scopes_by_role() -> BTreeMap<String, BTreeSet<String>> {
@@ -91,8 +91,14 @@ impl TestCaller {
             Self::SignedIn(browser) => browser.request(node, method, path, &Value::Null).await,
             Self::Key(key) => node.with_token(key, method, path, &Value::Null).await,
         };
-        response.status.as_u16()
+        access_status(&response)
     }
+}
+
+/// A caller who is asked for their password has been let through, so that refusal is told apart as 428.
+fn access_status(response: &TestResponse) -> u16 {
+    let asks_for_password = response.status == 403 && response.json()["reason"] == "password-required";
+    if asks_for_password { 428 } else { response.status.as_u16() }
 }
 
 #[tokio::test]
@@ -178,6 +184,7 @@ async fn route_access_matches_the_role_table() {
 const BOX_OFFICE_CHANGES: &[&str] = &[
     "/customers",
     "/customers/{customer}",
+    "/customers/{customer}/bookings/preview",
     "/customers/{customer}/consents",
     "/customers/{customer}/duplicates/{other}",
     "/customers/{customer}/merges/{other}",
@@ -225,7 +232,7 @@ async fn every_role_reaches_the_routes_that_name_it_and_no_others() {
                 continue;
             }
             let address = fill_parameters(&path.replace("{organization}", &organization));
-            let status = member.request(&node, method, &address, &Value::Null).await.status.as_u16();
+            let status = access_status(&member.request(&node, method, &address, &Value::Null).await);
             assert_ne!(status, 500, "{method} {path} by {role}");
             if matches!(requirement, Requirement::AnyScope(_)) {
                 assert!(
@@ -275,6 +282,8 @@ async fn every_route_enforces_the_scopes_in_its_row() {
                 }
                 // Webhooks receive orders, so these routes also require a scope that can read orders.
                 Some(_) if path.starts_with("/api/v1/webhooks") && missing.as_deref() == Some("read") => true,
+                // The export of everything needs several scopes together, which its own tests check.
+                Some(_) if path.ends_with("{organization}/export") => missing.as_deref() == Some("sell"),
                 Some(_) => !matches!(response.status.as_u16(), 401 | 403 | 500),
                 // A handler responds with 500 if it relies on a scope that its row in the route table does not require.
                 None => response.status != 500,
