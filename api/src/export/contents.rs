@@ -240,7 +240,7 @@ pub(super) const PARTS: &[Part] = &[
     },
 ];
 
-/// What is left out and why, with the names of its kinds of record.
+/// Each reason for excluding records from the export, with the record kinds that it covers.
 pub const EXCLUDED: &[(&str, &[&str])] = &[
     (
         "Passwords, sessions, API keys, invitations, webhooks, connected apps, and the keys for Stripe and the \

@@ -90,9 +90,9 @@ impl Source {
     }
 
     /// Visits items with a state that forgets the archived orders that it has read, so that memory stays bounded.
-    fn each<T>(&self, items: impl Iterator<Item = T>, mut visit: impl FnMut(&State, T) -> Written) -> Written {
+    fn each<T>(&self, mut items: impl Iterator<Item = T>, mut visit: impl FnMut(&State, T) -> Written) -> Written {
         let mut state = Box::new(self.state.clone());
-        items.into_iter().try_for_each(|item| {
+        items.try_for_each(|item| {
             state.trim_archive_cache();
             visit(&state, item)
         })

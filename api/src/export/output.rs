@@ -17,9 +17,9 @@ use super::progress::{Progress, Running};
 use super::{Source, Written};
 
 const CHUNK_BYTES: usize = 64 << 10;
-/// It saves nearly as many bytes as the default level, in a third of the time.
+/// This compression level saves nearly as many bytes as the default level, in a third of the time.
 const LEVEL: i64 = 3;
-/// A file of so many steps may pass 4 GiB, which a stream has to announce. Some old programs cannot open such files.
+/// From this many steps a file may exceed 4 GiB, so it needs ZIP64, which some old programs cannot open.
 const LARGE_STEPS_MIN: u64 = 100_000;
 
 /// Passes bytes on to the response.
@@ -97,7 +97,7 @@ impl Output {
         self.progress.total.store(steps, Ordering::Relaxed);
     }
 
-    /// Writes a part of about so many steps.
+    /// Writes one part of the export, which counts as `steps` in the progress.
     pub(super) fn part(&mut self, steps: u64, write: impl FnOnce(&mut Self) -> Written) -> Written {
         self.part_end += steps;
         self.options = self.options.large_file(steps >= LARGE_STEPS_MIN);
@@ -162,7 +162,7 @@ impl Output {
     }
 }
 
-/// An object of the API's, with further fields.
+/// Adds fields to an API object.
 pub(super) fn with(object: impl Serialize, more: serde_json::Value) -> impl Serialize {
     #[derive(Serialize)]
     struct With<T> {

@@ -25,6 +25,12 @@ pub(super) struct Progress {
     has_ended: AtomicBool,
 }
 
+impl Progress {
+    fn is_running(&self) -> bool {
+        !self.has_ended.load(Ordering::Acquire)
+    }
+}
+
 /// The export counts as running until this is dropped.
 pub(super) struct Running(pub(super) Arc<Progress>);
 
@@ -41,7 +47,7 @@ pub(crate) struct Exports(Mutex<BTreeMap<OrganizationId, Arc<Progress>>>);
 impl Exports {
     pub(super) fn begin(&self, organization: OrganizationId) -> Result<Running, Problem> {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let running: Vec<_> = all.iter().filter(|(_, one)| !one.has_ended.load(Ordering::Acquire)).collect();
+        let running: Vec<_> = all.iter().filter(|(_, one)| one.is_running()).collect();
         if running.len() >= RUNNING_MAX || running.iter().any(|(of, _)| **of == organization) {
             let detail = "another export is running; try again when it has finished";
             return Err(Kind::Conflict.detail(detail).with("reason", "export-running"));
@@ -74,7 +80,7 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     request.caller.authorized()?.must_work_for(organization)?;
     let latest = app.exports.0.lock().unwrap_or_else(PoisonError::into_inner).get(&organization).cloned();
-    let running = latest.as_ref().is_some_and(|one| !one.has_ended.load(Ordering::Acquire));
+    let running = latest.as_ref().is_some_and(|one| one.is_running());
     let latest = latest.unwrap_or_default();
     let [done, total] = [&latest.done, &latest.total].map(|steps| steps.load(Ordering::Relaxed));
     let json = ProgressJson { running, done, total, failure: latest.failure.get().cloned() };
