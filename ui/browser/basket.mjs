@@ -178,7 +178,7 @@ export const basket = (demo) => ({
     assert.deepEqual([order.items.length, order.total.amount, others], [2, 2400, []]);
     assert.deepEqual(order.asked[0].answers, [{ ticket: 3, answer: '7' }]);
     await page.getByText(`Booking reference: ${order.booking_reference}`).waitFor();
-    await page.locator('.pass', { hasText: order.tickets[3].number }).getByText('Tin Moon').waitFor();
+    await show(page, 'Tin Moon').getByText(order.tickets[3].number).waitFor();
     assert.doesNotMatch(await page.locator('main').innerText(), /ord_|tkt_/);
     await checkAllViews(page, 'order of two shows');
 

@@ -36,7 +36,7 @@ export const bookingReferences = (demo) => ({
     await rows.first().getByText(`2 tickets · Booking reference ${sooner.booking_reference}`).waitFor();
     await rows.nth(1).getByText(later.booking_reference).waitFor();
     await checkAllViews(page, 'My tickets');
-    await rows.first().getByRole('link').click();
+    await rows.first().getByRole('link', { name: sooner.booking_reference }).click();
     await state(page, 'paid');
     await page.locator(`a[href="/t/${sooner.tickets[0].id}"]`).click();
     await page.waitForURL(/\/t\//);

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 /** Each file of scenarios with the function that returns them, in the order in which they run. */
 const FILES = {
   'buying.mjs': 'buying',
+  'my-tickets.mjs': 'afterBuying',
   'basket.mjs': 'basket',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',

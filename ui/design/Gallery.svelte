@@ -10,7 +10,7 @@
   import Questions from '../src/parts/Questions.svelte';
   import { type Answers, fieldsOf } from '../src/parts/questions';
   import Receipt from '../src/parts/Receipt.svelte';
-  import BookingRows from '../src/pages/tickets/BookingRows.svelte';
+  import BookingRow from '../src/pages/tickets/BookingRow.svelte';
   import SeatList from '../src/seats/SeatList.svelte';
   import SeatMap from '../src/seats/SeatMap.svelte';
   import Ticket from '../src/show/Ticket.svelte';
@@ -80,9 +80,7 @@
 
   <h2 class="rule" id="tickets">Tickets</h2>
   <div class="on paper"><Ticket><h3>The ticket</h3><p>On the paper of its event.</p>{#snippet stub()}<strong>Sold out</strong>{/snippet}</Ticket></div>
-  <BookingRows bookings={showtimes.slice(0, 2).map((one, n) => ({ key: `${n}`, reference: 'K7TM-4QXP', tickets: 2, href: `#order-${n}`, title: show.event.title, startsAt: one.starts_at, zone: 'Europe/Vienna' }))} />
-  <div class="pass torn across"><div class="words"><div class="seat">House 1-1</div><p class="dim">Entrance B</p></div><div class="code">The code</div></div>
-  <div class="pass torn across void"><div class="words"><div class="seat">House 1-2</div><p>Refunded</p></div><div class="code">K7TM-4QXP-H3D</div></div>
+  {#each showtimes.slice(0, 2) as one, n (n)}<BookingRow booking={{ key: `${n}`, order: `${n}`, reference: 'K7TM-4QXP', tickets: 2, href: `#order-${n}`, title: show.event.title, startsAt: one.starts_at, zone: 'Europe/Vienna' }} />{/each}
   <div class="split">
     <div class="slip"><Receipt {places} {receipt} total={receipt.total} /></div>
     <p>Kept for you <span class="timer soon">0:42</span></p>

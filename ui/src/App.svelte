@@ -65,6 +65,7 @@
 <svelte:window ononline={() => (online = true)} onoffline={() => (online = false)} />
 
 <a class="skip" href="#main" onclick={(e) => { e.preventDefault(); main?.focus(); }}>{say('skip')}</a>
+{#if hasBasket && !isBasket}{#await import('./basket/BasketBar.svelte') then { default: BasketBar }}<BasketBar isAlone={alone} />{:catch}{/await}{/if}
 {#if !alone}<header class="top" class:paper={headOnPaper() === 'whole'} class:half={headOnPaper() === 'half'}>
   <div class="wrap">
     <a class="brand" href={home()}>

@@ -24,7 +24,7 @@ const GUARDED = {
   'src/main.ts': /adoptedStyleSheets/,
   'src/messages/browser.ts': /^Notification\.|applicationServerKey|getSubscription/,
   'src/pages/Event.svelte': /navigator\.share/,
-  'src/pages/Order.svelte': /wakeLock/,
+  'src/pages/order/OneTicket.svelte': /wakeLock/,
   'src/parts/weeks.ts': /getWeekInfo/,
   'src/seats/rounded.ts': /roundRect/,
   'src/sw.ts': /showNotification/,

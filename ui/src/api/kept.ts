@@ -5,7 +5,7 @@ import { device, store, stored } from './storage';
 
 /** An order for a gift voucher has no showtime: its title is the house's name, and its time is when it was placed. The payment page
     leads back to it by its `key`. `expiresAt` (of the hold) and `paysUntil` (of an unpaid order) are cluster times in ms. */
-export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string; reference?: string }; organization?: string; tickets?: number; people?: string[]; expiresAt?: number; paysUntil?: number };
+export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string; reference?: string }; organization?: string; tickets?: number; people?: string[]; expiresAt?: number; paysUntil?: number; hasCredit?: boolean; extensionsLeft?: number; hasSeats?: boolean };
 export type Buyer = { name: string; email: string; phone: string };
 
 const KEPT_MAX = 40;
@@ -24,6 +24,10 @@ export function keep(one: Kept): void {
 }
 export function forget(hold: string): void {
   store(HOLDS, allKept().filter((one) => one.hold !== hold));
+}
+/** Notes whether an order has credit left, so that the basket knows which orders to ask. */
+export function noteCredit(order: string, hasCredit: boolean): void {
+  for (const one of allKept()) if (one.order === order && !!one.hasCredit !== hasCredit) keep({ ...one, hasCredit });
 }
 export const ofHold = (hold: string): Kept | undefined => allKept().find((one) => one.hold === hold);
 export const ofOrder = (order: string): Kept | undefined => allKept().find((one) => one.order === order);

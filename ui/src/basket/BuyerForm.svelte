@@ -86,8 +86,16 @@
     </div>
   {/if}
   {#if isEditing}
-    <div class="field">
+    <div class="field email">
       <label for="email">{say('form.email')}</label>
+      <!-- It is shown below the field but comes before it, so that Tab leads on to the name. -->
+      <div class="suggestion" aria-live="polite">
+        {#if suggestion}
+          <button class="button quiet small" type="button" onclick={() => (details.buyer.email = suggestion)}>
+            {tell('details.meant', { email: suggestion })}
+          </button>
+        {/if}
+      </div>
       <input
         {...described('email')}
         type="email"
@@ -100,11 +108,6 @@
         {#if wrong.email}<span class="wrong">{wrong.email}</span>{/if}
         <span class="hint">{tell('details.email.hint')}</span>
       </span>
-      {#if suggestion}
-        <button class="button quiet small" type="button" onclick={() => (details.buyer.email = suggestion)}>
-          {tell('details.meant', { email: suggestion })}
-        </button>
-      {/if}
     </div>
     <div class="field">
       <label for="name">{say('form.name')}</label>
@@ -151,3 +154,13 @@
     <Questions {fields} bind:answers={details.answers} {wrong} />
   {/each}
 </form>
+
+<style>
+  .email {
+    display: flex;
+    flex-direction: column;
+  }
+  .suggestion {
+    order: 1;
+  }
+</style>

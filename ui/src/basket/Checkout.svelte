@@ -219,7 +219,7 @@
     </label>
   {/if}
   <div class="panel">
-    {#if paying && options?.takes_gifts}<paying.Credit {quote} {options} />{/if}
+    {#if paying && options?.takes_gifts}<paying.Credit {quote} {options} {organization} />{/if}
     {#if receipt?.total.amount !== 0 || quote.promo || lines.some(({ hold }) => hold.voucher)}
       <PromoCode
         bind:this={promoCode}

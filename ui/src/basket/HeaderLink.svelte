@@ -1,19 +1,17 @@
 <!-- The header's way back to the basket, and to an order that is still to be paid. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { minutes } from '../api/clock';
   import { now } from '../api/now.svelte';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
   import { here } from '../router.svelte';
   import { basketItems, refreshBasket, syncBasket, unpaidItems } from './store.svelte';
 
-  /** The basket page shows the time itself, and loads the holds itself. */
+  /** The basket page loads the holds itself. */
   let { isCurrent = false }: { isCurrent?: boolean } = $props();
   const items = $derived(basketItems().filter((item) => item.expiresAt));
   const active = $derived(items.filter((item) => (item.expiresAt ?? 0) > now()));
   const count = $derived(active.reduce((sum, item) => sum + (item.tickets ?? 0), 0));
-  const left = $derived(Math.min(...active.map((item) => item.expiresAt ?? 0)) - now());
   const unpaid = $derived(
     unpaidItems().find((item) => (item.paysUntil ?? 0) > now() && here.path !== `/o/${item.order}`),
   );
@@ -29,11 +27,9 @@
 {#if items.length}
   <a href="/basket" aria-current={isCurrent ? 'page' : undefined}>
     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 10h18l-2 10H5zM8 10l3-6m5 6-3-6" /></svg>
-    {say('nav.basket')}
+    <span class="name">{say('nav.basket')}</span>
     <span class="count" aria-hidden="true"><Exact text={String(count)} /></span>
     <span class="vh">{say('places.n', { n: count })}</span>
-    <!-- A name that changes every second would be read out again and again. -->
-    {#if active.length && !isCurrent}<span class="num" aria-hidden="true"><Exact text={minutes(left)} /></span>{/if}
   </a>
 {/if}
 
@@ -47,8 +43,19 @@
     font: 700 var(--t-xs) / 1.4rem var(--text);
     text-align: center;
   }
-  /* The name of the house leads to the programme too, and a phone has no room for both. */
+  /* The name of the house leads to the programme too, and a phone has no room for both, or for the word. */
   @media (max-width: 30rem) {
+    .icon {
+      display: block;
+      font-size: var(--t-m);
+    }
+    .name {
+      position: absolute;
+      inline-size: 1px;
+      block-size: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
     @supports selector(:has(a)) {
       :global(.top nav:has(a[href='/basket'], strong) > a[href='/']) {
         display: none;

@@ -18,6 +18,8 @@
 
   let { line, contents }: { line: Line; contents: BasketContents } = $props();
   const id = $props.id();
+  /** A longer name has a line of its own, so that the type and the cross stay together. */
+  const SHORT_MAX = 5;
   const { hold } = $derived(line);
   const tickets = $derived([...line.tickets].sort((a, b) => byNumber(a.label, b.label)));
   const { showtime, event, venue } = $derived(line.show);
@@ -26,6 +28,7 @@
   const [light, dark, ink] = $derived(paperColours(image));
   const rows = $derived(rowsOf(hold.places.map((place) => place.label)));
   const orderFees = $derived(tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, hold.total.amount));
+  const kind = $derived(hold.places.length ? '' : '.tickets');
   let asking: { ticket: HeldTicket | undefined } | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
 
@@ -134,7 +137,7 @@
             {#each tickets as ticket (ticket.key)}
               {@const price = priceOf(ticket)}
               <li data-ticket={ticket.key}>
-                <strong><Exact text={shortName(ticket)} /></strong>
+                <strong class:whole={shortName(ticket).length > SHORT_MAX}><Exact text={shortName(ticket)} /></strong>
                 {#if ticket.ticket_types}
                   <!-- The price comes first, so that a long name cannot push it out of sight. -->
                   <select
@@ -196,13 +199,15 @@
           </div>
         {:else}
           <div role="alert">
-            <h3>{tell(hold.state === 'expired' ? 'lapsed.expired' : 'lapsed.released')}</h3>
-            <p class="small">{tell(hold.state === 'expired' ? 'lapsed.expired.more' : 'lapsed.released.more')}</p>
+            <h3>{tell(hold.state === 'expired' ? 'lapsed.expired' : `lapsed.released${kind}`)}</h3>
+            <p class="small">
+              {tell(hold.state === 'expired' ? `lapsed.expired.more${kind}` : 'lapsed.released.more')}
+            </p>
           </div>
           {@render refusal()}
           <div class="row">
             <button class="button main small" type="button" onclick={() => thenFocus(contents.holdAgain(line))}>
-              {tell('lapsed.same')}
+              {tell(`lapsed.same${kind}`)}
             </button>
             {#if hold.places.length}
               <button class="button small" type="button" onclick={() => thenFocus(contents.holdAgain(line, true))}>
@@ -283,11 +288,12 @@
     min-inline-size: 2.6rem;
     font: 750 var(--t-l) / 1.1 var(--display);
   }
-  li p {
+  li p,
+  .whole {
     flex-basis: 100%;
   }
   li :is(select, .type) {
-    flex: 1 1 7rem;
+    flex: 1 1 0;
     inline-size: 0;
   }
   li select {

@@ -1,40 +1,51 @@
 <!-- The basket's one timer, which shows the earliest deadline, and the warning shortly before it. -->
+<script module lang="ts">
+  /** A warning that was closed on one page does not come up again on the next. */
+  let hasWarned = false;
+</script>
+
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { minutes } from '../api/clock';
   import { lasting } from '../i18n/format';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
-  import type { BasketContents, Line } from './contents.svelte';
-  import Lapsed from './Lapsed.svelte';
+  import type { TimedBasket, TimedHold } from './timed';
   import { tell } from './words';
 
-  let { contents, lapsed }: { contents: BasketContents; lapsed: Line[] } = $props();
+  /** `isElsewhere` is for pages other than the basket's own. */
+  type Props = { basket: TimedBasket; mayWarn?: boolean; isElsewhere?: boolean; children?: Snippet };
+  let { basket, mayWarn = true, isElsewhere = false, children }: Props = $props();
   const WARN_MS = 120_000;
   const TICK_MS = 250;
   const ASK_AGAIN_MS = 2_000;
   /** Screen readers are told when this many seconds are left. */
   const ANNOUNCED_S = [300, 120, 60, 30];
 
-  const deadline = ({ hold }: Line) => Date.parse(hold.expires_at);
-  const [first] = $derived(contents.lines.filter((line) => line.isActive).sort((a, b) => deadline(a) - deadline(b)));
-  const canExtend = $derived(!!first?.hold.extensions_left);
+  const deadline = ({ expiresAt }: TimedHold) => Date.parse(expiresAt);
+  const [first] = $derived([...basket.timed].sort((a, b) => deadline(a) - deadline(b)));
+  const canExtend = $derived(!!first?.canExtend);
+  const kind = $derived(basket.timed.some(({ hasSeats }) => hasSeats) ? '' : '.tickets');
   let left = $state(0);
   let announcement = $state('');
   let dialog: HTMLDialogElement | undefined = $state();
-  let [announced, hasWarned, askedAt] = [0, false, -Infinity];
+  let [announced, askedAt] = [0, -Infinity];
   let announcedFor: string | undefined;
 
-  const timeLeft = () => (first ? contents.clock.until(first.hold.expires_at) : 0);
+  const timeLeft = () => (first ? basket.clock.until(first.expiresAt) : 0);
   function tick(): void {
     const ms = (left = timeLeft());
     const seconds = Math.ceil(ms / 1000);
     // The deadline is a later one now, so what was announced is no longer true.
-    if (announced && first?.hold.expires_at !== announcedFor) [announced, announcement] = [0, ''];
-    announcedFor = first?.hold.expires_at;
+    if (announced && first?.expiresAt !== announcedFor) [announced, announcement] = [0, ''];
+    announcedFor = first?.expiresAt;
     const mark = ANNOUNCED_S.find((at) => seconds <= at && seconds > at - 10);
     if (mark && mark !== announced) [announced, announcement] = [mark, tell('timer.left', { time: lasting(mark) })];
-    if (ms > WARN_MS) hasWarned = false;
-    else if (ms && canExtend && !hasWarned && !contents.isChanging) {
+    if (ms > WARN_MS) {
+      hasWarned = false;
+      // Another tab may have got more time.
+      if (dialog?.open) dialog.close();
+    } else if (ms && canExtend && mayWarn && !hasWarned && !basket.isChanging) {
       hasWarned = true;
       dialog?.showModal();
     }
@@ -42,7 +53,7 @@
     // The cluster's clock decides, so it is asked before the page says that time is up.
     [askedAt, hasWarned] = [performance.now(), false];
     dialog?.close();
-    void contents.load();
+    void basket.load();
   }
   $effect(() => {
     tick();
@@ -52,10 +63,11 @@
 
   async function extend(): Promise<void> {
     dialog?.close();
-    const before = first?.hold.expires_at;
-    await contents.extend();
+    const before = first?.expiresAt;
+    await basket.extend();
     tick();
-    if (first && first.hold.expires_at !== before) announcement = tell('timer.extended', { time: minutes(timeLeft()) });
+    if (first && first.expiresAt !== before)
+      announcement = tell(`timer.extended${kind}`, { time: minutes(timeLeft()) });
   }
 </script>
 
@@ -65,20 +77,20 @@
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" /><path d="M12 7v5l3 2" />
       </svg>
-      {tell('timer.held')}
+      {tell(isElsewhere ? 'timer.held.basket' : 'timer.held')}
       <span class="timer" role="timer"><Exact text={minutes(left)} /></span>
       {#if canExtend}<button class="button quiet small" type="button" onclick={extend}>
           {tell('timer.more')}
         </button>{/if}
     </div>
   </div>
-  <Lapsed lines={lapsed} />
+  {@render children?.()}
   <p class="vh" role="status" data-said>{announcement}</p>
 </section>
 <dialog class="sheet" bind:this={dialog} aria-labelledby="warn-title">
   <h2 id="warn-title"><Filled text={tell('timer.warn')} time={minutes(left)} /></h2>
-  <p>{tell('timer.warn.more')}</p>
-  <button class="button main" type="button" onclick={extend}>{tell('timer.warn.keep')}</button>
+  <p>{tell(`timer.warn.more${kind}`)}</p>
+  <button class="button main" type="button" onclick={extend}>{tell(`timer.warn.keep${kind}`)}</button>
 </dialog>
 
 <style>

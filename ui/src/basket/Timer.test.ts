@@ -2,19 +2,19 @@ import { flushSync, mount, unmount } from 'svelte';
 import { SvelteSet } from 'svelte/reactivity';
 import { expect, test } from 'vitest';
 import { loadWords } from '../i18n/words.svelte';
-import type { BasketContents } from './contents.svelte';
+import type { TimedBasket } from './timed';
 import Timer from './Timer.svelte';
 
 test('screen readers are not left with the time of a hold that has ended', async () => {
   await loadWords('en');
   const deadlines = new SvelteSet([30_000, 200_000]);
-  const contents = {
+  const basket = {
     clock: { until: Date.parse },
-    get lines() {
-      return [...deadlines].map((ms) => ({ isActive: true, hold: { expires_at: new Date(ms).toISOString() } }));
+    get timed() {
+      return [...deadlines].map((ms) => ({ expiresAt: new Date(ms).toISOString() }));
     },
-  } as unknown as BasketContents;
-  const timer = mount(Timer, { target: document.body, props: { contents, lapsed: [] } });
+  } as unknown as TimedBasket;
+  const timer = mount(Timer, { target: document.body, props: { basket } });
   const said = () => (flushSync(), document.querySelector('[data-said]')?.textContent);
   expect(said()).toBe('30 seconds left');
   deadlines.delete(30_000);

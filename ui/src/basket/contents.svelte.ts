@@ -3,6 +3,7 @@ import { client, drawn, given, type Schemas } from '../api/client';
 import { Skew } from '../api/clock';
 import { allKept, holdToken, isOffer, ofHold, queueTicket } from '../api/kept';
 import { type Problem, problemOf } from '../api/problem';
+import { device } from '../api/storage';
 import { dayShort, time } from '../i18n/format';
 import { alike, lacking } from '../seats/alike';
 import { readShow, type Show } from '../show/show';
@@ -10,6 +11,7 @@ import {
   type BasketItem,
   changeHold,
   dropItem,
+  extendHold,
   type Hold,
   isWorthShowing,
   loadHold,
@@ -17,6 +19,10 @@ import {
   saveItem,
 } from './store.svelte';
 import { type HeldTicket, requestFor, ticketsOf } from './tickets';
+import { isWorthRenewing, type TimedHold } from './timed';
+
+/** The hold for which the others last got fresh time. */
+const RENEWED_FOR = 'usher.renewed';
 
 /** One performance in the basket. */
 export class Line {
@@ -230,16 +236,37 @@ export class BasketContents {
     });
   }
 
+  get timed(): TimedHold[] {
+    return this.lines
+      .filter((line) => line.isActive)
+      .map(({ hold }) => ({
+        expiresAt: hold.expires_at,
+        canExtend: !!hold.extensions_left,
+        hasSeats: !!hold.places.length,
+      }));
+  }
+
+  /** Gives the earlier shows fresh time, once for each show that is added. */
+  async renew(): Promise<void> {
+    // Ids sort by time.
+    const [newest, ...earlier] = this.lines
+      .filter((line) => line.isActive)
+      .sort((a, b) => (a.hold.id < b.hold.id ? 1 : -1));
+    if (!newest || !earlier.length || (device.get(RENEWED_FOR) ?? '') >= newest.hold.id) return;
+    device.set(RENEWED_FOR, newest.hold.id);
+    const left = ({ hold }: Line) => this.clock.until(hold.expires_at);
+    const holdTime = ({ show }: Line) => (show.showtime.hold_ttl_seconds ?? Infinity) * 1000;
+    await this.extend(earlier.filter((line) => isWorthRenewing(left(line), holdTime(line), left(newest))));
+  }
+
   /** Extends every hold that can still be extended. */
-  async extend(): Promise<void> {
+  async extend(lines = this.lines): Promise<void> {
     const extendOne = (line: Line) =>
       this.change(line, async () => {
         if (!line.isActive || !line.hold.extensions_left) return;
-        const request = { params: { path: { hold: line.hold.id } }, headers: holdToken(line.item.token) };
-        line.hold = await given(client.POST('/api/v1/holds/{hold}/extend', request));
-        saveItem(line.item, line.hold);
+        line.hold = await extendHold(line.item);
       });
-    await Promise.all(this.lines.filter((line) => line.isActive).map(extendOne));
+    await Promise.all(lines.filter((line) => line.isActive).map(extendOne));
   }
 }
 

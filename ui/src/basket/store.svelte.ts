@@ -55,6 +55,8 @@ export function saveItem(item: BasketItem, hold: Hold): void {
       ...item,
       showtime: hold.showtime,
       expiresAt: Date.parse(hold.expires_at),
+      extensionsLeft: hold.extensions_left,
+      hasSeats: hold.places.length > 0,
       tickets: ticketCount(hold),
       ...(hold.state === 'active' ? { people: peopleIn(hold) } : {}),
       ...(order ? { order } : {}),
@@ -124,6 +126,12 @@ export async function changeHold(item: BasketItem, body: Schemas['HoldBody']): P
   // A hold from before a queue was switched on needs a turn in order to grow.
   const headers = { ...holdToken(item.token), ...queueTicket(item.showtime) };
   const hold = await given(client.PATCH('/api/v1/holds/{hold}', { ...request(item), headers, body }));
+  saveItem(item, hold);
+  return hold;
+}
+
+export async function extendHold(item: BasketItem): Promise<Hold> {
+  const hold = await given(client.POST('/api/v1/holds/{hold}/extend', request(item)));
   saveItem(item, hold);
   return hold;
 }

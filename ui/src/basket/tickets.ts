@@ -33,7 +33,7 @@ export function requestFor(tickets: HeldTicket[]) {
 }
 
 /** What the ticket costs with its fees and taxes, and with the hold's promo code. */
-export const priceOf = ({ price, discount, fees, tax }: HeldTicket): Schemas['Money'] => ({
+export const priceOf = ({ price, discount, fees, tax }: Schemas['PricedTicket']): Schemas['Money'] => ({
   ...price,
   amount: price.amount - (discount?.amount ?? 0) + fees.amount + (tax?.amount ?? 0),
 });

@@ -5,6 +5,7 @@
   import { ofHold, tokenIn } from '../api/kept';
   import Checkout from '../basket/Checkout.svelte';
   import { BasketContents } from '../basket/contents.svelte';
+  import Lapsed from '../basket/Lapsed.svelte';
   import Performance from '../basket/Performance.svelte';
   import { adoptFromLink, basketItems } from '../basket/store.svelte';
   import Timer from '../basket/Timer.svelte';
@@ -31,6 +32,8 @@
 
   let chosenSeller: string | undefined = $state();
   let hasOrdered = false;
+  /** The timer must not warn of a deadline that is about to move. */
+  let isRenewed = $state(false);
   /** At first the seller of the hold in the URL, or else of the newest hold. Ids sort by time. */
   const shown = $derived.by(() => {
     const newest = [...contents.lines].sort((a, b) => (a.hold.id < b.hold.id ? 1 : -1));
@@ -64,7 +67,11 @@
     if (!document.hidden && !hasOrdered && !isForeign) void contents.load();
   }
   onMount(() => {
-    if (!isForeign) void contents.load();
+    if (!isForeign)
+      void contents
+        .load()
+        .then(() => contents.renew())
+        .then(() => (isRenewed = true));
   });
 </script>
 
@@ -85,7 +92,7 @@
 {:else}
   <Title text={tell('basket.title')} />
   <div>
-    {#if contents.lines.some((line) => line.isActive)}<Timer {contents} {lapsed} />{/if}
+    {#if contents.timed.length}<Timer basket={contents} mayWarn={isRenewed}><Lapsed lines={lapsed} /></Timer>{/if}
     <div class="wrap page columns">
       <div class="items">
         <h1>{tell('basket.title')}</h1>
@@ -103,7 +110,7 @@
         {#if active.length}
           <p class="row small">
             <a class="button small" href={home()}>{tell('basket.add')}</a><span class="dim">
-              {tell('basket.add.more')}
+              {tell(active.some(({ hold }) => hold.places.length) ? 'basket.add.more' : 'basket.add.more.tickets')}
             </span>
           </p>
         {:else if contents.isLoaded}

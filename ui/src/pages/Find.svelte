@@ -26,7 +26,7 @@
 <Title text={say('nav.find')} />
 <h1>{say('find.title')}</h1>
 <div class="columns">
-  <TicketList {signedIn} />
+  <TicketList {signedIn} showsCodes />
   <div class="stack">
     <section class="panel">
       <h2>{tell('find.mail')}</h2>
@@ -69,7 +69,7 @@
   }
   @media (min-width: 62rem) {
     .columns {
-      grid-template-columns: minmax(0, 1.25fr) minmax(0, 1fr);
+      grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
       align-items: start;
     }
   }

@@ -51,6 +51,8 @@ export async function keepOffline(answers: Map<string, unknown>, codes: Map<stri
     for (const [name, answer] of answers) await put(cache, name, jsonResponse(answer));
     for (const [name, svg] of codes) await put(cache, `${name}?svg`, new Response(svg, { headers: { 'content-type': 'image/svg+xml' } }));
     await keepPage(cache, '/kept/page', files);
+    const page = await cache.match('/kept/page');
+    if (page) await cache.put('/find', page);
   } catch {
     // No room: it works with a network then.
   }

@@ -12,9 +12,11 @@
   type TypeName = (tier: string, type: string | null | undefined) => string;
   type Group = { title?: string; places: Place[]; areas?: Area[]; typeName?: TypeName };
   /** Either `places` and `areas`, or `groups` with one for each performance. */
-  let { places = [], areas = [], typeName, groups, receipt, total }: { places?: Place[]; areas?: Area[]; typeName?: TypeName; groups?: Group[]; receipt: Schemas['Receipt']; total: Schemas['Money'] } = $props();
+  let { places = [], areas = [], typeName, groups, receipt, total, explain }: { places?: Place[]; areas?: Area[]; typeName?: TypeName; groups?: Group[]; receipt: Schemas['Receipt']; total: Schemas['Money']; explain?: (ticket: Schemas['PricedTicket']) => string } = $props();
   const times = (value: Schemas['Money'], n: number) => ({ ...value, amount: value.amount * n });
 </script>
+
+{#snippet note(text: string | undefined)}{#if text}<br /><span class="small dim">{text}</span>{/if}{/snippet}
 
 <table class="receipt">
   <caption class="vh">{say('receipt')}</caption>
@@ -23,11 +25,11 @@
       {#if group.title}<tr><th colspan="2"><strong>{group.title}</strong></th></tr>{/if}
       {#each group.places as place, n (n)}
         {@const about = [seatNamed(place.label).section, group.typeName?.(place.tier, place.ticket_type)].filter(Boolean).join(' · ')}
-        <tr><th scope="row"><Exact text={seatNamed(place.label).seat} />{#if about}<br /><span class="small dim">{about}</span>{/if}{#if seatNotes(place)}<br /><strong class="small">{seatNotes(place)}</strong>{/if}</th><td><Exact text={money(place.price)} /></td></tr>
+        <tr><th scope="row"><Exact text={seatNamed(place.label).seat} />{#if about}<br /><span class="small dim">{about}</span>{/if}{#if seatNotes(place)}<br /><strong class="small">{seatNotes(place)}</strong>{/if}{@render note(explain?.(place))}</th><td><Exact text={money(place.price)} /></td></tr>
       {/each}
       {#each group.areas ?? [] as area, n (n)}
         {@const type = group.typeName?.(area.tier, area.ticket_type)}
-        <tr><th scope="row"><Exact text="{area.quantity} × {area.label}" />{#if type}<br /><span class="small dim">{type}</span>{/if}</th><td><Exact text={money(times(area.price, area.quantity))} /></td></tr>
+        <tr><th scope="row"><Exact text="{area.quantity} × {area.label}" />{#if type}<br /><span class="small dim">{type}</span>{/if}{@render note(explain?.(area))}</th><td><Exact text={money(times(area.price, area.quantity))} /></td></tr>
       {/each}
     {/each}
     {#each reductionLines(receipt) as { name, amount }, n (n)}<tr><th scope="row">{name}</th><td><Exact text={amount} /></td></tr>{/each}

@@ -14,8 +14,25 @@
   type Props = { organization: string; sold?: SoldShowtime[]; currency?: string; children?: Snippet };
   let { organization, sold, currency, children }: Props = $props();
 
-  const events = $derived(sold?.map(({ event }) => event));
-  const groups = $derived(groupByRefundRule(events ?? []));
+  const lateForRefunds = $derived(pastDeadline(sold ?? [], 'refunds', now()));
+  const lateForExchanges = $derived(pastDeadline(sold ?? [], 'exchanges', now()));
+  // A rule whose deadline has passed is not promised.
+  const events = $derived(
+    sold?.map((one) => (lateForExchanges.includes(one) ? { ...one.event, exchanges: null } : one.event)),
+  );
+  const groups = $derived(
+    groupByRefundRule((sold ?? []).filter((one) => !lateForRefunds.includes(one)).map(({ event }) => event)),
+  );
+  const lateTexts = $derived.by(() => {
+    const text = (rule: 'refunds' | 'exchanges' | 'both', late: SoldShowtime[]) =>
+      late.length ? [tell(`sale.late.${rule}.${late.length === sold?.length ? 'all' : 'some'}`)] : [];
+    const isSame =
+      lateForRefunds.length === lateForExchanges.length &&
+      lateForRefunds.every((one) => lateForExchanges.includes(one));
+    return isSame
+      ? text('both', lateForRefunds)
+      : [...text('refunds', lateForRefunds), ...text('exchanges', lateForExchanges)];
+  });
   const exchanges = $derived.by(() => {
     if (!events || !currency) return [];
     const texts = events.map((event) => exchangeTerms(event, currency));
@@ -42,27 +59,19 @@
   {before}<a href="{path}?of={organization}" target="_blank">{label ?? inside}</a>{after}
 {/snippet}
 
-{#snippet tooLate(rule: 'refunds' | 'exchanges')}
-  {@const late = pastDeadline(sold ?? [], rule, now()).length}
-  {#if late}
-    <p class="small"><strong>{tell(`sale.late.${rule}.${late === sold?.length ? 'all' : 'some'}`)}</strong></p>
-  {/if}
-{/snippet}
-
 <p class="small" data-refund-rule>
   {#if events}
     <strong>{tell('sale.refund')}</strong>
     {#each groups as { rule, titles }, n (n)}
-      {groups.length > 1 ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
+      {groups.length > 1 || lateForRefunds.length ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
     {/each}
+    {#if lateTexts.length}<strong>{lateTexts.join(' ')}</strong>{/if}
     {tell('sale.no_withdrawal')}
   {:else}
     {@render linked(tell('sale.withdrawal'), '/withdraw')}
   {/if}
 </p>
-{@render tooLate('refunds')}
 {#each exchanges as text (text)}<p class="small" data-exchange-rule>{text}</p>{/each}
-{@render tooLate('exchanges')}
 {@render children?.()}
 <p class="small dim" data-sale-terms>
   {@render linked(tell('sale.terms'), '/terms')}

@@ -18,16 +18,18 @@ export const home = (): string => (worn.id && worn.id !== house ? `/?organizatio
 /** What an address of a text needs behind it, so that it is this organization's. */
 export const ofHouse = (): string => (worn.id && worn.id !== house ? `?of=${worn.id}` : '');
 
+/** An organization's profile, which is read once. */
+export async function brandOf(id: string): Promise<Schemas['Brand'] | undefined> {
+  if (!asked.has(id)) asked.set(id, given(client.GET('/api/v1/organizations/{organization}', { params: { path: { organization: id } } })));
+  // Without it the pages look like the product's own, which is no reason to say anything.
+  return asked.get(id)?.catch(() => void asked.delete(id));
+}
+
 /** Has the pages look like an organization's, from when it is known how that is; like the house's own without one. */
 export async function wear(organization?: string): Promise<void> {
   const id = organization ?? house;
   worn.id = id;
-  let found: Schemas['Brand'] | undefined;
-  if (id) {
-    if (!asked.has(id)) asked.set(id, given(client.GET('/api/v1/organizations/{organization}', { params: { path: { organization: id } } })));
-    // Without it the pages look like the product's own, which is no reason to say anything.
-    found = await asked.get(id)?.catch(() => void asked.delete(id));
-  }
+  const found = id ? await brandOf(id) : undefined;
   if (worn.id !== id) return;
   worn.brand = found;
   for (const [name, value] of accentTokens(found?.accent)) document.documentElement.style.setProperty(name, value);

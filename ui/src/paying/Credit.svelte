@@ -1,16 +1,25 @@
-<!-- Offers a signed-in customer their credit, which then pays like any gift voucher. -->
+<!-- Offers the credit of the account and of this browser's orders, which then pays like any gift voucher. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { Schemas } from '../api/client';
   import type { Quote } from '../basket/quote.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { CODES_MAX } from './codes';
+  import { type Credit, creditOf, loadKeptCredit } from './credit';
   import CreditOffer from './CreditOffer.svelte';
   import { explained } from './words';
 
-  let { quote, options }: { quote: Quote; options: Schemas['PaymentOptions'] } = $props();
+  type Props = { quote: Quote; options: Schemas['PaymentOptions']; organization: string };
+  let { quote, options, organization }: Props = $props();
+  let kept: Credit[] = $state.raw([]);
+  onMount(() => void loadKeptCredit(organization).then((found) => (kept = found)));
   const work = new Work();
-  const unused = $derived((options.credit ?? []).filter(({ code }) => !quote.gifts.includes(code)));
+  const unused = $derived(
+    creditOf([{ organization, credit: [...kept, ...(options.credit ?? [])] }]).filter(
+      ({ code, balance }) => balance.currency === options.due.currency && !quote.gifts.includes(code),
+    ),
+  );
   const takesMore = $derived(options.due.amount > 0 && quote.gifts.length < CODES_MAX);
 
   const use = () =>

@@ -1,11 +1,13 @@
-<!-- What can still be spent of a gift voucher that an order's refund went to. -->
+<!-- What can still be spent of a gift voucher that paid for an order, or that its refund went to. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
   import { type Money, money } from '../i18n/format';
   import Filled from '../parts/Filled.svelte';
   import { tell } from './words';
 
-  let { order, code }: { order: Schemas['Order']; code: string } = $props();
+  /** `children` name the voucher, where the balance stands by itself. */
+  let { order, code, children }: { order: Schemas['Order']; code: string; children?: Snippet } = $props();
   const { organization } = $derived(order);
   const listed = $derived(order.credit?.find((credit) => credit.code === code)?.balance);
 
@@ -19,7 +21,8 @@
 
 {#await listed ?? lookUp() then left}
   {#if left}
-    <div data-credit-left>
+    <div class:note={children} data-credit-left>
+      {@render children?.()}
       <strong>
         {#if left.amount}<Filled text={tell('credited.left')} sum={money(left)} />{:else}{tell('credited.spent')}{/if}
       </strong>

@@ -7,6 +7,7 @@ export { default as Awaited } from './Awaited.svelte';
 export { default as Credited } from './Credited.svelte';
 export { default as Deducted } from './Deducted.svelte';
 export { default as GiftOrder } from './GiftOrder.svelte';
+export { default as GiftsLeft } from './GiftsLeft.svelte';
 export { default as Invoiced } from './Invoiced.svelte';
 export { default as InvoiceEffect } from './InvoiceEffect.svelte';
 export { default as Returning } from './Returning.svelte';

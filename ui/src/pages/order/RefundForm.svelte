@@ -9,6 +9,7 @@
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { pricesOf } from './items';
   import { tell } from './words';
 
   type Ticket = Schemas['Ticket'];
@@ -17,6 +18,7 @@
     tickets: Ticket[];
     headers: Record<string, string>;
     nameOf: (ticket: Ticket) => string;
+    typeOf?: (ticket: Ticket) => string;
     keepsFees: (ticket: Ticket) => boolean;
     /** The parts for invoices and gift vouchers, if the order has any. */
     paying: typeof import('../../paying/order') | undefined;
@@ -25,12 +27,13 @@
     onrefunded: (order: Schemas['Order']) => Promise<void>;
     oncancel: () => void;
   };
-  let { order, tickets, headers, nameOf, keepsFees, paying, preset, onrefunded, oncancel }: Props = $props();
+  let { order, tickets, headers, nameOf, typeOf, keepsFees, paying, preset, onrefunded, oncancel }: Props = $props();
   let chosenIds: string[] = $state(untrack(() => (preset ? tickets.map(({ id }) => id) : [])));
   let asGift = $state(untrack(() => preset === 'credit'));
   let heading: HTMLElement | undefined = $state();
   const work = new Work();
   const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
+  const prices = $derived(pricesOf(order));
   const body = $derived({ tickets: chosen.map(({ id }) => id) });
   const preview = new Preview(() => (chosen.length ? { order: order.id, body, headers } : undefined));
   const losesFees = $derived((chosen.length ? chosen : tickets).some(keepsFees));
@@ -55,10 +58,14 @@
     {invoiced?.tell('unpaid.return.which') ?? tell(preset === 'credit' ? 'return.credit.which' : 'return.which')}
   </h2>
   {#each tickets as ticket (ticket.id)}
+    {@const price = prices.get(ticket.id)}
     <label class="check">
       <input type="checkbox" value={ticket.id} bind:group={chosenIds} />
       <span>
-        <Exact text={nameOf(ticket)} />
+        <Exact text={nameOf(ticket)} /><br />
+        <span class="small dim">
+          <Exact text={[typeOf?.(ticket), price && money(price)].filter(Boolean).join(' · ')} />
+        </span>
         {#if ticket.holder}<br /><span class="small">{say('ticket.passed', { name: ticket.holder.name })}</span>{/if}
       </span>
     </label>

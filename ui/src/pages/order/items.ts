@@ -1,5 +1,6 @@
 // An exchange appends items and tickets to an order and leaves the old ones in it.
 import type { Schemas } from '../../api/client';
+import { priceOf, ticketsOf } from '../../basket/tickets';
 
 /** The order's items without the places that were exchanged, and without items that have none left. */
 export function currentItems({ items, tickets }: Pick<Schemas['Order'], 'items' | 'tickets'>): Schemas['OrderItem'][] {
@@ -14,6 +15,17 @@ export function currentItems({ items, tickets }: Pick<Schemas['Order'], 'items' 
       .filter(({ quantity }) => quantity);
     return places.length || areas.length ? { ...item, places, areas } : [];
   });
+}
+
+/** What each ticket cost, by its id. */
+export function pricesOf({
+  items,
+  tickets,
+}: Pick<Schemas['Order'], 'items' | 'tickets'>): Map<string, Schemas['Money']> {
+  const prices = items.flatMap(ticketsOf).map(priceOf);
+  return new Map(
+    tickets.flatMap(({ id }, n) => (prices[n] && prices.length === tickets.length ? [[id, prices[n]]] : [])),
+  );
 }
 
 export const isOnResale = ({ resale }: Schemas['Ticket']): boolean => resale === 'offered' || resale === 'wanted_back';

@@ -7,11 +7,15 @@
   import { lostReason, problemOf } from '../../api/problem';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import BookingRows from './BookingRows.svelte';
+  import { OpenOrder } from '../order/open-order.svelte';
+  import BookingCard from './BookingCard.svelte';
+  import BookingRow from './BookingRow.svelte';
   import { groupBookings, type Performance } from './bookings';
+  import Credit from './Credit.svelte';
   import { tell } from './words';
 
-  let { signedIn }: { signedIn: boolean | Promise<boolean> } = $props();
+  /** With `showsCodes`, each coming show is a card with its tickets. */
+  let { signedIn, showsCodes = false }: { signedIn: boolean | Promise<boolean>; showsCodes?: boolean } = $props();
   const PAGE_SIZE = 100;
   /** Performances older than this are taken to have happened, so a long history does not cost a request each. */
   const CHECKED_MS = 365 * 86_400_000;
@@ -21,6 +25,20 @@
   let performances: Performance[] = $state.raw([]);
   let emptyText = $state<'find.none' | 'find.none.account'>();
   const groups = $derived(groupBookings(orders, kept, cluster.now(), performances));
+
+  const opened: Record<string, OpenOrder> = {};
+  /** The cards of one order share what is loaded for it. */
+  function openOrder(id: string): OpenOrder {
+    if (opened[id]) return opened[id];
+    const open = (opened[id] = new OpenOrder(id));
+    open.token = kept.find(({ order }) => order === id)?.token ?? '';
+    void open.load();
+    return open;
+  }
+  /** A phone that is taken out at the door shows the tickets as they are now. */
+  function refresh(): void {
+    if (!document.hidden) for (const open of Object.values(opened)) void open.load();
+  }
 
   /** Loads all pages, because the order that was placed first may be for the next performance. */
   async function loadAccountOrders(): Promise<void> {
@@ -65,7 +83,7 @@
   const load = () =>
     work.do(async () => {
       const hasAccount = await signedIn;
-      if (hasAccount) await loadAccountOrders();
+      if (hasAccount && navigator.onLine) await loadAccountOrders();
       const missing = kept.filter((item) => !orders.some(({ id }) => id === item.order));
       const tokens = new Map(missing.map(({ order = '', token }) => [order, token]));
       await Promise.all([...tokens].map(([order, token]) => loadKeptOrder(order, token)));
@@ -75,12 +93,22 @@
   onMount(() => void load());
 </script>
 
+<svelte:document onvisibilitychange={refresh} />
+<svelte:window ononline={refresh} />
+
 <div class="stack" aria-busy={work.busy}>
   {#if work.problem}<ProblemBox problem={work.problem} retry={load} />{/if}
+  <Credit {orders} />
   {#each groups as [group, bookings] (group)}
     <section data-group={group}>
       <h2>{tell(`find.${group}`)}</h2>
-      <BookingRows {bookings} />
+      <ol class="plain">
+        {#each bookings as booking (booking.key)}
+          {#if showsCodes && group === 'upcoming' && booking.tickets && !booking.hasChoice}
+            <BookingCard {booking} {openOrder} />
+          {:else}<li><BookingRow {booking} /></li>{/if}
+        {/each}
+      </ol>
     </section>
   {:else}
     {#if emptyText}<p class="dim">{tell(emptyText)}</p>{/if}

@@ -69,6 +69,11 @@ test('an order is listed once, with its token if this browser has it', () => {
   ]);
 });
 
+test('a show of an order with several links to its own card', () => {
+  const rows = groupBookings([order('a', [11, 12])], [kept('a', 11)], NOW)[0]?.[1];
+  expect(rows?.map(({ href }) => href)).toEqual(['/o/a?show=s11#uht_1', '/o/a?show=s12#uht_1']);
+});
+
 test('a postponed performance waits beyond its old date, a cancelled one is over, and a moved one has its new date', () => {
   const groups = groupBookings([order('a', [10, 11, 20])], [], NOW + 5 * 86_400_000, [
     { id: 's10', state: 'postponed', starts_at: startOf(10) },

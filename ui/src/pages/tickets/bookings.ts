@@ -8,6 +8,7 @@ export type Performance = Pick<Schemas['Showtime'], 'id' | 'state' | 'starts_at'
 
 export type Booking = {
   key: string;
+  order: string;
   href: string;
   title: string;
   showtime?: string;
@@ -31,7 +32,9 @@ export type Group = 'upcoming' | 'postponed' | 'gifts' | 'past';
 const UPCOMING_AFTER_START_MS = 6 * 3_600_000;
 const GROUPS: Group[] = ['upcoming', 'postponed', 'gifts', 'past'];
 
-const linkTo = (order: string, token?: string) => `/o/${order}${token ? `#${token}` : ''}`;
+/** With `showtime`, the order's page opens at that show. */
+export const orderLink = (order: string, token?: string, showtime?: string): string =>
+  `/o/${order}${showtime ? `?show=${showtime}` : ''}${token ? `#${token}` : ''}`;
 
 function statusOf(order: Order, hasValidTickets: boolean): Booking['status'] {
   if (order.state === 'pending') return 'unpaid';
@@ -40,7 +43,7 @@ function statusOf(order: Order, hasValidTickets: boolean): Booking['status'] {
 }
 
 function fromOrder(order: Order, token?: string): Booking[] {
-  const common = { href: linkTo(order.id, token), reference: order.booking_reference };
+  const common = { order: order.id, href: orderLink(order.id, token), reference: order.booking_reference };
   if (order.gift) {
     const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
     const status = statusOf(order, false);
@@ -48,11 +51,13 @@ function fromOrder(order: Order, token?: string): Booking[] {
       { ...common, key: order.id, title: '', startsAt: order.placed_at, zone, giftValue: order.gift.value, status },
     ];
   }
-  return currentItems(order).map(({ showtime, title, starts_at: startsAt, zone }) => {
+  const items = currentItems(order);
+  return items.map(({ showtime, title, starts_at: startsAt, zone }) => {
     const tickets = order.tickets.filter((ticket) => ticket.showtime === showtime && ticket.state === 'valid').length;
     const isReselling = order.tickets.some((ticket) => ticket.showtime === showtime && isOnResale(ticket));
     return {
       ...common,
+      href: orderLink(order.id, token, items.some((item) => item.showtime !== showtime) ? showtime : ''),
       key: order.id + showtime,
       showtime,
       title,
@@ -97,7 +102,12 @@ export function groupBookings(
       : [
           {
             key: order + showtime,
-            href: linkTo(order, token),
+            order,
+            href: orderLink(
+              order,
+              token,
+              kept.some((item) => item.order === order && item.showtime !== showtime) ? showtime : '',
+            ),
             showtime,
             title,
             startsAt,

@@ -1,0 +1,134 @@
+// A phone's days after buying: the cards under "My tickets", refunds and credit, and the basket's timer on other pages.
+import assert from 'node:assert/strict';
+import { button } from './clerk.mjs';
+import { until } from './demo.mjs';
+import { smallHouse } from './small-house.mjs';
+import { barriers, fillIn, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
+
+const BEA = { name: 'Bea Lark', email: 'bea@lark.example' };
+const CASH = { method: 'box_office', kind: 'cash' };
+
+function hold({ call }, showtime, types, first = 0) {
+  const places = types.map((ticket_type, n) => ({ id: `r0s${first + n}`, ticket_type }));
+  return call('POST', `/showtimes/${showtime}/holds`, { places });
+}
+
+/** Sells the holds, and opens their order on a new phone. */
+async function openOrder(demo, { call }, holds) {
+  const order = await call('POST', '/orders', { holds: holds.map(({ id }) => id), buyer: BEA, payment: CASH });
+  const page = await visitor(PHONE);
+  await page.goto(`${demo.url}/o/${order.id}#${holds[0].token}`);
+  await state(page, 'paid');
+  return { order, page };
+}
+
+const myTickets = (page) => page.getByRole('banner').getByRole('link', { name: 'My tickets' }).tap();
+const isInView = (part) =>
+  until(`${part} is in view`, async () => {
+    const [box, { width, height }] = [await part.boundingBox(), part.page().viewportSize()];
+    return box && box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height;
+  });
+
+async function swipeLeft(part) {
+  const { x, y, width, height } = await part.boundingBox();
+  const session = await part.page().context().newCDPSession(part.page());
+  const touch = (type, touchPoints) => session.send('Input.dispatchTouchEvent', { type, touchPoints });
+  const at = (step) => [{ x: x + width * (1 - step / 8), y: y + height / 2 }];
+  await touch('touchStart', at(0));
+  for (let step = 1; step <= 8; step++) await touch('touchMove', at(step));
+  await touch('touchEnd', []);
+}
+
+export const afterBuying = (demo) => ({
+  'my tickets: each show is a card with codes to swipe, and a refund names its show': async () => {
+    const house = await smallHouse(demo, 'Card Court');
+    await house.call('PATCH', `/events/${house.event}`, { refunds: { until_minutes_before_start: 60 } });
+    const later = await house.addPerformance({ starts_at: '2099-01-08T19:00:00Z' });
+    const { order, page } = await openOrder(demo, house, [
+      await hold(house, house.showtime, ['adult', 'adult', 'child', 'child']),
+      await hold(house, later, ['adult', 'child']),
+    ]);
+    const [first, second] = [house.showtime, later].map((id) => page.locator(`[data-show=${id}]`));
+    const code = (card, n) => card.getByRole('img', { name: /^Code for the door/ }).nth(n);
+    const isAt = (text) => first.locator('[data-position]', { hasText: text }).waitFor();
+
+    await myTickets(page);
+    await page.getByRole('heading', { level: 1, name: 'My tickets' }).waitFor();
+    await isInView(code(first, 0));
+    await swipeLeft(code(first, 0));
+    await isAt('Ticket 2 of 4');
+    await isInView(code(first, 1));
+    await button(first, 'Next ticket').tap();
+    await isAt('Ticket 3 of 4');
+    await isInView(first.getByRole('group', { name: 'Ticket 3 of 4' }).getByText('Child'));
+    await button(first, 'Next ticket').press('Home');
+    await isInView(code(first, 0));
+    await Promise.all([page.waitForEvent('download'), button(first, 'Tickets as PDF').tap()]);
+    assert.deepEqual([await barriers(page), await tooWide(page)], [[], '']);
+
+    await page.locator('[data-group=upcoming] li').nth(1).scrollIntoViewIfNeeded();
+    await second.getByRole('link', { name: order.booking_reference }).tap();
+    await state(page, 'paid');
+    await isInView(code(second, 0));
+    await button(second, 'Request a refund').tap();
+    await second.getByRole('checkbox', { name: 'Child · €20.00' }).check();
+    await button(second, 'Refund 1 ticket').tap();
+    await page.locator('[data-refund]', { hasText: /8 Jan.*1 ticket.*€20.00/s }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Your tickets' }).waitFor();
+    assert.deepEqual([await barriers(page), page.complaints], [[], []]);
+  },
+
+  'my tickets: they open without a network': async () => {
+    const house = await smallHouse(demo, 'Cellar Club');
+    const { page } = await openOrder(demo, house, [await hold(house, house.showtime, ['adult', 'child'])]);
+    await page.waitForFunction(() => document.documentElement.dataset.kept && navigator.serviceWorker.controller);
+    await page.context().setOffline(true);
+    await page.goto(`${demo.url}/find`);
+    await isInView(page.getByRole('img', { name: /^Code for the door/ }).first());
+  },
+
+  'my tickets: a guest sees their credit, and the next basket offers it': async () => {
+    const house = await smallHouse(demo, 'Credit Corner');
+    const { order, page } = await openOrder(demo, house, [await hold(house, house.showtime, ['adult'])]);
+    await house.call('POST', `/orders/${order.id}/refunds`, { to_gift_voucher: true });
+    await myTickets(page);
+    await page.locator('[data-credit]', { hasText: /You have €45.00 of credit.*never expires/s }).waitFor();
+
+    const next = await hold(house, house.showtime, ['child'], 10);
+    await page.goto(`${demo.url}/c/${next.id}#${next.token}`);
+    await fillIn(page);
+    await button(page, 'Use my credit').tap();
+    await button(page, 'Pay €20.00 by gift voucher').tap();
+    await state(page, 'paid');
+    await page.getByText('Left to spend: €25.00').waitFor();
+    await myTickets(page);
+    await page.getByText('You have €25.00 of credit').waitFor();
+    assert.deepEqual([await barriers(page), page.complaints], [[], []]);
+  },
+
+  'basket: its timer warns on another page, and a second show gives the first fresh time': async () => {
+    const house = await smallHouse(demo, 'Timer Terrace');
+    const later = await house.addPerformance({ starts_at: '2099-01-08T19:00:00Z', hold_ttl_seconds: 600 });
+    const holdFor = (hold_ttl_seconds) => house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds });
+    const hasLeft = (minutes) => page.getByRole('timer').filter({ hasText: minutes }).waitFor();
+    await house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds: 100, max_extensions: 3 });
+    const { id, token } = await hold(house, house.showtime, ['adult', 'adult']);
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/c/${id}#${token}`);
+    await page.getByRole('dialog').waitFor();
+
+    await page.goto(`${demo.url}/s/${later}`);
+    await holdFor(200);
+    await button(page.getByRole('dialog', { name: /^Still there/ }), 'Yes, hold my seats').tap();
+    await hasLeft(/^3:/);
+    assert.deepEqual([await barriers(page), await tooWide(page)], [[], '']);
+
+    await holdFor(600);
+    await takeBest(page);
+    await page.getByRole('heading', { level: 1, name: 'Your basket' }).waitFor();
+    await hasLeft(/^9:/);
+    await page.getByRole('link', { name: 'Add another show' }).tap();
+    await page.getByText('Basket held for').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+});

@@ -1,0 +1,50 @@
+<!-- An order's receipt, how it was paid, and what that leaves after refunds. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { priceOf } from '../../basket/tickets';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import Receipt from '../../parts/Receipt.svelte';
+  import { tell } from '../tickets/words';
+  import AfterReturns from './AfterReturns.svelte';
+  import type { OpenOrder } from './open-order.svelte';
+
+  let { open, order, isFolded }: { open: OpenOrder; order: Schemas['Order']; isFolded: boolean } = $props();
+  const total = $derived(order.exchanges?.length ? order.receipt.total : order.total);
+  const isUnpaid = $derived(
+    !order.tickets.length ||
+      order.state === 'pending' ||
+      order.state === 'failed' ||
+      !!order.unpaid ||
+      order.refunds.some(({ deducted }) => deducted),
+  );
+  const groups = $derived(
+    open.items.map(({ showtime, places, areas }) => ({
+      title: open.hasSeveral ? open.titleOf(open.showtimes[showtime]) : '',
+      places,
+      areas,
+      typeName: (tier: string, type: string | null | undefined) => open.typeName(showtime, tier, type),
+    })),
+  );
+
+  /** The basket shows a ticket with its fees and discount, and a receipt lists those separately. */
+  function explain(ticket: Schemas['PricedTicket']): string {
+    const hasExtras = ticket.fees.amount || ticket.tax?.amount;
+    const key = ticket.discount?.amount ? (hasExtras ? 'both' : 'discount') : hasExtras ? 'fees' : undefined;
+    return key ? tell(`price.${key}`, { sum: money(priceOf(ticket)) }) : '';
+  }
+</script>
+
+{#snippet receipt()}<Receipt {groups} receipt={order.receipt} {total} {explain} />{/snippet}
+
+<h2 class="rule">{say(isUnpaid ? 'receipt' : 'receipt.paid')}</h2>
+{#if isFolded}
+  <details>
+    <summary><span><Filled text={say('order.receipt.all')} total={money(total)} /></span></summary>
+    {@render receipt()}
+  </details>
+{:else}{@render receipt()}{/if}
+{#if open.paying}<open.paying.Tenders {order} />{/if}
+<AfterReturns refunds={order.refunds} {total} />
+{#if open.paying && !open.keptAt}<open.paying.GiftsLeft {order} />{/if}

@@ -1,0 +1,59 @@
+<!-- How an order's payment stands, and what the buyer can do while it is not paid. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { money, time } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { here } from '../../router.svelte';
+  import type { OpenOrder } from './open-order.svelte';
+
+  /** `again` is where the buyer can start over. */
+  type Props = { open: OpenOrder; order: Schemas['Order']; zone: string; again: string };
+  let { open, order, zone, again }: Props = $props();
+  const work = new Work();
+  const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const { paying } = $derived(open);
+  const payment = $derived(order.payments[0]);
+  const ofGift = $derived(order.gift ? paying : undefined);
+
+  const cancel = () =>
+    work.do(async () => {
+      const request = { params: { path: { order: order.id } }, headers: open.headers, body: { reason: '' } as never };
+      await open.show(await given(client.POST('/api/v1/orders/{order}/cancel', request)));
+    });
+</script>
+
+{#if work.problem}<ProblemBox problem={work.problem} />{/if}
+{#if paying}<paying.Returning {order} /><paying.Withheld {order} />{/if}
+{#if order.state === 'pending' && here.query === '?repriced'}
+  <p class="note bad" role="alert">{say('order.repriced')}</p>
+{/if}
+{#if paying && order.state === 'pending' && order.transfer}
+  <paying.Awaited {order} transfer={order.transfer} {zone} busy={work.busy} oncancel={cancel} />
+{:else if order.state === 'pending'}
+  <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
+    {#if payment?.state === 'capturing' || payment?.state === 'captured'}
+      <p>{ofGift?.tell('gift.confirming') ?? say('order.confirming.more')}</p>
+    {:else if payment?.page}
+      <p>
+        {payment.declined ? say('order.declined.more') : (ofGift?.tell('gift.unpaid') ?? say('order.unpaid.more'))}
+        {#if payment.pays_until}<Filled text={say('order.until')} time={time(payment.pays_until, ownZone)} />{/if}
+      </p>
+      {#if order.buyer.email}<p>{say('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
+      <p class="row">
+        <a class="button main" href={payment.page}>
+          <Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
+        </a>
+        <button class="button" type="button" disabled={work.busy} onclick={cancel}>{say('order.giveup')}</button>
+      </p>
+    {:else}
+      <h2>{say('order.asking')}</h2>
+      <p>{say('order.asking.more')}</p>
+    {/if}
+  </div>
+{:else if order.state === 'failed' || order.state === 'cancelled'}
+  <p>{paying?.endOf(order) ?? say(`order.${order.state}.more`)}</p>
+  <p><a class="button main" href={again}>{say('choose.again')}</a></p>
+{/if}

@@ -1,0 +1,139 @@
+<!-- What can be done with the tickets for one show, under its card. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { say } from '../../i18n/words.svelte';
+  import { save } from '../../parts/download';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import type { OpenOrder } from './open-order.svelte';
+
+  type Order = Schemas['Order'];
+  type Props = {
+    open: OpenOrder;
+    order: Order;
+    showtime: Schemas['Showtime'];
+    onrefunded: (order: Order) => Promise<void>;
+  };
+  let { open, order, showtime, onrefunded }: Props = $props();
+  const work = new Work();
+  let form: 'refund' | 'resale' | undefined = $state();
+  let opener: HTMLElement | undefined;
+  const { changes, paying, options, headers, placeOf: nameOf } = $derived(open);
+  const valid = $derived(open.valid.filter((ticket) => ticket.showtime === showtime.id));
+  const usable = $derived(valid.filter((ticket) => open.isUsable(ticket)));
+  const outside = $derived(usable.filter(({ inside_since }) => !inside_since));
+  const returnable = $derived(valid.filter((ticket) => open.isReturnable(ticket)));
+  const refundLabel = $derived(paying && order.unpaid ? paying.tell('unpaid.return') : say('return'));
+  const hasUsedUpExchanges = $derived(
+    !open.allows('exchange', showtime) &&
+      valid.some(({ id }) => options?.[id]?.exchange_refused === 'too-many-exchanges'),
+  );
+
+  function download(path: string, accept: string, extension: string): Promise<void> {
+    const url = `/api/v1/orders/${order.id}/${path}`;
+    const name = `${open.hasSeveral ? order.booking_reference : open.events[showtime.event]?.title}.${extension}`;
+    return work.do(() => save(url, { ...headers, accept }, name));
+  }
+  function close(): void {
+    form = undefined;
+    opener?.focus();
+  }
+  async function showRefunded(refunded: Order): Promise<void> {
+    await onrefunded(refunded);
+    form = undefined;
+  }
+  function showPassed(ticket: string, changed?: Order): void {
+    open.dropCode(ticket);
+    if (changed) void open.show(changed);
+  }
+</script>
+
+{#snippet opens(kind: 'refund' | 'resale', label: string)}
+  <button
+    class="button small"
+    type="button"
+    aria-expanded={form === kind}
+    onclick={({ currentTarget }) => ([form, opener] = [form === kind ? undefined : kind, currentTarget])}
+  >
+    {label}
+  </button>
+{/snippet}
+
+<div class="actions no-print">
+  {#if usable.length}
+    <button
+      class="button small"
+      type="button"
+      disabled={work.busy}
+      onclick={() => download('tickets', 'application/pdf', 'pdf')}
+    >
+      {say('pdf')}
+    </button>
+    <button
+      class="button small"
+      type="button"
+      disabled={work.busy}
+      onclick={() => download('calendar.ics', 'text/calendar', 'ics')}
+    >
+      {say('calendar')}
+    </button>
+  {/if}
+  {#if changes && open.allows('exchange', showtime) && !open.allows('choice', showtime)}
+    <a class="button small" href="/o/{order.id}?change={showtime.id}{open.token && `#${open.token}`}">
+      {changes.tell('change.open')}
+    </a>
+  {/if}
+  {#if changes && open.allows('resale', showtime)}{@render opens('resale', changes.tell('resale.open'))}{/if}
+  {#if returnable.length}{@render opens('refund', refundLabel)}{/if}
+</div>
+{#if work.problem}<ProblemBox problem={work.problem} />{/if}
+{#if changes && hasUsedUpExchanges}<p class="small no-print">{changes.tell('change.used_up')}</p>{/if}
+{#if form === 'resale' && changes && options}
+  <changes.ResaleForm
+    order={order.id}
+    tickets={valid}
+    {options}
+    {headers}
+    {nameOf}
+    {refundLabel}
+    onchanged={() => open.load()}
+    onclose={close}
+  />
+{:else if form === 'refund'}
+  {#await import('./RefundForm.svelte') then { default: RefundForm }}
+    <RefundForm
+      {order}
+      tickets={returnable}
+      {headers}
+      {nameOf}
+      typeOf={open.typeOf}
+      keepsFees={open.keepsFees}
+      {paying}
+      onrefunded={showRefunded}
+      oncancel={close}
+    />
+  {:catch}<ProblemBox problem={{ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 }} />{/await}
+{/if}
+{#if outside.length && !open.keptAt}
+  {#await import('../pass/PassOn.svelte') then { default: PassOn }}
+    <PassOn
+      {nameOf}
+      tickets={outside.filter(({ holder }) => !holder)}
+      hasTransferred={usable.some(({ holder }) => holder)}
+      {headers}
+      onpassed={showPassed}
+    />
+  {/await}
+{/if}
+
+<style>
+  .actions {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 10rem), 1fr));
+    gap: var(--s2);
+    margin-block: var(--s4) var(--s2);
+  }
+  .actions .button.small {
+    padding-inline: var(--s2);
+  }
+</style>

@@ -1,0 +1,129 @@
+<!-- An order's cards, one for each show, and below them what concerns the order as a whole. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { meta, type Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
+  import { say } from '../../i18n/words.svelte';
+  import { copy } from '../../parts/copy';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { here } from '../../router.svelte';
+  import { orderLink } from '../tickets/bookings';
+  import Bill from './Bill.svelte';
+  import type { OpenOrder } from './open-order.svelte';
+  import Refunds from './Refunds.svelte';
+  import ShowActions from './ShowActions.svelte';
+  import ShowCard from './ShowCard.svelte';
+  import Visit from './Visit.svelte';
+
+  type Order = Schemas['Order'];
+  type Props = { open: OpenOrder; order: Order; zone: string; onrefunded: (order: Order) => Promise<void> };
+  let { open, order, zone, onrefunded }: Props = $props();
+  /** With more tickets than this, the receipt is folded and an unpaid invoice comes first. */
+  const LARGE = 12;
+  const { token, headers, keptAt, paying, changes, valid } = $derived(open);
+  const isLarge = $derived(open.tickets.length > LARGE);
+  const justIssued = $derived(changes?.justIssued(order) ?? []);
+  const isNew = ({ id }: Schemas['Ticket']) => Number(justIssued.includes(id));
+  const cards = $derived.by(() => {
+    const tickets = [...open.tickets].sort((a, b) => isNew(b) - isNew(a));
+    const all = open.performances.flatMap((showtime) => {
+      const own = tickets.filter((ticket) => ticket.showtime === showtime.id);
+      const rank = own.some(isNew) ? 0 : own.some((ticket) => open.isUsable(ticket)) ? 1 : 2;
+      return own.length ? { showtime, tickets: own, rank, startsAt: Date.parse(showtime.starts_at) } : [];
+    });
+    return all.sort((a, b) => a.rank - b.rank || a.startsAt - b.startsAt);
+  });
+  const isAhead = $derived(open.performances.some(({ starts_at }) => now() < Date.parse(starts_at)));
+  let isCopied = $state(false);
+
+  const wanted = untrack(() => new URLSearchParams(here.query).get('show'));
+  let list: HTMLElement | undefined = $state();
+  /** Cards above the wanted one grow as their codes and buttons arrive, so it is followed until the visitor acts. */
+  $effect(() => {
+    if (!wanted || !list) return;
+    const element = list;
+    const observer = new ResizeObserver(() =>
+      [...element.querySelectorAll<HTMLElement>('[data-show]')]
+        .find(({ dataset }) => dataset.show === wanted)
+        ?.scrollIntoView(),
+    );
+    const stop = () => observer.disconnect();
+    const inputs = ['wheel', 'pointerdown', 'keydown', 'focusin'];
+    observer.observe(element);
+    for (const input of inputs) (input === 'focusin' ? element : window).addEventListener(input, stop);
+    return () => {
+      stop();
+      for (const input of inputs) removeEventListener(input, stop);
+    };
+  });
+
+  async function share(): Promise<void> {
+    const link = location.origin + orderLink(order.id, token);
+    isCopied = await copy(link);
+    if (!isCopied) prompt(say('link.copy'), link);
+  }
+</script>
+
+{#snippet invoice()}
+  {#if paying && order.unpaid}<paying.Invoiced unpaid={order.unpaid} transfer={order.transfer} {zone} />{/if}
+{/snippet}
+
+{#if changes && order.exchange_payment && !keptAt}
+  <changes.Payment
+    {order}
+    exchange={order.exchange_payment}
+    options={open.options}
+    {headers}
+    onchanged={() => open.load()}
+  />
+{/if}
+{#if changes}<changes.Returned {order} {headers} nameOf={open.nameOf} onchanged={() => open.load()} />{/if}
+{#if isLarge}{@render invoice()}{/if}
+{#if cards.length}
+  <div class="cards" bind:this={list}>
+    {#each cards as { showtime, tickets } (showtime.id)}
+      <ShowCard {open} {showtime} {tickets}><ShowActions {open} {order} {showtime} {onrefunded} /></ShowCard>
+    {/each}
+  </div>
+{/if}
+{#if open.optionsProblem && !keptAt}<ProblemBox problem={open.optionsProblem} retry={() => open.load()} />{/if}
+<Visit {open} />
+{#if token}
+  <div class="link no-print">
+    <button class="button small" type="button" onclick={share}>{say(isCopied ? 'link.copied' : 'link.copy')}</button>
+    <p class="small dim">{say('link.more')}</p>
+  </div>
+{/if}
+{#if valid.length && token && !keptAt && meta('push').length}
+  {#await import('../../messages/Notify.svelte') then { default: Notify }}
+    <Notify about={{ order: order.id }} {headers} />
+  {/await}
+{/if}
+{#if (valid.length || order.text_messages_to) && !keptAt && meta('sms').length}
+  {#await import('../../messages/TextMe.svelte') then { default: TextMe }}
+    <TextMe kind="order" about={order} {headers} />
+  {/await}
+{/if}
+{#if order.asked?.length && valid.length && !keptAt && isAhead}
+  {#await import('../../parts/Answered.svelte') then { default: Answered }}
+    <Answered {order} {headers} onsaved={(saved) => open.show(saved)} />
+  {/await}
+{/if}
+{#if !isLarge}{@render invoice()}{/if}
+{#if changes && order.exchanges?.length}<changes.History {order} {zone} />{/if}
+<Refunds {open} {order} {zone} />
+<Bill {open} {order} isFolded={isLarge} />
+
+<style>
+  .cards {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s6);
+  }
+  .link {
+    margin-block-start: var(--s5);
+  }
+  .link p {
+    margin-block-start: var(--s2);
+  }
+</style>

@@ -1,0 +1,23 @@
+// The heading of an order's page.
+import type { Schemas } from '../../api/client';
+import { say } from '../../i18n/words.svelte';
+import type { OpenOrder } from './open-order.svelte';
+
+function whilePending(payment: Schemas['OrderPayment'] | undefined): string {
+  if (payment?.state === 'capturing' || payment?.state === 'captured') return say('order.confirming');
+  if (payment?.declined) return say('order.declined');
+  return say(payment?.state === 'lapsing' || payment?.state === 'voiding' ? 'order.lapsed' : 'order.unpaid');
+}
+
+/** `headline` is what an exchange or a choice has to say. */
+export function headingOf({ order, paying, usable }: OpenOrder, headline: string | undefined): string {
+  if (!order) return say('order');
+  if (order.refunds.some(({ state }) => state === 'failed')) return say('order.refund_failed');
+  if (headline) return headline;
+  if (order.state === 'partly_refunded' && usable.length && !order.unpaid) return say('order.tickets.yours');
+  const ofPayment = paying?.headingOf(order);
+  if (ofPayment) return ofPayment;
+  if (order.state === 'pending') return whilePending(order.payments[0]);
+  const isLate = order.state === 'failed' && order.history.some(({ step }) => step === 'lapsed');
+  return say(isLate ? 'order.late' : (`order.${order.state}` as 'order.paid'));
+}

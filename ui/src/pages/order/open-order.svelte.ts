@@ -1,0 +1,295 @@
+// An order, or a single ticket, with all that a page needs to show it: performances, codes and what may be done with it.
+import { client, given, type Schemas } from '../../api/client';
+import { allKept, bearer, forget, holdToken, keep, noteCredit, ofHold } from '../../api/kept';
+import { now } from '../../api/now.svelte';
+import { codeOf } from '../../api/pictures';
+import { lostReason, type Problem, problemOf, read } from '../../api/problem';
+import { wouldGoBack } from '../../api/refunds.svelte';
+import { dayShort, time } from '../../i18n/format';
+import { brandOf } from '../../parts/brand.svelte';
+import { inWords, seatNotes } from '../../show/rows';
+import { dropTicket } from '../keep-offline';
+import { currentItems } from './items';
+import { putAside } from './put-aside';
+
+type Order = Schemas['Order'];
+type Ticket = Schemas['Ticket'];
+type Showtime = Schemas['Showtime'];
+
+const readTicket = async (ticket: string, headers: Record<string, string> = {}) =>
+  (await given(client.GET('/api/v1/tickets/{ticket}', { params: { path: { ticket } }, headers }))) as Ticket;
+
+const needsPayingParts = (order: Order): boolean =>
+  !!(order.gift ?? order.transfer ?? order.unpaid ?? order.to_return ?? order.credit_withheld) ||
+  order.payments.some(({ kind, method }) => kind === 'gift' || method === 'transfer') ||
+  order.refunds.some((one) => one.credited ?? one.deducted ?? one.charged_back ?? one.to_pay_out);
+
+export class OpenOrder {
+  order: Order | undefined = $state.raw();
+  /** A ticket that somebody passed on. Its holder is told nothing of its order. */
+  lone: Ticket | undefined = $state.raw();
+  showtimes: Record<string, Showtime> = $state({});
+  events: Record<string, Schemas['Event']> = $state({});
+  venues: Record<string, Schemas['Venue']> = $state({});
+  house: Schemas['Brand'] | undefined = $state.raw();
+  /** Each ticket's code as SVG. */
+  codes: Record<string, string> = $state({});
+  problem: Problem | undefined = $state.raw();
+  /** When the order was stored, if it comes from the service worker. */
+  keptAt: string | undefined = $state();
+  /** Empty for an order that is opened by its account. */
+  token = $state('');
+  /** The parts for bank transfers and gift vouchers, if the order needs them. */
+  paying: typeof import('../../paying/order') | undefined = $state.raw();
+  /** The parts for exchanges, resale and the choice after a cancellation, if the order needs them. */
+  changes: typeof import('../exchange/order') | undefined = $state.raw();
+  options: Record<string, Schemas['TicketOptions']> | undefined = $state.raw();
+  optionsProblem: Problem | undefined = $state.raw();
+  /** For each performance that has moved or is postponed, what the buyer can have back instead. */
+  instead: Record<string, Schemas['Money'] | undefined> = $state({});
+  private holderToken = '';
+
+  readonly items = $derived.by(() => (this.order ? currentItems(this.order) : []));
+  readonly tickets: Ticket[] = $derived.by(() => {
+    if (this.lone) return [this.lone];
+    const isShown = ({ id, exchanged, resale }: Ticket) =>
+      this.ticketId ? id === this.ticketId : !exchanged && !(resale && this.changes);
+    return (this.order?.tickets ?? []).filter(isShown);
+  });
+  readonly valid = $derived(this.tickets.filter(({ state }) => state === 'valid'));
+  readonly usable = $derived(this.tickets.filter((ticket) => this.isUsable(ticket)));
+  /** In the order of the tickets. */
+  readonly performances: Showtime[] = $derived.by(() => {
+    const ids = (this.ticketId ? this.tickets : this.items).map(({ showtime }) => showtime);
+    return ids.flatMap((id, n) => (ids.indexOf(id) === n ? (this.showtimes[id] ?? []) : []));
+  });
+  readonly hasSeveral = $derived(this.items.some(({ showtime }) => showtime !== this.items[0]?.showtime));
+  readonly isExchangePending = $derived.by(() => this.order?.exchange_payment?.state === 'pending');
+
+  /** With `ticketId`, only that ticket is shown, and `id` is not used. */
+  constructor(
+    readonly id: string,
+    readonly ticketId?: string,
+  ) {}
+
+  get headers(): Record<string, string> {
+    return this.lone ? bearer(this.holderToken) : holdToken(this.token);
+  }
+
+  /** Whether the order is about to change by itself, or a code is still missing. */
+  get isUnsettled(): boolean {
+    const { order } = this;
+    return (
+      order?.state === 'pending' ||
+      this.isExchangePending ||
+      !!order?.tickets.some(({ resale }) => resale === 'wanted_back') ||
+      !!order?.refunds.some(({ state, to_pay_out }) => (state === 'pending' && !to_pay_out) || state === 'sent') ||
+      this.valid.some(({ id, holder }) => !this.codes[id] && (this.lone ?? !holder)) ||
+      lostReason(this.problem) === 'lost-sale'
+    );
+  }
+
+  /** Tickets for a cancelled performance stay valid until they are refunded or exchanged, but let nobody in. */
+  isUsable({ state, showtime }: Ticket): boolean {
+    return state === 'valid' && this.showtimes[showtime]?.state !== 'cancelled';
+  }
+
+  allows(what: 'exchange' | 'resale' | 'choice', { id }: Showtime): boolean {
+    return !this.isExchangePending && this.valid.some((one) => one.showtime === id && this.options?.[one.id]?.[what]);
+  }
+
+  /** Whether the buyer may give a ticket back, by its event's rule or because its date has changed. */
+  isReturnable({ id, event, showtime }: Ticket): boolean {
+    // After an exchange the strictest rule of the chain applies, which only the server knows.
+    if (this.order?.exchanges?.length) return !!this.options?.[id]?.refund;
+    if (this.instead[showtime]) return true;
+    const [rule, starts] = [this.events[event]?.refunds, this.showtimes[showtime]?.starts_at];
+    return !!rule && !!starts && now() < Date.parse(starts) - (rule.until_minutes_before_start ?? 0) * 60_000;
+  }
+
+  readonly keepsFees = ({ id, event, showtime }: Ticket): boolean =>
+    !this.instead[showtime] && !!(this.options?.[id]?.refund ?? this.events[event]?.refunds)?.keep_fees;
+
+  titleOf(showtime: Showtime | undefined): string {
+    if (!showtime) return '';
+    const [at, zone] = [showtime.starts_at, showtime.zone ?? 'UTC'];
+    return `${this.events[showtime.event]?.title ?? ''}, ${dayShort(at, zone)}, ${time(at, zone)}`;
+  }
+
+  /** Tells a ticket from the others for its performance. */
+  readonly placeOf = ({ seat, label, number }: Ticket): string =>
+    seat ? (inWords([label])[0] ?? label) : `${label} (${number})`;
+
+  /** Tells a ticket from all others of the order. */
+  readonly nameOf = (ticket: Ticket): string =>
+    (this.hasSeveral ? `${this.titleOf(this.showtimes[ticket.showtime])}: ` : '') + this.placeOf(ticket);
+
+  typeName(showtime: string, tier: string, type: string | null | undefined): string {
+    const types = this.showtimes[showtime]?.price_tiers.find(({ id }) => id === tier)?.ticket_types;
+    return types?.find(({ id }) => id === type)?.name ?? '';
+  }
+
+  readonly typeOf = ({ showtime, tier, ticket_type }: Ticket): string => this.typeName(showtime, tier, ticket_type);
+
+  notesOf({ showtime, place }: Ticket): string {
+    const places = this.order?.items.flatMap((item) => (item.showtime === showtime ? item.places : []));
+    return seatNotes(places?.find(({ id }) => id === place) ?? {});
+  }
+
+  /** `holderToken` is that of a ticket which somebody passed on. */
+  readonly load = async (holderToken = this.holderToken): Promise<void> => {
+    this.holderToken = holderToken;
+    try {
+      await (this.ticketId && holderToken ? this.loadPassed(this.ticketId) : this.loadOrder());
+    } catch (error) {
+      const refused = problemOf(error);
+      // The ticket was transferred to somebody else, maybe while it was shown here.
+      if (this.ticketId && refused.status === 409) {
+        this.lone = undefined;
+        this.dropCode(this.ticketId);
+      }
+      // Tickets that are on the screen stay there, for the door.
+      if (!(this.order ?? this.lone) || (lostReason(refused) && !this.valid.length))
+        this.problem = refused.code === 'token-missing' ? { code: 'not-found', status: 404 } : refused;
+    }
+  };
+
+  /** Shows the order as a change has left it. */
+  async show(order: Order): Promise<void> {
+    if (!this.ticketId && (order.exchange_payment ?? order.tickets.some((one) => one.exchanged ?? one.resale)))
+      this.changes ??= await import('../exchange/order').catch(() => undefined);
+    if (needsPayingParts(order))
+      this.paying ??= await import('../../paying/order').catch((error: unknown) => {
+        // Tickets are shown without these parts, if need be.
+        if (!order.tickets.length) throw error;
+        return undefined;
+      });
+    this.order = order;
+    for (const { id, state } of order.tickets) if (state !== 'valid' && this.codes[id]) this.dropCode(id);
+    noteCredit(order.id, !!order.credit?.length);
+    // The header links to an order for as long as it can be paid.
+    if (!this.keptAt && (order.state === 'pending' || allKept().some((one) => one.order === order.id && one.paysUntil)))
+      import('../../basket/store.svelte').then(
+        ({ markOrdered }) => markOrdered([], order),
+        () => undefined,
+      );
+    void this.loadInstead(order);
+  }
+
+  /** Forgets a code that lets nobody in any more. */
+  dropCode(ticket: string): void {
+    delete this.codes[ticket];
+    void dropTicket(ticket);
+  }
+
+  /** A ticket's page is opened from its order, which this browser has kept or which belongs to the account. */
+  private async findOrder(ticket: string): Promise<string> {
+    for (const { token } of allKept().filter(({ order }) => order)) {
+      const found = await readTicket(ticket, holdToken(token)).catch(() => undefined);
+      if (!found) continue;
+      this.token = token;
+      return found.order;
+    }
+    return (await readTicket(ticket).catch(() => undefined))?.order ?? 'none';
+  }
+
+  private async loadOrder(): Promise<void> {
+    const params = { path: { order: this.ticketId ? await this.findOrder(this.ticketId) : this.id } };
+    const { data, error, response } = await client.GET('/api/v1/orders/{order}', { params, headers: this.headers });
+    if (!data) throw read(error, response.status);
+    // A buyer who is signed in is given the bare payment of a lost sale that could only be refunded.
+    if (!data.items.length && !data.gift)
+      throw read({ code: 'not-found', status: 404, reason: 'lost-sale-refunded' }, 404);
+    this.keptAt = response.headers.get('x-kept') ?? undefined;
+    await this.show(data);
+    this.problem = undefined;
+    for (const { showtime } of this.ticketId ? [...this.items, ...this.tickets] : this.items)
+      await this.loadPerformance(showtime);
+    this.remember(data);
+    await Promise.all([this.loadCodes(data.tickets), this.loadOptions(data), this.loadHouse(data.organization)]);
+    await this.loadInstead(data);
+    if (!this.keptAt && data.tickets.length) void putAside(this, data.tickets);
+  }
+
+  /** Loads a ticket that somebody passed on, or the one that it was exchanged for in the end. */
+  private async loadPassed(id: string): Promise<void> {
+    const headers = bearer(this.holderToken);
+    const replaced: Ticket[] = [];
+    let current = await readTicket(id, headers);
+    while (current.replaced_by) {
+      replaced.push(current);
+      delete this.codes[current.id];
+      current = await readTicket(current.replaced_by, headers);
+    }
+    const { organization } = await this.loadPerformance(current.showtime, true);
+    [this.lone, this.problem] = [current, undefined];
+    await Promise.all([this.loadCodes([current]), this.loadHouse(organization)]);
+    // The link names the first ticket, so the whole chain is needed without a network too.
+    void putAside(this, [...replaced, current]);
+  }
+
+  private async loadPerformance(id: string, again = false): Promise<Schemas['Event']> {
+    const showtime =
+      (!again && this.showtimes[id]) ||
+      (await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } })));
+    const { event, venue } = showtime;
+    const found =
+      (!again && this.events[event]) ||
+      (await given(client.GET('/api/v1/events/{event}', { params: { path: { event } } })));
+    [this.showtimes[id], this.events[event]] = [showtime, found];
+    if (venue)
+      this.venues[venue] ??= await given(client.GET('/api/v1/venues/{venue}', { params: { path: { venue } } }));
+    return found;
+  }
+
+  private async loadHouse(organization: string): Promise<void> {
+    this.house = await brandOf(organization);
+  }
+
+  /** Lists the order under "My tickets" in this browser. */
+  private remember({ id: order, items, organization, credit }: Order): void {
+    const { token } = this;
+    if (!token) return;
+    for (const { hold, showtime, title, starts_at: startsAt, zone } of items) {
+      if (!this.items.some((item) => item.hold === hold)) forget(hold);
+      else if (!ofHold(hold)?.order) keep({ hold, token, showtime, title, startsAt, zone, order, organization });
+    }
+    noteCredit(order, !!credit?.length);
+  }
+
+  private async loadCodes(tickets: Ticket[]): Promise<void> {
+    for (const { id, state } of tickets) {
+      if (state !== 'valid' || this.codes[id]) continue;
+      try {
+        this.codes[id] = await codeOf(id, this.headers);
+      } catch (error) {
+        // 409 means that the code is somebody else's. Otherwise there is no network, and the number has to do.
+        if (problemOf(error).status !== 409) return;
+      }
+    }
+  }
+
+  private async loadOptions({ id, tickets }: Order): Promise<void> {
+    const hasOptions = this.performances.some(
+      ({ choice, event }) => choice || this.events[event]?.exchanges || this.events[event]?.resale,
+    );
+    const isAsked = /[?&]change=/.test(location.search);
+    if (this.ticketId || !tickets.length || !(this.changes || isAsked || hasOptions)) return;
+    try {
+      this.changes ??= await import('../exchange/order');
+      this.options = this.keptAt ? undefined : await this.changes.readOptions(id, this.headers);
+      this.optionsProblem = undefined;
+    } catch (error) {
+      this.optionsProblem = problemOf(error);
+    }
+  }
+
+  private async loadInstead({ id: order }: Order): Promise<void> {
+    if (this.ticketId || this.keptAt) return;
+    for (const { id } of this.performances.filter(({ state, moved_from }) => state === 'postponed' || moved_from)) {
+      const tickets = this.valid.filter(({ showtime }) => showtime === id).map((ticket) => ticket.id);
+      const asked = { order, body: { tickets }, headers: this.headers };
+      this.instead[id] = tickets.length ? await wouldGoBack(asked).catch(() => undefined) : undefined;
+    }
+  }
+}

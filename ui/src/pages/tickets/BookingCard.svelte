@@ -1,0 +1,58 @@
+<!-- A coming show under "My tickets". It is a row until it is about to be scrolled into view and its codes are loaded. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { Schemas } from '../../api/client';
+  import Exact from '../../parts/Exact.svelte';
+  import { go } from '../../router.svelte';
+  import type { OpenOrder } from '../order/open-order.svelte';
+  import ShowActions from '../order/ShowActions.svelte';
+  import ShowCard from '../order/ShowCard.svelte';
+  import BookingRow from './BookingRow.svelte';
+  import type { Booking } from './bookings';
+  import { tell } from './words';
+
+  let { booking, openOrder }: { booking: Booking; openOrder: (id: string) => OpenOrder } = $props();
+  let open: OpenOrder | undefined = $state.raw();
+  let element: HTMLElement | undefined = $state();
+  const showtime = $derived(open?.showtimes[booking.showtime ?? '']);
+  const tickets = $derived(open?.usable.filter((ticket) => ticket.showtime === booking.showtime) ?? []);
+
+  onMount(() => {
+    const observer = new IntersectionObserver(
+      (entries) => {
+        if (entries.some(({ isIntersecting }) => isIntersecting)) open ??= openOrder(booking.order);
+      },
+      { rootMargin: '200px' },
+    );
+    if (element) observer.observe(element);
+    return () => observer.disconnect();
+  });
+
+  /** The order's page says where the money has gone. */
+  const showRefunded = async ({ id }: Schemas['Order']) =>
+    go(`/o/${id}?refunded${open?.token ? `#${open.token}` : ''}`);
+</script>
+
+<li bind:this={element} class:card={showtime && tickets.length}>
+  {#if open?.order && showtime && tickets.length}
+    <ShowCard {open} {showtime} {tickets} href={booking.href}>
+      {#snippet about()}
+        {#if booking.change}<p><span class="tag warn">{tell(`find.show.${booking.change}`)}</span></p>{/if}
+        <p class="small">
+          {tell('find.tickets', { n: tickets.length })} ·
+          <a href={booking.href}>{tell('find.reference')} <strong><Exact text={booking.reference ?? ''} /></strong></a>
+        </p>
+      {/snippet}
+      <ShowActions {open} order={open.order} {showtime} onrefunded={showRefunded} />
+    </ShowCard>
+  {:else}<BookingRow {booking} />{/if}
+</li>
+
+<style>
+  .card {
+    margin-block-end: var(--s6);
+  }
+  strong {
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,43 @@
+<!-- The credit that the listed orders have left, for each organisation and currency. -->
+<script lang="ts">
+  import { meta, type Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import { brandOf } from '../../parts/brand.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { creditOf } from '../../paying/credit';
+  import { tell } from './words';
+
+  let { orders }: { orders: Schemas['Order'][] } = $props();
+</script>
+
+<!-- It is folded, so that tonight's code stays on the first screen. -->
+{#each creditOf(orders) as { id, code, balance, organization } (id)}
+  <details class="note good" data-credit>
+    <summary>
+      <strong><Filled text={tell('credit.has')} sum={money(balance)} /></strong>
+      <span class="small">
+        {#if !meta('house').length}
+          {#await brandOf(organization) then house}{house ? `${house.name}.` : ''}{/await}
+        {/if}
+        {tell('credit.lasts')} <u>{tell('credit.use')}</u>
+      </span>
+    </summary>
+    <p class="small">{tell('credit.how')} <strong class="num"><Exact text={code} /></strong></p>
+  </details>
+{/each}
+
+<style>
+  details {
+    margin-block: 0 var(--s4);
+  }
+  summary {
+    flex-direction: column;
+    align-items: flex-start;
+    inline-size: auto;
+    text-decoration: none;
+  }
+  p {
+    margin-block-start: var(--s2);
+  }
+</style>
