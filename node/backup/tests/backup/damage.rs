@@ -76,10 +76,12 @@ async fn the_cluster_verifies_its_backup_every_week_and_starts_afresh_after_dama
         wait_for("a verification", async || verification().filter(|now| Some(now) != before.as_ref())).await
     };
     node.wait_until_shipped().await;
+    // These segments end at the first snapshot, so no restore needs them and no verification reads them.
+    let before_snapshot = site.files("log").len();
     node.sell(0..2).await;
     assert_eq!(verified_after(3_600_000).await.problem, None);
 
-    flip_a_bit(&site.files("log")[0]);
+    flip_a_bit(&site.files("log")[before_snapshot]);
     assert!(verified_after(7 * DAY_MS).await.problem.unwrap().contains("has been changed"));
     wait_for("a new snapshot", async || (site.files("snapshots").len() > 1).then_some(())).await;
     assert_eq!(site.orders_at(None).await, 2);

@@ -22,8 +22,14 @@ async fn add_picture(node: &Node, site: &Site, bytes: &'static [u8]) -> [u8; 32]
     let before = site.files("pictures").len();
     let hash = node.cluster.store_file(bytes.into()).await.unwrap();
     let files = vec![ImageFile { hash, width: 320, height: 200, bytes: bytes.len() as u32 }];
-    node.must(Command::AddImage(AddImage { id: ImageId(hash[0].into()), organization: SHOP, files, color: [0; 3] }))
-        .await;
+    node.must(Command::AddImage(AddImage {
+        id: ImageId(hash[0].into()),
+        organization: SHOP,
+        files,
+        color: [0; 3],
+        transparent: booking::Added(None),
+    }))
+    .await;
     wait_for("the picture is shipped", async || (site.files("pictures").len() > before).then_some(())).await;
     hash
 }
