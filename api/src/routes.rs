@@ -80,6 +80,7 @@ rows! {
     catalogue::programme::sitemap::read                      Public         Other,
     site::ui::event_page::read                               Public         Other,
     catalogue::events::normalize::categories                 Public         Read,
+    catalogue::events::description::preview                  CATALOGUE      Change,
     catalogue::events::update                                CATALOGUE      Change,
     catalogue::events::delete                                CATALOGUE      Change,
     catalogue::images::create                                CATALOGUE      Change,

@@ -32,8 +32,13 @@ pub const SAVED_FILTERS_MAX: usize = 100;
 pub const IMPORTED_CUSTOMERS_MAX: usize = 500;
 /// The most older orders and reservations that one tick links to customers.
 pub const LINKED_PER_TICK_MAX: usize = 200;
-/// The most translations of an event's description.
-pub const DESCRIPTIONS_MAX: usize = 5;
+/// The most languages that a text can be translated into.
+pub const LANGUAGES_MAX: usize = 5;
+/// The most names that an organization can translate into one language.
+pub const TRANSLATIONS_MAX: usize = 300;
+/// The most links from an organization's pages to its website.
+pub const LINKS_MAX: usize = 6;
+pub const LINK_URL_CHARS_MAX: usize = 500;
 /// The further text of a legal notice.
 pub const LEGAL_NOTICE_CHARS_MAX: usize = 5_000;
 /// Venues, events, plans and API keys per organization. Each kind is counted separately.

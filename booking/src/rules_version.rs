@@ -142,3 +142,5 @@ pub const UPDATED_BOOKINGS: u32 = 11;
 pub const ERASED_COPIES: u32 = 11;
 /// Exports of customers and of a whole organization are audited.
 pub const AUDITED_EXPORTS: u32 = 11;
+/// Somebody who asks for their tickets by e-mail is also sent their credit.
+pub const CREDIT_LOOKUPS: u32 = 11;

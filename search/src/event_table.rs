@@ -288,7 +288,7 @@ pub(crate) fn venue_texts(indexed_showtimes: &[IndexedShowtime]) -> Vec<&str> {
 fn text_hash(event: &Event, indexed_showtimes: &[IndexedShowtime]) -> u64 {
     let mut hasher = DefaultHasher::new();
     let d = &event.details;
-    (&d.title, &d.summary, &d.description, &d.descriptions, &d.category, &d.tags).hash(&mut hasher);
+    (&d.title, &d.summary, &d.summaries, &d.description, &d.descriptions, &d.category, &d.tags).hash(&mut hasher);
     venue_texts(indexed_showtimes).hash(&mut hasher);
     hasher.finish()
 }

@@ -372,8 +372,8 @@ impl<'a> SearchContext<'a> {
             let in_currency = showtimes().filter(|s| s.showtime.details.currency == currency);
             Some((in_currency.filter_map(|s| s.price(self.viewer.now_ms)).map(|(low, _)| low).min()?, currency))
         });
-        let snippet = highlight::snippet(analyzer, &d.summary, terms)
-            .or_else(|| d.all_descriptions().find_map(|text| highlight::snippet(analyzer, text, terms)))
+        let snippet = (d.all_summaries().chain(d.all_descriptions()))
+            .find_map(|text| highlight::snippet(analyzer, text, terms))
             .unwrap_or_else(|| {
                 highlight::beginning(analyzer, if d.summary.is_empty() { &d.description } else { &d.summary })
             });

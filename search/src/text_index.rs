@@ -264,7 +264,7 @@ fn document(fields: SchemaFields, analyzer: &mut Analyzer, entry: &IndexedEvent)
     let location = tokenize(&venue_texts(&entry.showtimes));
     let labels: Vec<&str> = std::iter::once(&*d.category).chain(d.tags.iter().map(|tag| &**tag)).collect();
     let labels = tokenize(&labels);
-    let summary = tokenize(&[&d.summary]);
+    let summary = tokenize(&d.all_summaries().collect::<Vec<_>>());
     let description = tokenize(&d.all_descriptions().collect::<Vec<_>>());
 
     let mut any: Vec<&str> =

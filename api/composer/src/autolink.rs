@@ -4,9 +4,7 @@
 use std::fmt::Write as _;
 
 use documents::escape::markup;
-
-/// Punctuation that may follow a URL without being part of it.
-const TRAILING_PUNCTUATION: &[char] = &['.', ',', ';', ':', '!', '?', ')', ']', '}', '\'', '"', '’', '”', '“', '»'];
+use documents::links;
 
 /// Splits text into paragraphs at empty lines.
 pub(crate) fn paragraphs(text: &str) -> Vec<String> {
@@ -30,19 +28,10 @@ pub(crate) fn paragraphs(text: &str) -> Vec<String> {
 pub(crate) fn html(paragraph: &str) -> String {
     let mut out = String::with_capacity(paragraph.len() + 64);
     let mut rest = paragraph;
-    while let Some(at) = ["https://", "http://"].iter().filter_map(|scheme| rest.find(scheme)).min() {
-        let (before, from) = rest.split_at(at);
-        let end = from.find(|c: char| c.is_whitespace() || c.is_control() || "<>\"".contains(c)).unwrap_or(from.len());
-        let url = from.get(..end).unwrap_or_default().trim_end_matches(TRAILING_PUNCTUATION);
-        let (escaped, is_link) = (markup(url), !url.ends_with("://"));
-        out += &markup(before);
-        if is_link {
-            // Writing to a `String` cannot fail.
-            let _ = write!(out, "<a href=\"{escaped}\">{escaped}</a>");
-        } else {
-            out += &escaped;
-        }
-        rest = from.get(url.len()..).unwrap_or_default();
+    while let Some(link) = links::find(rest) {
+        // Writing to a `String` cannot fail.
+        let _ = write!(out, "{}<a href=\"{}\">{}</a>", markup(link.before), markup(&link.url), markup(link.label));
+        rest = link.after;
     }
     out += &markup(rest);
     out.replace('\n', "<br>")

@@ -61,7 +61,7 @@ impl RenderedEmail {
             None
         } else {
             let all = [
-                ("shows", blocks::showtimes(content) + &blocks::tickets(content)),
+                ("shows", blocks::showtimes(content, branding) + &blocks::tickets(content)),
                 ("sums", blocks::totals(content)),
                 ("button", blocks::button(content, branding)),
                 ("visit", blocks::sections(content.visit.iter().chain(&content.refunds), branding)),
@@ -96,7 +96,9 @@ impl RenderedEmail {
     /// then `after` as small print.
     pub(crate) fn without_template(content: &EmailContent) -> Self {
         let before = content.before.iter().chain(&content.announcement).cloned();
-        let placeholders = PLACEHOLDERS.into_iter().map(|(_, placeholder)| placeholder.to_string());
+        let mut placeholders = PLACEHOLDERS;
+        placeholders.sort_by_key(|(name, _)| !(content.has_button_first && *name == "button"));
+        let placeholders = placeholders.into_iter().map(|(_, placeholder)| placeholder.to_string());
         let parts = before.chain(placeholders).chain(["--".to_owned()]).chain(content.after.iter().cloned());
         Self { subject: content.subject.clone(), text: parts.collect::<Vec<_>>().join("\n\n"), html: None }
     }

@@ -2,12 +2,14 @@
 
 use booking::State;
 use booking::catalogue::{ShowtimeDetails, ShowtimeState, VenueDetails};
+use booking::ids::ShowtimeId;
 use booking::selling::orders::Order;
 
 use crate::escape::{calendar, fold};
 use crate::format::Formatter;
 use crate::showtime_view::ShowtimeView;
 use crate::time::timestamp;
+use crate::venue;
 
 /// The duration given to a showtime without an end time, so that it is visible in a calendar.
 const DEFAULT_DURATION_MS: u64 = 7_200_000;
@@ -56,11 +58,9 @@ impl Entry<'_> {
             ShowtimeState::Postponed => "TENTATIVE",
             ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => "CONFIRMED",
         };
-        let joined = |texts: &[&str], separator: &str| {
-            texts.iter().copied().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(separator)
-        };
-        let description = joined(&self.description, "\n");
-        let location = joined(&[&self.venue.name, &self.venue.address, &self.venue.city], ", ");
+        let description: Vec<&str> = self.description.iter().copied().filter(|line| !line.is_empty()).collect();
+        let description = description.join("\n");
+        let location = venue::name_and_address(self.venue);
         let starts_at_ms = self.showtime.starts_at_ms;
         let ends_at_ms = self.showtime.ends_at_ms.unwrap_or_else(|| starts_at_ms.saturating_add(DEFAULT_DURATION_MS));
         let mut line = |text: String| fold(&text, out);
@@ -133,13 +133,21 @@ fn write_entry(state: &State, order: &Order, view: &ShowtimeView, base: &str, ou
     Some(())
 }
 
-/// The calendar with all showtimes of an order. Returns `None` if an event or a venue is missing from the state.
+pub fn has_valid_tickets(order: &Order, showtime: ShowtimeId) -> bool {
+    let mut valid = order.tickets.iter().filter(|ticket| ticket.is_valid());
+    valid.any(|ticket| order.part_of(ticket).is_some_and(|part| part.showtime == showtime))
+}
+
+/// The calendar with these showtimes of an order. Returns `None` if an event or a venue is missing from the state.
 pub fn order_calendar(state: &State, order: &Order, views: &[ShowtimeView], base: &str) -> Option<String> {
     let mut complete = true;
     let text = build_calendar("Tickets", None, |out| {
         // Several parts may be for one showtime, and entries with the same UID would replace each other.
         let mut written = std::collections::BTreeSet::new();
-        for view in views.iter().filter(|view| written.insert(view.showtime.id)) {
+        let mut views: Vec<_> = views.iter().filter(|view| written.insert(view.showtime.id)).collect();
+        // Some calendars open only the first entry, which must not be a cancelled one.
+        views.sort_by_key(|view| !has_valid_tickets(order, view.showtime.id));
+        for view in views {
             complete &= write_entry(state, order, view, base, out).is_some();
         }
     });

@@ -1,5 +1,6 @@
 //! Formats dates, amounts and seats in a buyer's language, for tickets, wallet passes, messages and the queue page.
 
+use booking::catalogue::plans::attribute;
 use booking::finance::money::Money;
 use booking::selling::orders::TicketPlace;
 use jiff::Zoned;
@@ -37,23 +38,36 @@ impl Formatter {
         fill(pattern, &[("section", section), ("row", row), ("seat", &list), ("seats", &list)])
     }
 
-    /// Formats a seat, or the name of an area.
-    pub fn format_place(self, view: &ShowtimeView, place: TicketPlace) -> String {
-        self.format_seat(view.seat_label_parts(place)).unwrap_or_else(|| view.label(place))
+    /// "wheelchair space" or "companion seat", if the place is one.
+    pub fn access_note(self, view: &ShowtimeView, place: TicketPlace) -> Option<&'static str> {
+        let seat = view.plan.seat_at(place)?;
+        let companion = (seat.attributes & attribute::COMPANION != 0).then_some(self.texts.companion_seat);
+        seat.is_wheelchair_space().then_some(self.texts.wheelchair_space).or(companion)
     }
 
-    /// Formats places with one line for each row of seats, followed by one for each area with its count.
+    /// Formats a seat with its note on access, or the name of an area.
+    pub fn format_place(self, view: &ShowtimeView, place: TicketPlace) -> String {
+        let label = self.format_seat(view.seat_label_parts(place)).unwrap_or_else(|| view.label(place));
+        match self.access_note(view, place) {
+            Some(note) => format!("{label} ({note})"),
+            None => label,
+        }
+    }
+
+    /// Formats places with one line for each row of seats, followed by one for each seat with a note on access, and
+    /// one for each area with its count.
     pub fn format_places(self, view: &ShowtimeView, places: impl Iterator<Item = TicketPlace>) -> Vec<String> {
         let mut rows: Vec<([&str; 2], Vec<&str>)> = Vec::new();
         let mut others: Vec<(String, usize)> = Vec::new();
         for place in places {
-            if let Some([section, row, seat]) = view.seat_label_parts(place) {
+            let signs = view.seat_label_parts(place).filter(|_| self.access_note(view, place).is_none());
+            if let Some([section, row, seat]) = signs {
                 match rows.iter_mut().find(|(known, _)| *known == [section, row]) {
                     Some((_, seats)) => seats.push(seat),
                     None => rows.push(([section, row], vec![seat])),
                 }
             } else {
-                let label = view.label(place);
+                let label = self.format_place(view, place);
                 match others.iter_mut().find(|(known, _)| *known == label) {
                     Some((_, count)) => *count += 1,
                     None => others.push((label, 1)),

@@ -14,13 +14,14 @@
 //! - `showtime_view`: the labels and prices of a showtime's places
 //! - `receipt`: the cost breakdown of a hold or an order
 //! - `labels`: the rows and columns of reports and invoices
-//! - `venue_notes`: a venue's notes for visitors
+//! - `venue`: a venue's address, and its notes for visitors
 //!
 //! Formatting and drawing:
 //! - `format`: dates, amounts and seats in a buyer's language
 //! - `time`: time zones and local times
 //! - `money`: amounts as decimal text
 //! - `escape`: text in HTML, XML and iCalendar
+//! - `links`: addresses in the text that staff write
 //! - `fonts`: font fallback, and characters that no font has
 //! - `pdf_page`: text and rectangles on an A4 page
 
@@ -32,6 +33,7 @@ pub mod fonts;
 pub mod format;
 pub mod invoice;
 pub mod labels;
+pub mod links;
 pub mod money;
 pub mod pass;
 pub mod pdf_page;
@@ -41,4 +43,4 @@ pub mod showtime_view;
 pub mod spreadsheet;
 pub mod ticket;
 pub mod time;
-pub mod venue_notes;
+pub mod venue;

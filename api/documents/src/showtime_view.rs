@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use booking::State;
-use booking::catalogue::plans::Plan;
+use booking::catalogue::plans::{Plan, Seat};
 use booking::catalogue::prices::places::PricedPlaces;
 use booking::catalogue::prices::terms::Terms;
 use booking::catalogue::prices::{PriceTier, Prices};
@@ -113,6 +113,15 @@ impl ShowtimeView {
             TicketPlace::Seat(seat) => self.plan.label(seat),
             TicketPlace::Area(area) => self.area(area).1.to_owned(),
         }
+    }
+
+    /// The API's names of a seat's attributes.
+    pub fn attribute_names(&self, place: TicketPlace) -> Vec<&'static str> {
+        self.plan.seat_at(place).into_iter().flat_map(Seat::attribute_names).collect()
+    }
+
+    pub fn is_timed_entry(&self) -> bool {
+        self.event.details.timed_entry.is_some()
     }
 
     /// A seat's section, row and number, as on the venue's signs. `None` for a place in an area or in an unlabelled

@@ -8,6 +8,7 @@
 //! - `colours`: colour conversion according to a picture's ICC profile
 //! - `background`: page background colours derived from a picture
 //! - `crop`: the crop for link previews
+//! - `logos`: pictures that keep their transparency, and icons
 //! - `convert`: conversion to WebP
 //! - `qr_png`: QR codes as PNG
 
@@ -21,11 +22,13 @@ mod background;
 mod colours;
 mod convert;
 mod crop;
+mod logos;
 mod qr_png;
 
 pub use background::{Background, Colour, text_colour};
 pub use convert::to_webp;
 pub use crop::{FocalPoint, preview};
+pub use logos::{TransparentPicture, icon, transparent};
 pub use qr_png::render_qr_png;
 
 /// Output widths in pixels: for a list on a phone, a phone's full width, a tablet and a large screen.
@@ -58,7 +61,7 @@ pub enum Error {
     #[error("the picture is too large even when compressed")]
     FileTooLarge,
     #[error("cannot write the picture: {0}")]
-    EncodeJpeg(#[source] ImageError),
+    Encode(#[source] ImageError),
     #[error("cannot write the picture as WebP: {0:?}")]
     EncodeWebp(webp::WebPEncodingError),
 }
@@ -115,9 +118,9 @@ pub fn background(jpeg: &[u8]) -> Result<Background, Error> {
     decode(jpeg).map(|picture| Background::from_picture(&picture))
 }
 
-/// Decodes a picture within the size limits, applies its orientation and colour profile, and blends transparency onto
-/// white.
-fn decode(bytes: &[u8]) -> Result<RgbImage, Error> {
+/// Decodes a picture within the size limits, and applies its orientation and colour profile. The result is RGB, or RGBA
+/// if the picture has an alpha channel.
+fn decode_with_alpha(bytes: &[u8]) -> Result<DynamicImage, Error> {
     let mut reader =
         ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|error| Error::Decode(error.into()))?;
     if !matches!(reader.format(), Some(ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP)) {
@@ -145,10 +148,20 @@ fn decode(bytes: &[u8]) -> Result<RgbImage, Error> {
     if !image.color().has_alpha() {
         let mut opaque = image.into_rgb8();
         apply_profile(&mut opaque, false);
-        return Ok(opaque);
+        return Ok(opaque.into());
     }
-    let mut blended = image.into_rgba8();
-    apply_profile(&mut blended, true);
+    let mut with_alpha = image.into_rgba8();
+    apply_profile(&mut with_alpha, true);
+    Ok(with_alpha.into())
+}
+
+/// Decodes a picture, and blends transparency onto white.
+fn decode(bytes: &[u8]) -> Result<RgbImage, Error> {
+    let image = decode_with_alpha(bytes)?;
+    if !image.color().has_alpha() {
+        return Ok(image.into_rgb8());
+    }
+    let blended = image.into_rgba8();
     let (width, height) = blended.dimensions();
     let on_white = |channel: u8, alpha: u8| {
         let (channel, alpha) = (u32::from(channel), u32::from(alpha));
@@ -167,7 +180,7 @@ fn encode_jpeg(image: &RgbImage, file_bytes_max: usize) -> Result<Picture, Error
         let mut jpeg = Vec::new();
         let encoder = JpegEncoder::new_with_quality(&mut jpeg, quality);
         let written = image.write_with_encoder(encoder);
-        written.map_err(Error::EncodeJpeg)?;
+        written.map_err(Error::Encode)?;
         if jpeg.len() <= file_bytes_max {
             return Ok(Picture { width: width as u16, height: height as u16, jpeg });
         }

@@ -1,15 +1,19 @@
 //! `/api/v1/organizations/{organization}`: an organization's name and branding. Anyone can read it; staff can change
 //! it.
 
+use std::collections::BTreeMap;
+
 use axum::extract::State as AxumState;
 use booking::command::UpdateOrganization;
-use booking::identity::organizations::{Brand, Organization, Seller, Texts};
+use booking::identity::brand::{Brand, Link, Seller, Texts, Translations};
+use booking::identity::organizations::Organization;
 use booking::ids::OrganizationId;
 use booking::{Added, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::events::normalize;
 use crate::catalogue::images::{self, EventImageBody};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
@@ -18,8 +22,8 @@ use crate::http::write_request::LargeWriteRequest;
 use crate::http::{conditional, patch};
 use crate::selling::wallets::{self, PlatformJson};
 
-/// The size limit of an update: enough for four texts of 20,000 characters and the legal notice in any script.
-const TEXTS_BYTES_MAX: usize = 512 * 1024;
+/// The size limit of an update: enough for four texts of 20,000 characters in any script, and for the translations.
+const TEXTS_BYTES_MAX: usize = 768 * 1024;
 
 /// Your own texts for the site's pages; leave one empty to use the built-in text. Texts consist of paragraphs, and of
 /// headings that start with `# `.
@@ -79,6 +83,18 @@ impl SellerJson {
     }
 }
 
+/// A link to another site, such as your own.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = BrandLink)]
+struct LinkJson {
+    #[schema(value_type = String, min_length = 1, max_length = 64, examples("Your visit"))]
+    label: Box<str>,
+    /// Begins with `https://` or `http://`.
+    #[schema(value_type = String, max_length = 500)]
+    url: Box<str>,
+}
+
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct BrandBody {
@@ -102,6 +118,22 @@ pub(crate) struct BrandBody {
     poster: Option<EventImageBody>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     seller: Option<SellerJson>,
+    /// A square picture for the browser's tab and the home screen; by default the logo.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    icon: Option<EventImageBody>,
+    /// The box office's number for buyers. Without it, pages and e-mails show the seller's.
+    #[serde(default, skip_serializing_if = "str::is_empty")]
+    #[schema(value_type = String, max_length = 64)]
+    phone: Box<str>,
+    /// Shown on every page for buyers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 6)]
+    links: Vec<LinkJson>,
+    /// For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of
+    /// ticket types, the names of price tiers and fees, and the labels of links.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(value_type = BTreeMap<String, BTreeMap<String, String>>, examples(json!({"de": {"Child": "Kind"}})))]
+    translations: BTreeMap<Box<str>, Translations>,
 }
 
 /// An organization's public profile.
@@ -127,7 +159,9 @@ pub fn parse_colour(text: &str) -> Option<[u8; 3]> {
 
 impl BrandBody {
     pub(crate) fn new(organization: &Organization) -> Self {
-        let Brand { accent, logo, email, texts, poster, seller } = &organization.brand;
+        let Brand { accent, logo, email, texts, poster, seller, icon, phone, links, translations } =
+            &organization.brand;
+        let link = |Link { label, url }| LinkJson { label, url };
         Self {
             name: organization.name.clone(),
             accent: accent.map(|rgb| format!("#{}", hex::encode(rgb))),
@@ -141,6 +175,10 @@ impl BrandBody {
             },
             poster: poster.as_ref().map(EventImageBody::new),
             seller: seller.as_deref().map(SellerJson::new),
+            icon: icon.as_ref().map(EventImageBody::new),
+            phone: phone.0.clone().unwrap_or_default(),
+            links: links.iter().flatten().cloned().map(link).collect(),
+            translations: translations.0.clone().unwrap_or_default(),
         }
     }
 
@@ -150,27 +188,37 @@ impl BrandBody {
         let accent = self.accent.map(|text| parse_colour(&text).ok_or_else(invalid)).transpose()?;
         let TextsJson { help, accessibility, terms, privacy } = self.texts;
         let texts = Texts { help, accessibility, terms, privacy };
-        let [logo, poster] = [self.logo, self.poster].map(|image| image.map(EventImageBody::into_event_image));
+        let [logo, poster, icon] =
+            [self.logo, self.poster, self.icon].map(|image| image.map(EventImageBody::into_event_image));
         let seller = Added(self.seller.map(|seller| Box::new(seller.into_seller())));
-        Ok((self.name, Brand { accent, logo, email: self.email, texts, poster, seller }))
+        let phone = Added(Some(self.phone.trim()).filter(|phone| !phone.is_empty()).map(Box::from));
+        let link = |LinkJson { label, url }| Link { label, url: url.trim().into() };
+        let links = Added((!self.links.is_empty()).then(|| self.links.into_iter().map(link).collect()));
+        let translations = normalize::by_language("translations", self.translations, |texts| {
+            texts.retain(|_, translation| !translation.trim().is_empty());
+            !texts.is_empty()
+        })?;
+        let (email, icon) = (self.email, Added(icon));
+        Ok((self.name, Brand { accent, logo, email, texts, poster, seller, icon, phone, links, translations }))
     }
 }
 
 /// The profile as a response with its `ETag`; `None` if the organization does not exist.
 fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result<ApiResponse, Problem>> {
     let organization = state.organization(id)?;
-    let Brand { logo, poster, .. } = &organization.brand;
+    let Brand { logo, poster, icon, .. } = &organization.brand;
     let sells_gifts = state.gift_shop(id).is_some_and(|shop| shop.is_offered).then_some(true);
-    let variant = images::etag_variant(logo.iter().chain(poster), state);
+    let variant = images::etag_variant(organization.brand.images(), state);
     let variant = sells_gifts.map(|_| format!("{}g", variant.as_deref().unwrap_or_default())).or(variant);
     let wallets = Some(wallets::offered_platforms(app, state, id)).filter(|offered| !offered.is_empty());
     let variant = wallets
         .iter()
         .flatten()
         .fold(variant, |so_far, wallet| Some(format!("{}w{}", so_far.unwrap_or_default(), *wallet as u8)));
-    let [logo, poster] =
-        [logo, poster].map(|image| image.as_ref().map(|picture| EventImageBody::with_details(picture, state)));
-    let json = BrandJson { id, body: BrandBody { logo, poster, ..BrandBody::new(organization) }, sells_gifts, wallets };
+    let [logo, poster, icon] =
+        [logo, poster, &**icon].map(|image| image.as_ref().map(|picture| EventImageBody::with_details(picture, state)));
+    let json =
+        BrandJson { id, body: BrandBody { logo, poster, icon, ..BrandBody::new(organization) }, sells_gifts, wallets };
     Some(ApiResponse::ok(&json).map(|response| match variant {
         Some(variant) => response.variant(organization.version, &variant),
         None => response.version(organization.version),

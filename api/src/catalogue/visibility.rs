@@ -20,8 +20,12 @@ pub(crate) fn event_is_public(event: &Event) -> bool {
 
 /// Whether everybody may see the showtime.
 pub(crate) fn showtime_is_public(state: &State, showtime: &Showtime) -> bool {
-    showtime.details.state != ShowtimeState::Draft
-        && state.event(showtime.event).is_some_and(|event| event_is_public(event))
+    state.event(showtime.event).is_some_and(|event| is_public(event, showtime))
+}
+
+/// As [`showtime_is_public`]. `event` must be the showtime's event.
+pub(crate) fn is_public(event: &Event, showtime: &Showtime) -> bool {
+    showtime.details.state != ShowtimeState::Draft && event_is_public(event)
 }
 
 /// Whether everybody may see the plan, which is the case if a public showtime uses it.

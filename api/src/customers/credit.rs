@@ -47,14 +47,9 @@ impl CreditJson {
         Self::spendable(state, state.issued_credit(order))
     }
 
-    /// Only that of the account's own orders and of the record that brought its address, so that a mistaken merge
-    /// cannot give anybody's money away.
+    /// That of the account's own orders and of its address.
     pub(crate) fn of_account(state: &State, user: &User, organization: OrganizationId) -> Vec<Self> {
-        let customer = state.customer_by_email(organization, &user.email);
-        let record = customer.and_then(|customer| state.record_of_address(customer.id, &user.email));
-        // An institution's addresses belong to different people.
-        let record = record.filter(|record| !record.details.is_institution);
-        let named = record.into_iter().flat_map(|record| state.credit_of_record(record.id));
+        let named = state.credit_of_address(organization, &user.email).into_iter();
         let orders = state.orders_in_memory_of_user(user).filter(|order| order.organization == organization);
         Self::spendable(state, named.chain(orders.flat_map(|order| state.issued_credit(order))).collect())
     }

@@ -64,8 +64,10 @@ pub(super) fn own_pictures(source: &Source) -> impl Iterator<Item = &Image> {
 pub(super) fn pictures(source: &Source, output: &mut Output, name: &str) -> Written {
     let mut listed = Vec::new();
     for image in own_pictures(source) {
-        let largest = image.files.last().map(|file| source.runtime.block_on(source.app.cluster.file(file.hash)));
-        let file = largest.transpose()?.flatten().map(|bytes| (format!("pictures/{}.jpg", image.id), bytes));
+        let extension = if image.transparent.is_some() { "png" } else { "jpg" };
+        let largest = image.transparent.as_ref().or(image.files.last());
+        let largest = largest.map(|file| source.runtime.block_on(source.app.cluster.file(file.hash)));
+        let file = largest.transpose()?.flatten().map(|bytes| (format!("pictures/{}.{extension}", image.id), bytes));
         if let Some((file, bytes)) = &file {
             output.binary(file, bytes)?;
         }

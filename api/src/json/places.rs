@@ -1,13 +1,13 @@
 //! Priced places as JSON: the contents of a hold or an order, at the prices they were held with.
 
 use booking::State;
-use booking::catalogue::plans::Seat;
-use booking::catalogue::prices::places::{Line, PricedPlaces};
+use booking::catalogue::prices::TicketType;
+use booking::catalogue::prices::places::{Line, PricedPlaces, PricedSeat};
 use booking::catalogue::prices::reductions::Reason;
 use booking::catalogue::prices::terms::CapReason;
 use booking::finance::money::Currency;
 use booking::selling::inventory::{Cell, Inventory};
-use booking::selling::orders::OrderPart;
+use booking::selling::orders::{OrderPart, TicketPlace};
 use documents::receipt::{Fee, Receipt, Reduction, Tax};
 use documents::showtime_view::ShowtimeView;
 use serde::Serialize;
@@ -54,11 +54,28 @@ struct TypeChoice<'a> {
     price: MoneyJson,
 }
 
-/// The public ticket types of a line's tier, and the line's own type, at the prices of `at_ms`.
-fn type_choices<'a>(view: &'a ShowtimeView, places: &PricedPlaces, line: &Line, at_ms: u64) -> Vec<TypeChoice<'a>> {
+/// The public ticket types of a line's tier, and the line's own type, at the prices of `at_ms`. A companion's type is
+/// among them if another of the places is a wheelchair space that has no companion yet.
+fn type_choices<'a>(
+    view: &'a ShowtimeView,
+    places: &PricedPlaces,
+    line: &Line,
+    is_space_itself: bool,
+    at_ms: u64,
+) -> Vec<TypeChoice<'a>> {
     let prices = view.prices();
     let Some(tier) = prices.tier(line.tier) else { return Vec::new() };
-    let offered = (0_u16..).zip(&tier.types).filter(|(index, kind)| !kind.hidden || *index == line.ticket_type);
+    let may_have_companion = || {
+        let is_companion = |unit: &PricedSeat| {
+            let kind = places.line(unit.line).and_then(|line| prices.ticket_type(line.tier, line.ticket_type));
+            kind.is_some_and(|kind| kind.companion.is_some())
+        };
+        let is_space = |seat: &&PricedSeat| view.plan.is_wheelchair_space(TicketPlace::Seat(seat.seat));
+        let companions = places.seats.iter().filter(|seat| is_companion(seat)).count();
+        places.seats.iter().filter(is_space).count() > companions + usize::from(is_space_itself)
+    };
+    let is_offered = |kind: &TicketType| !kind.hidden && (kind.companion.is_none() || may_have_companion());
+    let offered = (0_u16..).zip(&tier.types).filter(|(index, kind)| is_offered(kind) || *index == line.ticket_type);
     if offered.clone().count() < 2 {
         return Vec::new();
     }
@@ -71,7 +88,13 @@ fn type_choices<'a>(view: &'a ShowtimeView, places: &PricedPlaces, line: &Line, 
 }
 
 impl<'a> TicketCost<'a> {
-    fn new(view: &'a ShowtimeView, places: &PricedPlaces, line: u16, choices_at_ms: Option<u64>) -> Self {
+    fn new(
+        view: &'a ShowtimeView,
+        places: &PricedPlaces,
+        line: u16,
+        is_space: bool,
+        choices_at_ms: Option<u64>,
+    ) -> Self {
         let zero = Line { tier: u16::MAX, ticket_type: 0, quantity: 0, price: 0, discount: 0, fees: 0, tax: 0 };
         let line = places.line(line).copied().unwrap_or(zero);
         let money = |amount| MoneyJson::new(amount, places.currency);
@@ -83,7 +106,8 @@ impl<'a> TicketCost<'a> {
             discount: unless_zero(line.discount),
             fees: money(line.fees),
             tax: unless_zero(line.tax),
-            ticket_types: choices_at_ms.map_or_else(Vec::new, |at_ms| type_choices(view, places, &line, at_ms)),
+            ticket_types: choices_at_ms
+                .map_or_else(Vec::new, |at_ms| type_choices(view, places, &line, is_space, at_ms)),
         }
     }
 }
@@ -118,11 +142,17 @@ pub(crate) fn seats<'a>(
     places: &PricedPlaces,
     choices_at_ms: Option<u64>,
 ) -> Vec<SeatJson<'a>> {
-    let seat = |s: &booking::catalogue::prices::places::PricedSeat| SeatJson {
+    let seat = |s: &PricedSeat| SeatJson {
         id: view.seat(s.seat),
         label: view.plan.label(s.seat),
-        attributes: view.plan.seats.get(s.seat as usize).into_iter().flat_map(Seat::attribute_names).collect(),
-        cost: TicketCost::new(view, places, s.line, choices_at_ms),
+        attributes: view.attribute_names(TicketPlace::Seat(s.seat)),
+        cost: TicketCost::new(
+            view,
+            places,
+            s.line,
+            view.plan.is_wheelchair_space(TicketPlace::Seat(s.seat)),
+            choices_at_ms,
+        ),
     };
     places.seats.iter().map(seat).collect()
 }
@@ -134,7 +164,12 @@ pub(crate) fn areas<'a>(
 ) -> Vec<AreaJson<'a>> {
     let area = |a: &booking::catalogue::prices::places::PricedArea| {
         let (area, label) = view.area(a.area);
-        AreaJson { area, label, quantity: a.quantity, cost: TicketCost::new(view, places, a.line, choices_at_ms) }
+        AreaJson {
+            area,
+            label,
+            quantity: a.quantity,
+            cost: TicketCost::new(view, places, a.line, false, choices_at_ms),
+        }
     };
     places.areas.iter().map(area).collect()
 }

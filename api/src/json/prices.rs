@@ -59,6 +59,10 @@ pub(crate) struct TypeJson {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(maximum = 100_000)]
     quota: Option<u32>,
+    /// For the companion of a wheelchair user: a buyer can have one such ticket for each of their wheelchair spaces at
+    /// the showtime. Staff can sell more.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    companion: bool,
 }
 
 const fn one() -> u32 {
@@ -69,7 +73,7 @@ const fn many() -> u32 {
 }
 
 /// Prices for some categories of the plan: either a `price`, or several `ticket_types`. The default ticket type is the
-/// first that is not hidden and has no quota.
+/// first that is not hidden, is not for companions and has no quota.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = PriceTier)]
@@ -214,6 +218,7 @@ impl TypeJson {
             max_per_order: ticket_type.max_per_order,
             hidden: ticket_type.hidden,
             quota: *ticket_type.quota,
+            companion: ticket_type.companion.is_some(),
         }
     }
 
@@ -228,6 +233,7 @@ impl TypeJson {
             max_per_order: self.max_per_order,
             hidden: self.hidden,
             quota: Added(self.quota),
+            companion: Added(self.companion.then_some(())),
         }
     }
 }
@@ -411,7 +417,7 @@ pub(crate) struct TicketPriceJson {
 pub(crate) struct TierPricesJson {
     #[schema(value_type = String)]
     tier: Box<str>,
-    /// Lowest `total`; absent if no ticket type is on public sale.
+    /// Lowest `total`, apart from a companion's; absent if no ticket type is on public sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     from: Option<MoneyJson>,
     /// Highest `total`.

@@ -201,8 +201,8 @@ pub(crate) struct FindBody {
 
 #[utoipa::path(post, path = "/api/v1/orders/find", tag = "Holds and orders",
     summary = "Request links to your orders by e-mail",
-    description = "Sends one e-mail with links to all upcoming orders of this address, if there are any. The response \
-        does not reveal whether there are. Up to three e-mails an hour are sent to an address.",
+    description = "Sends one e-mail with links to all upcoming orders of this address and with its credit, if it has \
+        any. The response does not reveal whether it has. Up to three e-mails an hour are sent to an address.",
     request_body = FindBody, responses((status = 202, description = "An e-mail will be sent if there are orders")))]
 pub(crate) async fn find(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let body: FindBody = request.json()?;

@@ -33,7 +33,7 @@ pub(crate) async fn download(AxumState(app): AxumState<App>, request: WriteReque
     };
     audit::must_record(&app, &request, booking::identity::audit::Action::BackupTaken, String::new()).await?;
     let path = app.config.scratch_dir.join(format!("usher-backup-{:032x}", random_u128()));
-    let index = app.cluster.backup(&path).await?;
+    let index = Box::pin(app.cluster.backup(&path)).await?;
     let file = File::open(&path).map_err(failed)?;
     // The open file stays readable after unlinking, so nothing is left on disk even if the client disconnects.
     std::fs::remove_file(&path).map_err(failed)?;

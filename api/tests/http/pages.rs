@@ -3,10 +3,12 @@
 //! web UI in the binary.
 
 use api::internals::site::ui::files::EMBEDDED_FILES;
+use axum::http::Request;
 use serde_json::{Value, json};
 
 use crate::catalogue::images::{png, upload};
 use crate::catalogue::search::node_with_search_index;
+use crate::selling::timed_entry::add_series;
 use crate::support::{Fixture, Node, id, plan, showtime};
 
 async fn page(node: &Node, path: &str, language: &str) -> String {
@@ -90,8 +92,7 @@ async fn pages_have_their_content_in_the_html_and_escape_it() {
 
     let html = page(&node, &path, "en").await;
     assert!(!html.contains("<u>") && !html.contains(" style="), "{html}");
-    let data = html.split_once("application/ld+json\">").unwrap().1.split_once("</script>").unwrap().0;
-    assert_eq!(serde_json::from_str::<Value>(data).unwrap()["@graph"][0]["name"], details["title"]);
+    assert_eq!(structured_data(&html)["@graph"][0]["name"], details["title"]);
     for part in [
         "Faust &amp; &lt;/script&gt;&lt;u&gt;</h1>",
         "<img class=\"poster\" src=\"/images/",
@@ -114,6 +115,85 @@ async fn pages_have_their_content_in_the_html_and_escape_it() {
     assert!(content(&home).contains(&format!("<a href=\"{path}\">Faust &amp;")) && content(&home).contains("46.50"));
     for private in ["/basket", "/legal", "/withdraw"] {
         assert!(page(&node, private, "en").await.contains("noindex"), "{private}");
+    }
+}
+
+fn structured_data(html: &str) -> Value {
+    serde_json::from_str(html.split_once("application/ld+json\">").unwrap().1.split_once("</script>").unwrap().0)
+        .unwrap()
+}
+
+#[tokio::test]
+async fn pages_stay_small_with_5000_slots_or_performances() {
+    let node = node_with_search_index().await;
+    let fixture = Fixture::build(&node).await;
+    // Numbers that do not repeat compress no better than prose.
+    let description: Vec<String> = (1..300_u64).map(|nth| format!("{:x}", nth.pow(5) % 65_521)).collect();
+    let path = change_event(&node, &fixture, &json!({"description": description.join(" "), "timed_entry": true})).await;
+    let times: Vec<String> = (0..20).map(|nth| format!("{}:{}0", 10 + nth / 2, nth % 2 * 3)).collect();
+    for month in 1..=10 {
+        let (from, until) = (format!("2098-{month:02}-01"), format!("2098-{month:02}-25"));
+        add_series(&node, &fixture, json!({"from": from, "until": until, "times": times})).await;
+    }
+    let data = structured_data(&page(&node, &path, "en").await);
+    let [event] = &data["@graph"].as_array().unwrap()[..] else { panic!("{data}") };
+    assert_eq!(
+        [&event["startDate"], &event["endDate"], &event["offers"]["lowPrice"]],
+        ["2098-01-01", "2099-01-01", "46.50"]
+    );
+
+    node.buyer("GET", "/api/v1/search?consistency=linearizable", &Value::Null).await.expect(200);
+    let with_scripts =
+        ["s", "q", "w"].map(|page| format!("/{page}/{}", fixture.showtime)).into_iter().chain(["/".into()]);
+    let addresses: Vec<String> = with_scripts.filter(|_| !EMBEDDED_FILES.is_empty()).chain([path.clone()]).collect();
+    for timed_entry in [true, false] {
+        change_event(&node, &fixture, &json!({"timed_entry": timed_entry})).await;
+        for address in &addresses {
+            let sent = node
+                .request("GET", address, &[("accept", "text/html"), ("accept-encoding", "gzip")], &Value::Null)
+                .await;
+            assert!(sent.status == 200 && sent.body.len() < 25_000, "{address} has {} bytes", sent.body.len());
+            assert_eq!(page(&node, address, "en").await.contains("ld+json"), *address == path, "{address}");
+        }
+    }
+    let data = structured_data(&page(&node, &path, "en").await);
+    assert_eq!(data["@graph"].as_array().unwrap().len(), 36);
+    assert_eq!(data["@graph"][0]["startDate"], "2098-01-01T10:00:00+01:00");
+}
+
+#[tokio::test]
+async fn a_sole_organizations_pages_have_its_icon_and_its_logo_keeps_its_transparency() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let mut file = std::io::Cursor::new(Vec::new());
+    let logo = image::RgbaImage::from_fn(300, 100, |x, _| image::Rgba([200, 0, 0, if x < 100 { 0 } else { 255 }]));
+    logo.write_to(&mut file, image::ImageFormat::Png).unwrap();
+    let request = Request::post("/api/v1/images?transparent=true").header("content-type", "image/png");
+    let request = request.header("authorization", format!("Bearer {}", node.key));
+    let uploaded = node.send(request.body(file.into_inner().into()).unwrap()).await.expect(201);
+    let picture = async |url: &str| {
+        let response = node.buyer("GET", url, &Value::Null).await;
+        assert_eq!(response.header("content-type"), "image/png", "{url}");
+        let picture = image::load_from_memory(&response.body).unwrap().into_rgba8();
+        (picture.dimensions(), picture.get_pixel(0, 0).0[3])
+    };
+    assert_eq!(picture(uploaded["files"][0]["url"].as_str().unwrap()).await, ((300, 100), 0));
+
+    let icon =
+        async || node.buyer("GET", "/manifest.webmanifest", &Value::Null).await.json()["icons"][0]["src"].clone();
+    assert_eq!(icon().await, "/icon-512.png");
+    let organization = format!("/api/v1/organizations/{}", uploaded["organization"].as_str().unwrap());
+    node.staff("PATCH", &organization, &json!({"icon": {"image": id(&uploaded)}})).await.expect(200);
+    assert_eq!(picture(icon().await.as_str().unwrap()).await, ((512, 512), 255));
+    if !EMBEDDED_FILES.is_empty() {
+        let html = page(&node, &format!("/e/{}", fixture.event), "en").await;
+        let linked =
+            |rel: &str| html.split_once(&format!("rel=\"{rel}\" href=\"")).unwrap().1.split('"').next().unwrap();
+        assert_eq!(
+            [picture(linked("icon")).await, picture(linked("apple-touch-icon")).await],
+            [((64, 64), 0), ((180, 180), 255)]
+        );
+        assert!(!html.contains("favicon.svg"));
     }
 }
 

@@ -19,11 +19,15 @@ fn check(details: &EventDetails) -> Result<(), Rejection> {
     text::name("title", &details.title)?;
     text::at_most("summary", &details.summary, limits::NAME_CHARS_MAX * 2)?;
     text::at_most("description", &details.description, limits::TEXT_CHARS_MAX)?;
-    if let Some(descriptions) = &*details.descriptions {
-        text::count("descriptions", descriptions.len(), 1, limits::DESCRIPTIONS_MAX)?;
-        for (language, description) in descriptions {
-            text::at_most("descriptions", language, limits::LABEL_CHARS_MAX)?;
-            text::at_most("descriptions", description, limits::TEXT_CHARS_MAX)?;
+    for (field, translations, max) in [
+        ("descriptions", details.descriptions.as_ref(), limits::TEXT_CHARS_MAX),
+        ("summaries", details.summaries.as_ref(), limits::NAME_CHARS_MAX * 2),
+    ] {
+        let Some(translations) = translations else { continue };
+        text::count(field, translations.len(), 1, limits::LANGUAGES_MAX)?;
+        for (language, translation) in translations {
+            text::at_most(field, language, limits::LABEL_CHARS_MAX)?;
+            text::at_most(field, translation, max)?;
         }
     }
     text::at_most("category", &details.category, limits::LABEL_CHARS_MAX)?;

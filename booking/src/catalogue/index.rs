@@ -25,6 +25,7 @@ pub(crate) type Showtimes = Table<Showtime, ShowtimeIndex>;
 pub(crate) struct ShowtimeIndex {
     pub(crate) quota: QuotaCounter,
     by_event: ChunkMap<(EventId, ShowtimeId), ()>,
+    by_event_and_start: ChunkMap<(EventId, u64, ShowtimeId), ()>,
     by_plan: ChunkMap<(PlanId, ShowtimeId), ()>,
     /// Sorted by start time, in ms. Each showtime appears twice: under its organization and under `None`.
     by_start: ChunkMap<(Option<OrganizationId>, u64, ShowtimeId), ()>,
@@ -72,6 +73,7 @@ impl Index<Showtime> for ShowtimeIndex {
     fn set(&mut self, entry: &ShowtimeEntry, is_present: bool) {
         self.quota.adjust(entry.organization, is_present);
         self.by_event.set((entry.event, entry.id), (), is_present);
+        self.by_event_and_start.set((entry.event, entry.starts_at_ms, entry.id), (), is_present);
         self.by_plan.set((entry.plan, entry.id), (), is_present);
         for organization in [None, Some(entry.organization)] {
             self.by_start.set((organization, entry.starts_at_ms, entry.id), (), is_present);
@@ -134,6 +136,17 @@ impl State {
             .by_event
             .range(range)
             .filter_map(|((_, id), ())| self.catalogue.showtimes.get(id))
+    }
+
+    /// As [`Self::showtimes_by_start`], for one event.
+    pub fn showtimes_of_by_start(
+        &self,
+        event: EventId,
+        (from_ms, from): (u64, ShowtimeId),
+        until_ms: u64,
+    ) -> impl DoubleEndedIterator<Item = &Arc<Showtime>> {
+        let range = (event, from_ms, from)..(event, until_ms, ShowtimeId(0));
+        self.catalogue.showtimes.index().by_event_and_start.range(range).filter_map(|((.., id), ())| self.showtime(*id))
     }
 
     /// The showtimes that use a plan, newest first.

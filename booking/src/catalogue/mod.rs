@@ -103,6 +103,8 @@ pub struct EventDetails {
     pub state: EventState,
     /// Translations of the description, by BCP 47 language tag.
     pub descriptions: Added<BTreeMap<Box<str>, Box<str>>, 10>,
+    /// Translations of the summary, by BCP 47 language tag.
+    pub summaries: Added<BTreeMap<Box<str>, Box<str>>, 11>,
     /// Present if the showtimes are entry slots. They overlap on purpose, and share the venue with other events.
     pub timed_entry: Added<(), 10>,
     /// Whether and how buyers may exchange their own tickets.
@@ -114,6 +116,15 @@ pub struct EventDetails {
 }
 
 impl EventDetails {
+    pub fn summary_in(&self, language: &str) -> &str {
+        self.summaries.as_ref().and_then(|all| all.get(language)).unwrap_or(&self.summary)
+    }
+
+    /// The summary, and then its translations.
+    pub fn all_summaries(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(&self.summary).chain(self.summaries.iter().flat_map(BTreeMap::values)).map(|text| &**text)
+    }
+
     pub fn description_in(&self, language: &str) -> &str {
         self.descriptions.as_ref().and_then(|all| all.get(language)).unwrap_or(&self.description)
     }

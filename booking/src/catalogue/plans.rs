@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::PlanDefect;
 use crate::ids::{OrganizationId, PlanId, VenueId};
 use crate::limits;
+use crate::selling::orders::TicketPlace;
 use crate::store::digest;
 
 /// The bit flags in [`Seat::attributes`].
@@ -54,6 +55,10 @@ pub struct Category {
 }
 
 impl Seat {
+    pub fn is_wheelchair_space(&self) -> bool {
+        self.attributes & attribute::WHEELCHAIR != 0
+    }
+
     /// The names of the seat's attributes, from [`attribute::NAMES`].
     pub fn attribute_names(&self) -> impl Iterator<Item = &'static str> {
         let bits = self.attributes;
@@ -164,6 +169,16 @@ pub struct Plan {
 }
 
 impl Plan {
+    /// `None` for a place in an area.
+    pub fn seat_at(&self, place: TicketPlace) -> Option<&Seat> {
+        let TicketPlace::Seat(number) = place else { return None };
+        self.seats.get(number as usize)
+    }
+
+    pub fn is_wheelchair_space(&self, place: TicketPlace) -> bool {
+        self.seat_at(place).is_some_and(Seat::is_wheelchair_space)
+    }
+
     /// Seats plus the capacity of all areas.
     pub fn places(&self) -> u32 {
         self.seats.len() as u32 + self.areas.iter().map(|a| a.capacity).sum::<u32>()

@@ -259,6 +259,7 @@ pub struct AddImage {
     pub files: Vec<ImageFile>,
     /// The image's average colour (RGB).
     pub color: [u8; 3],
+    pub transparent: Added<ImageFile, 11>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -1,6 +1,6 @@
 //! Who people and programs are, and what they did.
 //!
-//! - `organizations`, `api_keys`: tenants and their API keys
+//! - `organizations`, `brand`, `api_keys`: tenants, what buyers see of them, and their API keys
 //! - `accounts/`: users, staff and their roles, sessions, second factors and e-mailed links
 //! - `openid/`: signing keys, clients and grants for OAuth tokens
 //! - `audit/`: the audit log
@@ -14,6 +14,7 @@
 pub mod accounts;
 pub mod api_keys;
 pub mod audit;
+pub mod brand;
 pub mod openid;
 pub mod organizations;
 pub mod privacy;

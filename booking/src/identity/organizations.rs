@@ -1,19 +1,20 @@
-//! Organizations (tenants) with their names, branding and texts. Staff are in `accounts`, and API keys in `api_keys`.
+//! Organizations (tenants) with their names and settings. Staff are in `accounts`, and API keys in `api_keys`.
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::catalogue::images::{self, EventImage};
+use crate::Added;
+use crate::catalogue::images;
 use crate::catalogue::prices::PriceDefaults;
 use crate::catalogue::prices::check::{check_fees, check_taxes};
 use crate::command::change::Change;
-use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
+use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{CreateOrganization, RotateTicketKey, SetPriceDefaults, UpdateOrganization, text};
+use crate::identity::brand::{Brand, Seller};
 use crate::ids::OrganizationId;
 use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
-use crate::{Added, limits};
 
 /// A tenant. Every venue, event and order belongs to one.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -31,88 +32,11 @@ pub struct Organization {
     pub price_defaults: Added<Box<PriceDefaults>, 10>,
 }
 
-/// The branding that buyers see.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
-pub struct Brand {
-    /// The RGB colour of a page's primary action; `None` for the default.
-    pub accent: Option<[u8; 3]>,
-    /// Replaces the default logo.
-    pub logo: Option<EventImage>,
-    /// The e-mail address at which buyers can contact the organization; may be empty.
-    pub email: Box<str>,
-    pub texts: Texts,
-    /// A picture above the programme.
-    pub poster: Option<EventImage>,
-    pub seller: Added<Box<Seller>, 10>,
-}
-
-/// Who sells the tickets, for the legal notice. The e-mail address is that of the [`Brand`]. Only the name and the
-/// address are required.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
-pub struct Seller {
-    /// The legal name, with the legal form.
-    pub name: Box<str>,
-    /// A postal address, which may have several lines.
-    pub address: Box<str>,
-    pub represented_by: Box<str>,
-    /// The register and the number in it.
-    pub register: Box<str>,
-    pub vat_id: Box<str>,
-    pub phone: Box<str>,
-    /// Anything else that the legal notice must say, in the form of [`Texts`].
-    pub text: Box<str>,
-}
-
-impl Seller {
-    /// The name and the address, separated by commas.
-    pub fn one_line(&self) -> String {
-        let parts = std::iter::once(&*self.name).chain(self.address.lines()).map(str::trim);
-        parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
-    }
-
-    fn check(&self) -> Result<(), Rejection> {
-        text::name("seller.name", &self.name)?;
-        if self.address.trim().is_empty() {
-            return Err(Violation::Empty { member: "seller.address".into() }.into());
-        }
-        text::count("address lines", self.address.lines().count(), 1, limits::ADDRESS_LINES_MAX)?;
-        for (field, value, max) in [
-            ("seller.address", &self.address, limits::ADDRESS_CHARS_MAX),
-            ("seller.represented_by", &self.represented_by, limits::NAME_CHARS_MAX),
-            ("seller.register", &self.register, limits::NAME_CHARS_MAX),
-            ("seller.vat_id", &self.vat_id, limits::LABEL_CHARS_MAX),
-            ("seller.phone", &self.phone, limits::LABEL_CHARS_MAX),
-            ("seller.text", &self.text, limits::LEGAL_NOTICE_CHARS_MAX),
-        ] {
-            text::at_most(field, value, max)?;
-        }
-        Ok(())
-    }
-}
-
 impl Organization {
     /// `None` until staff have entered the seller's details.
     pub fn seller(&self) -> Option<&Seller> {
         self.brand.seller.as_deref()
     }
-}
-
-impl Brand {
-    /// The logo and the poster, where they are set.
-    pub(crate) fn images(&self) -> impl Iterator<Item = &EventImage> {
-        self.logo.iter().chain(&self.poster)
-    }
-}
-
-/// An organization's own page texts. Each replaces the built-in text unless it is empty. A text consists of paragraphs,
-/// and of headings that start with `# `.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
-pub struct Texts {
-    /// How to buy, and what to do when something goes wrong.
-    pub help: Box<str>,
-    pub accessibility: Box<str>,
-    pub terms: Box<str>,
-    pub privacy: Box<str>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -157,19 +81,7 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdateOrganization
         return Err(Rejection::VersionConflict { version: before.version });
     }
     text::name("name", &c.name)?;
-    text::at_most("email", &c.brand.email, limits::NAME_CHARS_MAX)?;
-    let texts = &c.brand.texts;
-    for (field, text) in [
-        ("texts.help", &texts.help),
-        ("texts.accessibility", &texts.accessibility),
-        ("texts.terms", &texts.terms),
-        ("texts.privacy", &texts.privacy),
-    ] {
-        text::at_most(field, text, limits::TEXT_CHARS_MAX)?;
-    }
-    if let Some(seller) = c.brand.seller.as_deref() {
-        seller.check()?;
-    }
+    c.brand.check()?;
     let [was, now] = [&before.brand, &c.brand].map(|brand| brand.images().cloned().collect::<Vec<_>>());
     images::check(state, c.id, &now)?;
     images::update_uses(state, cx, &was, &now);

@@ -7,9 +7,10 @@ use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{FindOrders, SendTickets, text};
 use crate::finance::refunds::find;
 use crate::identity::accounts::check_email;
-use crate::ids::{OrderId, RefundId, TicketId};
+use crate::ids::{OrderId, OrganizationId, RefundId, TicketId};
 use crate::messages::showtime::ScheduleChange;
 use crate::messages::{self, MessageKind};
+use crate::operations::archive::ArchiveKey;
 use crate::selling::inventory::PlaceState;
 use crate::selling::orders::{Order, Ticket};
 use crate::state::{Context, State};
@@ -100,12 +101,31 @@ pub(crate) fn resend_tickets(state: &mut State, cx: &mut Context, c: &SendTicket
     Ok(order)
 }
 
-/// E-mails a link to the upcoming orders that were placed with the given address. The reply does not reveal whether
-/// there are any.
+/// The newest order of an address with an organization at which that address has credit.
+fn order_with_credit<'a>(state: &'a State, email: &'a str) -> Result<Option<&'a Arc<Order>>, Rejection> {
+    let has_credit = |id: &OrganizationId| {
+        state.credit_of_address(*id, email).into_iter().filter_map(|id| state.gift(id)).any(|gift| gift.balance > 0)
+    };
+    let Some(organization) = state.organizations().map(|organization| organization.id).find(has_credit) else {
+        return Ok(None);
+    };
+    let newest = state.orders_in_memory_of_address(email).find(|order| order.organization == organization);
+    if newest.is_none() {
+        // Credit outlasts the order that it came from, which may be in the archive by now.
+        state.require_in_memory(text::address_key(email).map(ArchiveKey::Buyer))?;
+    }
+    Ok(newest)
+}
+
+/// E-mails links to the upcoming orders that were placed with the given address, and its credit. The reply does not
+/// reveal whether there is any.
 pub(crate) fn send_order_links(state: &mut State, cx: &mut Context, c: &FindOrders) -> Result<(), Rejection> {
     check_email("email", &c.email)?;
-    let newest = state.upcoming_orders(&c.email).next().map(|order| (order.id, order.buyer.email.clone()));
-    if let Some((order, to)) = newest {
+    let mut newest = state.upcoming_orders(&c.email).next();
+    if newest.is_none() && state.follows(rules_version::CREDIT_LOOKUPS) {
+        newest = order_with_credit(state, &c.email)?;
+    }
+    if let Some((order, to)) = newest.map(|order| (order.id, order.buyer.email.clone())) {
         let since_ms = cx.now_ms.saturating_sub(limits::ORDER_LOOKUP_WINDOW_MS);
         let newer = state.messages_of_order(order).rev().take_while(|message| message.created_at_ms > since_ms);
         if newer.filter(|message| message.kind == MessageKind::OrderLinks(order)).count() < limits::ORDER_LOOKUPS_MAX {

@@ -316,7 +316,9 @@ impl State {
             (details.starts_at_ms, details.ends_at_ms, &details.zone, details.plan, called_off),
             (ticket.place, &order.buyer.language),
         ));
+        let language = order.buyer.language.as_deref().and_then(|tag| tag.split('-').next());
+        let translations = organization.brand.translations.as_ref().and_then(|all| all.get(language.unwrap_or("en")));
         // An exchange may change nothing but the code.
-        Some((hash ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
+        Some((hash ^ translations.map_or(0, digest::hash) ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
     }
 }

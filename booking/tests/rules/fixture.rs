@@ -177,6 +177,7 @@ pub(crate) fn event_details() -> EventDetails {
         questions: Vec::new(),
         state: EventState::Published,
         descriptions: Added(None),
+        summaries: Added(None),
         timed_entry: Added(None),
         exchanges: Added(None),
         resale: Added(None),

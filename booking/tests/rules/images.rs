@@ -7,7 +7,7 @@ use booking::command::{
     AddImage, CreateEvent, CreateOrganization, CreateVenue, DeleteEvent, DeleteVenue, SetImageStyle, SetVenueViews,
     UpdateEvent, UpdateOrganization,
 };
-use booking::identity::organizations::{Brand, Texts};
+use booking::identity::brand::{Brand, Texts};
 use booking::ids::{EventId, ImageId, OrganizationId, VenueId};
 use booking::state::invariants;
 use booking::{
@@ -54,7 +54,13 @@ impl ImageFixture {
     fn add(&mut self, id: u128, organization: OrganizationId, hashes: &[u8]) -> Result<Reply, Rejection> {
         let file = |(width, hash): (u16, &u8)| ImageFile { hash: [*hash; 32], width, height: 90, bytes: 800 };
         let files = (100..).zip(hashes).map(file).collect();
-        self.apply(Command::AddImage(AddImage { id: ImageId(id), organization, files, color: [1, 2, 3] }))
+        self.apply(Command::AddImage(AddImage {
+            id: ImageId(id),
+            organization,
+            files,
+            color: [1, 2, 3],
+            transparent: booking::Added(None),
+        }))
     }
 
     fn set_event_images(&mut self, event: u128, images: &[u128]) -> Result<Reply, Rejection> {

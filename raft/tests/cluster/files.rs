@@ -33,7 +33,8 @@ async fn add_image(h: &Harness, through: usize, n: u8) -> FileHash {
     let hash = h.node(through).store_file(poster(n)).await.unwrap();
     let organization = OrganizationId(SHOP);
     let files = vec![ImageFile { hash, width: 320, height: 200, bytes: 40_000 }];
-    let image = AddImage { id: ImageId(u128::from(n)), organization, files, color: [0; 3] };
+    let image =
+        AddImage { id: ImageId(u128::from(n)), organization, files, color: [0; 3], transparent: booking::Added(None) };
     let request = Request {
         actor: Actor::Node,
         idempotency: Some(Idempotency { key: 100 + u128::from(n), fingerprint: 0, minted: false }),

@@ -249,6 +249,7 @@ pub(crate) fn event(title: &str) -> EventDetails {
         questions: Vec::new(),
         state: EventState::Published,
         descriptions: Added(None),
+        summaries: Added(None),
         timed_entry: Added(None),
         exchanges: Added(None),
         resale: Added(None),

@@ -154,6 +154,7 @@ fn event_details() -> EventDetails {
         questions: Vec::new(),
         state: EventState::Published,
         descriptions: Added(None),
+        summaries: Added(None),
         timed_entry: Added(None),
         exchanges: Added(None),
         resale: Added(None),

@@ -1670,6 +1670,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/description-previews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Preview a description
+         * @description Changes nothing.
+         */
+        post: operations["post_description-previews"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/desk-settings": {
         parameters: {
             query?: never;
@@ -1856,7 +1876,7 @@ export interface paths {
         put?: never;
         /**
          * Create a series of showtimes
-         * @description Creates up to 500 showtimes from a rule, from single dates, or both: all or none. Times are local to the showtimes' `zone` (by default the venue's), so 20:00 stays 20:00 when the clocks change. A time that the clocks skip is moved forward, and of a time that occurs twice the first is taken; `adjusted` lists both.
+         * @description Creates up to 500 showtimes from a rule, from single dates, or both: all or none. Times are local to the showtimes' `zone` (by default the venue's), so 20:00 stays 20:00 when the clocks change. A time that the clocks skip is moved forward, or left out with timed entry or if the series has the later time too. Of a time that occurs twice the first is taken. `adjusted` lists all of these.
          */
         post: operations["post_events_event_showtimes_series"];
         delete?: never;
@@ -2151,7 +2171,7 @@ export interface paths {
          * Upload an image
          * @description A JPEG, PNG or WebP of up to 16 MiB and 40 megapixels, between 1:4 and 4:1 in shape. It is rotated upright, converted to sRGB, stripped of metadata, placed on white if it is transparent, and saved as JPEG in up to four widths (320, 640, 1,280 and 1,920 pixels). The response is sent when a majority of the nodes has the image on disk.
          *
-         *     Use the ID in an event's `images`, or as an organization's `logo` or `poster`. Unused images are deleted after a day.
+         *     Use the ID in an event's `images`, or as an organization's `logo`, `icon` or `poster`. Unused images are deleted after a day.
          */
         post: operations["post_images"];
         delete?: never;
@@ -2608,7 +2628,7 @@ export interface paths {
         put?: never;
         /**
          * Request links to your orders by e-mail
-         * @description Sends one e-mail with links to all upcoming orders of this address, if there are any. The response does not reveal whether there are. Up to three e-mails an hour are sent to an address.
+         * @description Sends one e-mail with links to all upcoming orders of this address and with its credit, if it has any. The response does not reveal whether it has. Up to three e-mails an hour are sent to an address.
          */
         post: operations["post_orders_find"];
         delete?: never;
@@ -5983,7 +6003,7 @@ export interface paths {
         };
         /**
          * Download an image
-         * @description File names come from an image's `files`. Anyone who knows one can download the file, even before the event is published; names cannot be guessed. With `-X-Y` before `.jpg`, the image is cropped to 1.91:1 for link previews, keeping the point at X and Y per cent in view. With `.webp` instead of `.jpg` you get a smaller WebP, or the JPEG if the node is too busy to convert it.
+         * @description File names come from an image's `files`. Anyone who knows one can download the file, even before the event is published; names cannot be guessed. With `-X-Y` before `.jpg`, the image is cropped to 1.91:1 for link previews, keeping the point at X and Y per cent in view. With `.webp` instead of `.jpg` you get a smaller WebP, or the JPEG if the node is too busy to convert it. With `-64.png`, `-180.png` or `-512.png` you get a square icon.
          */
         get: operations["get_images_file"];
         put?: never;
@@ -6282,7 +6302,7 @@ export interface components {
             local_starts_at: string;
             /** @description The local time that was requested. */
             wall_time: string;
-            /** @description `skipped` (the clocks jump over the time) or `repeated` (the time occurs twice, and the first is used). */
+            /** @description `skipped` (the clocks jump over the time, so it is moved), `left_out` (they jump over it, and nothing is created) or `repeated` (the time occurs twice, and the first is used). */
             why: string;
         };
         Answer: {
@@ -6390,7 +6410,7 @@ export interface components {
         AreaTicketsBody: {
             area: string;
             quantity: number;
-            /** @description By default the tier's first type that is not hidden and has no quota. */
+            /** @description By default the tier's first type that is not hidden, is not for companions and has no quota. */
             ticket_type?: string | null;
         };
         AskQueueLink: {
@@ -6928,14 +6948,25 @@ export interface components {
             accent?: string | null;
             /** @description The e-mail address for buyers' questions. */
             email?: string;
+            icon?: components["schemas"]["EventImage"] | null;
             id: string;
+            /** @description Shown on every page for buyers. */
+            links?: components["schemas"]["BrandLink"][];
             logo?: components["schemas"]["EventImage"] | null;
             name: string;
+            /** @description The box office's number for buyers. Without it, pages and e-mails show the seller's. */
+            phone?: string;
             poster?: components["schemas"]["EventImage"] | null;
             seller?: components["schemas"]["Seller"] | null;
             /** @description Whether the gift voucher shop is open. Read only. */
             sells_gifts?: boolean | null;
             texts?: components["schemas"]["Texts"];
+            /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. */
+            translations?: {
+                [key: string]: {
+                    [key: string]: string;
+                };
+            };
             /** @description The wallets that the organization's tickets can be added to. Read only. */
             wallets?: components["schemas"]["WalletName"][] | null;
         };
@@ -6944,21 +6975,47 @@ export interface components {
             accent?: string | null;
             /** @description The e-mail address for buyers' questions. */
             email?: string;
+            icon?: components["schemas"]["EventImage"] | null;
+            /** @description Shown on every page for buyers. */
+            links?: components["schemas"]["BrandLink"][];
             logo?: components["schemas"]["EventImage"] | null;
             name: string;
+            /** @description The box office's number for buyers. Without it, pages and e-mails show the seller's. */
+            phone?: string;
             poster?: components["schemas"]["EventImage"] | null;
             seller?: components["schemas"]["Seller"] | null;
             texts?: components["schemas"]["Texts"];
+            /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. */
+            translations?: {
+                [key: string]: {
+                    [key: string]: string;
+                };
+            };
+        };
+        /** @description A link to another site, such as your own. */
+        BrandLink: {
+            /** @example Your visit */
+            label: string;
+            /** @description Begins with `https://` or `http://`. */
+            url: string;
         };
         /** @description Members as in `BrandBody`, all optional. */
         BrandPatch: {
             accent?: string | null;
             email?: string;
+            icon?: components["schemas"]["EventImage"] | null;
+            links?: components["schemas"]["BrandLink"][];
             logo?: components["schemas"]["EventImage"] | null;
             name?: string;
+            phone?: string;
             poster?: components["schemas"]["EventImage"] | null;
             seller?: components["schemas"]["Seller"] | null;
             texts?: components["schemas"]["Texts"];
+            translations?: {
+                [key: string]: {
+                    [key: string]: string;
+                };
+            };
         };
         Briefing: {
             /** @description Plain text; empty if there is no briefing. */
@@ -7759,6 +7816,13 @@ export interface components {
              */
             status?: number | null;
         };
+        DescriptionBody: {
+            /** @description In Markdown. */
+            text: string;
+        };
+        DescriptionPreview: {
+            html: string;
+        };
         /** @description Amounts are in minor units, and negative in a refund. */
         DeskReceipt: {
             at: components["schemas"]["Time"];
@@ -7867,6 +7931,8 @@ export interface components {
             tickets: components["schemas"]["DoorTicket"][];
         };
         DoorTicket: {
+            /** @description `wheelchair`, `companion`, `restricted_view` or `aisle`. */
+            attributes?: string[];
             /** @description Whether the ticket has been admitted, even if its holder has left since. */
             came?: boolean;
             /** Format: int32 */
@@ -7946,8 +8012,14 @@ export interface components {
             created_at: components["schemas"]["Time"];
             /** @description The full description, in Markdown. */
             description?: string;
+            /** @description With `html=true`: the description as HTML. */
+            description_html?: string | null;
             /** @description Up to five translations of the description, by language, such as `de`. */
             descriptions?: {
+                [key: string]: string;
+            };
+            /** @description With `html=true`: its translations as HTML. */
+            descriptions_html?: {
                 [key: string]: string;
             };
             exchanges?: components["schemas"]["ExchangeRule"] | null;
@@ -7972,6 +8044,10 @@ export interface components {
             /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. */
             resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
+            /** @description Up to five translations of the summary, by language, such as `de`. */
+            summaries?: {
+                [key: string]: string;
+            };
             /** @description A one-sentence summary. */
             summary?: string;
             tags?: string[];
@@ -8014,6 +8090,10 @@ export interface components {
             /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. */
             resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
+            /** @description Up to five translations of the summary, by language, such as `de`. */
+            summaries?: {
+                [key: string]: string;
+            };
             /** @description A one-sentence summary. */
             summary?: string;
             tags?: string[];
@@ -8066,6 +8146,9 @@ export interface components {
             resale?: boolean;
             resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
+            summaries?: {
+                [key: string]: string;
+            };
             summary?: string;
             tags?: string[];
             timed_entry?: boolean;
@@ -8186,6 +8269,8 @@ export interface components {
             labels?: string[];
             showtime: string;
             starts_at: components["schemas"]["Time"];
+            /** @description The free wheelchair spaces at any price; absent unless one of the tickets is for such a space. */
+            wheelchair_spaces?: number | null;
             zone: string;
         };
         /** @description Where a refund or the lower price of an exchange goes. */
@@ -8399,8 +8484,14 @@ export interface components {
             showtimes_total: number;
             /** @description The matching part of the summary or description, or its beginning. */
             snippet: components["schemas"]["TextPiece"][];
+            /** @description The translations of the summary, by language; absent if `snippet` has a match. */
+            summaries?: {
+                [key: string]: string;
+            } | null;
             tags: string[];
             tickets?: components["schemas"]["TicketsLeft"] | null;
+            /** @description Whether the showtimes are entry slots. */
+            timed_entry?: boolean | null;
             title: components["schemas"]["TextPiece"][];
         };
         FoundShowtime: {
@@ -10611,7 +10702,7 @@ export interface components {
             fees: components["schemas"]["Fee"][];
             taxes: components["schemas"]["Tax"][];
         };
-        /** @description Prices for some categories of the plan: either a `price`, or several `ticket_types`. The default ticket type is the first that is not hidden and has no quota. */
+        /** @description Prices for some categories of the plan: either a `price`, or several `ticket_types`. The default ticket type is the first that is not hidden, is not for companions and has no quota. */
         PriceTier: {
             /** @description Names of the plan's categories in this tier. */
             categories: string[];
@@ -11648,7 +11739,7 @@ export interface components {
             origins: string[];
         };
         /**
-         * @description Makes a door serve all showtimes of the event on the same day. With `current`, a first entry more than 15 minutes before the ticket's slot is `too_early`, and one after its end `too_late`. `day` admits at any time.
+         * @description Makes a door serve all showtimes of the event on the same day, including those that run on past midnight. With `current`, a first entry more than 15 minutes before the ticket's slot is `too_early`, and one after its end `too_late`. `day` admits at any time.
          * @enum {string}
          */
         Slots: "current" | "day";
@@ -12035,12 +12126,16 @@ export interface components {
             total: components["schemas"]["Money"];
         };
         TicketSeat: {
+            /** @description `wheelchair`, `companion`, `restricted_view` or `aisle`. */
+            attributes?: string[];
             number: string;
             row: string;
             section: string;
         };
         /** @description A kind of ticket, such as adult, child or concession. */
         TicketType: {
+            /** @description For the companion of a wheelchair user: a buyer can have one such ticket for each of their wheelchair spaces at the showtime. Staff can sell more. */
+            companion?: boolean;
             /** @description Who is eligible. */
             description?: string;
             /** @description Prices that apply for a limited time, earliest end first. */
@@ -12848,8 +12943,16 @@ export interface components {
             organization: string;
             payment?: components["schemas"]["PaymentMethod"];
             seller?: components["schemas"]["Seller"] | null;
+            /** @description Whether the event's showtimes are entry slots. */
+            timed_entry?: boolean | null;
             /** @description The event's title. */
             title: string;
+            /** @description The organization's translations of names, by language. */
+            translations?: {
+                [key: string]: {
+                    [key: string]: string;
+                };
+            } | null;
         };
         /** @description The buyer's right to withdraw from the purchase of a gift voucher. */
         Withdrawal: {
@@ -13575,8 +13678,6 @@ export interface components {
         event: string;
         /** @description Only for this event */
         "event-2": string;
-        /** @description Only of this event */
-        "event-3": string;
         /** @description At this time or later */
         from: components["schemas"]["Time"];
         /** @description First day */
@@ -16179,6 +16280,33 @@ export interface operations {
             200: components["responses"]["201-4"];
         };
     };
+    "post_description-previews": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DescriptionBody"];
+            };
+        };
+        responses: {
+            /** @description The description as an event's page would show it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DescriptionPreview"];
+                };
+            };
+        };
+    };
     "get_desk-settings": {
         parameters: {
             query?: {
@@ -16334,6 +16462,8 @@ export interface operations {
     get_events_event: {
         parameters: {
             query?: {
+                /** @description Also return the descriptions as the event's page shows them */
+                html?: boolean;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
             };
@@ -17065,7 +17195,10 @@ export interface operations {
     };
     post_images: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description For a logo or an icon: if it is transparent, `files` has one PNG of up to 640 pixels instead */
+                transparent?: boolean;
+            };
             header?: {
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
@@ -17866,6 +17999,8 @@ export interface operations {
     get_orders_order_calendar_ics: {
         parameters: {
             query?: {
+                /** @description Only this showtime, and those that the order has no tickets for any more */
+                showtime?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
             };
@@ -18405,6 +18540,8 @@ export interface operations {
     get_orders_order_tickets: {
         parameters: {
             query?: {
+                /** @description Only those for this showtime */
+                showtime?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
             };
@@ -20149,7 +20286,7 @@ export interface operations {
                 /** @description IANA name; UTC by default */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description Only of this event */
-                event?: components["parameters"]["event-3"];
+                event?: string;
                 /** @description Only of this showtime */
                 showtime?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
@@ -20593,8 +20730,8 @@ export interface operations {
             query?: {
                 /** @description Only of this organization */
                 organization?: components["parameters"]["organization-3"];
-                /** @description Only of this event */
-                event?: components["parameters"]["event-3"];
+                /** @description Only of this event, which may be unlisted */
+                event?: string;
                 /** @description Only at this venue */
                 venue?: string;
                 /**
@@ -23615,6 +23752,7 @@ export interface operations {
                 };
                 content: {
                     "image/jpeg": string;
+                    "image/png": string;
                     "image/webp": string;
                 };
             };

@@ -1,6 +1,7 @@
 //! Whose pages these are: an organization's name, mark, colour and texts in place of the product's own. Pages about a thing
 //! look like its organization; all others like the only one there is, if there is but one.
 import { client, given, meta, type Schemas } from '../api/client';
+import { language } from '../i18n/words.svelte';
 import { accentTokens } from './colour';
 
 const house = meta('house')[0];
@@ -9,6 +10,12 @@ const worn: { id?: string; brand?: Schemas['Brand'] } = $state({});
 
 /** The organization whose pages these are; none if they are the product's own. */
 export const brand = (): Schemas['Brand'] | undefined => worn.brand;
+/** The name of a ticket type, price band, fee or link in the visitor's language, if the organization has translated it. */
+export function inLanguage(name: string): string {
+  const translation = worn.brand?.translations?.[language()]?.[name];
+  // A name such as "constructor" finds a function.
+  return typeof translation === 'string' ? translation : name;
+}
 /** What the pages are called. */
 export const houseName = (): string => worn.brand?.name ?? 'Usher';
 /** The seller's name and address in one line; empty until they are entered. */

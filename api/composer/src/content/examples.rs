@@ -51,7 +51,7 @@ impl EmailContent {
                 visit: source.visit_sections(is_shown),
                 refunds: source.refund_section(is_shown),
                 totals: source.totals(),
-                included_taxes: source.included_taxes(),
+                below_total: source.included_taxes(),
                 ..source.ticket_content(&order.buyer.name, is_shown)
             };
             (filled, order.booking_reference().to_string(), source.format_money(order.total.amount))
@@ -97,7 +97,7 @@ impl EmailContent {
             self.confirms_tickets = true;
         } else {
             self.totals.clear();
-            self.included_taxes.clear();
+            self.below_total.clear();
         }
         if !matches!(occasion, Occasion::Tickets | Occasion::Moved | Occasion::Postponed) {
             self.refunds = None;
@@ -155,7 +155,7 @@ fn fictitious_content(starts_at_ms: u64, texts: &Messages, formatter: Formatter)
             title: example.event.to_owned(),
             lines: lines.map(str::to_owned).collect(),
             facts,
-            link: None,
+            ..Card::default()
         }],
         banner: Banner { title: example.event.to_owned(), ..Banner::default() },
         tickets: EnclosedTickets {

@@ -20,13 +20,14 @@ impl OrderContext<'_> {
 
     pub(super) fn exchanged(&self, message: &Message, nth: u16) -> Option<EmailContent> {
         let (exchange, texts) = (self.order.exchanges().get(usize::from(nth))?, &self.texts.exchange);
-        let mut content = self.worded(self.tickets()?, texts.done, &[]);
+        let mut content = self.worded(self.tickets(message)?, texts.done, &[]);
         let difference = exchange.amounts.difference();
         if difference > 0 {
             let text = if exchange.paid.is_on_invoice() { texts.added_to_invoice } else { texts.paid };
             content.before.push(fill(text, &[("amount", &self.format_money(difference))]));
         }
         content.before.extend(self.money_back(message, RefundId(exchange.id.0)));
+        content.cards.splice(..0, self.refund_balance_cards(message, RefundId(exchange.id.0)));
         Some(content)
     }
 
@@ -70,11 +71,17 @@ impl OrderContext<'_> {
         };
         let offer = fill(texts.offer, &[("until", &self.format_time(view, choice.until_ms))]);
         content.before.extend(reason.into_iter().chain([format!("{offer} {default}")]));
-        EmailContent { link: Some((texts.button, self.order_link(&self.order))), refunds: None, ..content }
+        EmailContent {
+            link: Some((texts.button, self.order_link(&self.order))),
+            has_button_first: true,
+            refunds: None,
+            ..content
+        }
     }
 
     pub(super) fn exchange_rule(&self, view: &ShowtimeView, ticket: &Ticket) -> Option<String> {
         let until_ms = self.state.exchange_terms(&self.order, ticket, false, self.state.now_ms()).ok()?.until_ms?;
-        Some(fill(self.texts.exchange.until, &[("until", &self.format_time(view, until_ms))]))
+        let text = if view.is_timed_entry() { self.texts.exchange.slot_until } else { self.texts.exchange.until };
+        Some(fill(text, &[("until", &self.format_time(view, until_ms))]))
     }
 }

@@ -2,7 +2,8 @@
 //! organization and the seller's details.
 
 use booking::State;
-use booking::identity::organizations::{Organization, Seller};
+use booking::identity::brand::Seller;
+use booking::identity::organizations::Organization;
 use booking::ids::{EventId, OrganizationId, ShowtimeId};
 use booking::messages::MessageKind;
 use translations::{Messages, fill};
@@ -65,7 +66,7 @@ impl Footer {
         let (messages, _) = texts_and_formatter(Some(content.language));
         let texts = &messages.footer;
         let email = organization.brand.email.trim().to_owned();
-        let phone = organization.seller().map_or("", |seller| seller.phone.trim()).to_owned();
+        let phone = organization.brand.contact_phone().unwrap_or_default().trim().to_owned();
         let ways = match (email.is_empty(), phone.is_empty()) {
             (false, false) => texts.reply_or_call,
             (false, true) => texts.reply,

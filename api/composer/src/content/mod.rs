@@ -6,6 +6,8 @@
 //! - `exchanges`: exchanges, resale, and the choice after a cancellation
 //! - `holders`: transferred tickets
 //! - `money`: bank transfers, gift vouchers and invoices
+//! - `credit`: what is left on gift vouchers
+//! - `order_list`: the tickets and credit that somebody has asked for
 //! - `withdrawal`: withdrawing from the purchase of a gift voucher
 //! - `consent`: confirming consent to marketing
 //! - `mailings`: e-mails to all ticket holders of a showtime
@@ -18,12 +20,14 @@
 
 mod accounts;
 mod consent;
+mod credit;
 pub(crate) mod examples;
 mod exchanges;
 mod frame;
 mod holders;
 pub(crate) mod mailings;
 mod money;
+mod order_list;
 mod owners;
 mod queue;
 mod report;
@@ -44,7 +48,7 @@ use booking::finance::money::Money;
 use booking::ids::{RefundId, TicketId};
 use booking::messages::showtime::{ScheduleChange, ScheduleMessage};
 use booking::messages::{Message, MessageKind};
-use booking::selling::orders::{Order, OrderState, OrderStep, Ticket};
+use booking::selling::orders::{Order, OrderState, OrderStep, Ticket, TicketPlace};
 use documents::calendar;
 use documents::format::Formatter;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
@@ -76,6 +80,8 @@ pub(crate) struct Card {
     /// The same as `lines`, as labels and values. If there are any, the HTML version shows these instead.
     pub(crate) facts: Vec<(&'static str, String)>,
     pub(crate) link: Option<String>,
+    /// The label of a button for `link`. Without one, the URL is shown.
+    pub(crate) button: Option<&'static str>,
 }
 
 /// The data from which an e-mail is rendered.
@@ -103,10 +109,12 @@ pub(crate) struct EmailContent {
     pub(crate) refunds: Option<Section>,
     /// The cost breakdown as label and amount. The last row is the total.
     pub(crate) totals: Vec<(String, String)>,
-    /// The taxes that the total includes, as label and amount.
-    pub(crate) included_taxes: Vec<(String, String)>,
+    /// Below the total, as label and amount: the taxes that it includes, and what gift vouchers have paid.
+    pub(crate) below_total: Vec<(String, String)>,
     /// The button's label and URL.
     pub(crate) link: Option<(&'static str, String)>,
+    /// Whether the button stands before the cards, in an e-mail without a template.
+    pub(crate) has_button_first: bool,
     pub(crate) after: Vec<String>,
     /// An iCalendar attachment.
     pub(crate) calendar: Option<String>,
@@ -181,7 +189,7 @@ impl EmailContent {
             MessageKind::SaleOpens(showtime, language) => {
                 sale_alerts::content(composer, state, *showtime, language.as_deref(), now_ms)
             }
-            MessageKind::Tickets(_) => order(&|o| o.tickets()),
+            MessageKind::Tickets(_) => order(&|o| o.tickets(message)),
             MessageKind::Refund(id, refund) | MessageKind::RefundByGiftOrBank(id, refund) => order(&|o| {
                 let amounts = RefundAmounts::for_message(state, message, *id, *refund)?;
                 // A payment may have been reversed or charged back since this e-mail was queued.
@@ -202,7 +210,7 @@ impl EmailContent {
             MessageKind::Withdrawal(_, kind) => order(&|o| o.withdrawal(*kind, to)),
             MessageKind::Invoice(_, sequence) => order(&|o| o.invoice(*sequence, false)),
             MessageKind::InvoiceDue(_, sequence) => order(&|o| o.invoice(*sequence, true)),
-            MessageKind::OrderLinks(_) => order(&|o| o.orders(to)),
+            MessageKind::OrderLinks(_) => order(&|o| o.order_list(message)),
             MessageKind::Reseated(_, ticket) => order(&|o| o.reseated(*ticket, to)),
             MessageKind::TicketsVoided(_, refund) => order(&|o| o.void(*refund, to)),
             MessageKind::Reminder(item) => order(&|o| o.reminder(item, to)),
@@ -224,8 +232,8 @@ impl EmailContent {
             .organization(context.order.organization)
             .map(|organization| organization.name.to_string())
             .unwrap_or_default();
-        // The orders of one e-mail address may belong to several organizations.
-        let from = if let MessageKind::OrderLinks(_) = message.kind { String::new() } else { from };
+        // The orders of one e-mail address may belong to several organizations, so their list names its own sender.
+        let from = if let MessageKind::OrderLinks(_) = message.kind { email.from.clone() } else { from };
         Some(Self { language: context.texts.language, from, ..email })
     }
 }
@@ -251,6 +259,12 @@ impl<'a> OrderContext<'a> {
 
     fn ticket_link(&self, ticket: &Ticket) -> String {
         self.link(&format!("/t/{}", ticket.id), || self.composer.signer.ticket_token(ticket.id, ticket.generation))
+    }
+
+    /// A name that staff have entered, in the buyer's language.
+    fn translated<'n>(&'n self, name: &'n str) -> &'n str {
+        let organization = self.state.organization(self.order.organization);
+        organization.map_or(name, |organization| organization.brand.in_language(self.texts.language, name))
     }
 
     fn format_money(&self, amount: i64) -> String {
@@ -301,11 +315,10 @@ impl<'a> OrderContext<'a> {
     }
 
     fn venue(&self, view: &ShowtimeView) -> String {
-        let venue = self.state.venue(view.plan.venue).map(|venue| {
-            let parts = [&*venue.details.name, &venue.details.address, &venue.details.city];
-            parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
-        });
-        venue.unwrap_or_default()
+        self.state
+            .venue(view.plan.venue)
+            .map(|venue| documents::venue::name_and_address(&venue.details))
+            .unwrap_or_default()
     }
 
     /// A showtime's card: the event's title, the date, the venue and the places of `tickets`.
@@ -323,17 +336,18 @@ impl<'a> OrderContext<'a> {
         let start = notice.is_none().then(|| Formatter::format_clock(details.starts_at_ms, &details.zone));
         let venue = self.state.venue(view.plan.venue).map(|venue| venue.details.name.to_string());
         let places = self.formatter.format_places(view, tickets.iter().map(|ticket| ticket.place));
+        let has_seats = tickets.iter().any(|ticket| matches!(ticket.place, TicketPlace::Seat(_)));
         let facts = [
             (labels.date, notice.map_or_else(day, str::to_owned)),
-            (labels.starts, start.unwrap_or_default()),
+            (if view.is_timed_entry() { labels.entry } else { labels.starts }, start.unwrap_or_default()),
             (labels.venue, venue.unwrap_or_default()),
-            (labels.seats, places.join("\n")),
+            (if has_seats { labels.seats } else { labels.tickets }, places.join("\n")),
         ];
         Card {
             title: self.title(view),
             lines: lines.filter(|line| !line.is_empty()).collect(),
             facts: facts.into_iter().filter(|(_, value)| !value.is_empty()).collect(),
-            link: None,
+            ..Card::default()
         }
     }
 
@@ -486,22 +500,6 @@ impl<'a> OrderContext<'a> {
             content.variables.push(("planned", self.format_time(view, from_ms).into()));
         }
         Some(content)
-    }
-
-    fn orders(&self, to: &str) -> Option<EmailContent> {
-        let cards = self.state.upcoming_orders(to).filter_map(|order| {
-            let showtimes = order_showtimes(self.state, order)?;
-            let context = OrderContext { order: order.clone(), showtimes, ..*self };
-            let mut cards = context.cards(Ticket::is_valid);
-            cards.last_mut()?.link = Some(self.order_link(order));
-            Some(cards)
-        });
-        let cards: Vec<Card> = cards.flatten().collect();
-
-        let before = [self.greeting(), vec![self.texts.order_list.text.to_owned()]].concat();
-        let after = vec![self.texts.ignore_if_not_requested.to_owned(), self.texts.keep_links_private.to_owned()];
-        let subject = self.texts.order_list.subject.to_owned();
-        (!cards.is_empty()).then(|| EmailContent { subject, before, cards, after, ..EmailContent::default() })
     }
 }
 

@@ -10,7 +10,7 @@ use booking::ids::GiftId;
 use booking::ids::RefundId;
 use booking::messages::Message;
 use booking::messages::showtime::ScheduleChange;
-use booking::selling::orders::OrderState;
+use booking::selling::orders::{OrderState, Ticket};
 use documents::showtime_view::ShowtimeView;
 use translations::{EmailText, fill};
 
@@ -42,7 +42,7 @@ impl OrderContext<'_> {
     }
 
     /// Hides a voucher's code whenever links are hidden, because the code can be spent.
-    fn code<'c>(&self, code: &'c str) -> &'c str {
+    pub(super) fn code<'c>(&self, code: &'c str) -> &'c str {
         if self.links == Links::Shown { code } else { "…" }
     }
 
@@ -180,11 +180,32 @@ impl OrderContext<'_> {
         } else {
             texts.tickets_cancelled
         };
-        let subject = if amounts.returns_nothing() { texts.cancellation_subject } else { texts.subject };
+        let is_refunded = |ticket: &Ticket| refund.tickets.contains(&ticket.id);
+        let balances = self.refund_balance_cards(message, id);
+        let is_credit = amounts.in_money == 0 && self.order.refund_parts(id).count() == 1 && self.is_new_credit(id);
+        let subject = if amounts.returns_nothing() {
+            texts.cancellation_subject
+        } else if is_credit {
+            texts.credit_subject
+        } else {
+            texts.subject
+        };
         let mut content = self.base_content(EmailText { subject, text }, &[]);
+        if !refund.tickets.is_empty() {
+            // The order may have other showtimes too.
+            content.banner = self.buyer_content(self.texts.buttons.view_order, is_refunded).banner;
+            content.subject = fill(subject, &[("what", &content.banner.title)]);
+        }
         content.before.extend(self.money_back(message, id));
-        let cards = self.cards(|ticket| refund.tickets.contains(&ticket.id));
+        let cards = balances.into_iter().chain(self.cards(is_refunded)).collect();
         Some(EmailContent { cards, skips_template: true, ..content })
+    }
+
+    /// Whether a refund has gone to a voucher that was issued for it or for an earlier refund of the order.
+    fn is_new_credit(&self, id: RefundId) -> bool {
+        let (issued, credits) =
+            (self.state.issued_credit(&self.order), self.state.refund_gift_credits(self.order.id, id, u64::MAX));
+        credits.iter().any(|tender| tender.gift.is_some_and(|gift| issued.contains(&gift)))
     }
 
     pub(super) fn dispute_decided(&self, message: &Message, id: RefundId) -> EmailContent {
@@ -205,6 +226,7 @@ impl OrderContext<'_> {
             let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&code))];
             lines.push(fill(texts.to_gift_voucher, &values));
         }
+        let mut ways = lines.len();
         let is_withheld = |gift: &GiftId| self.state.withheld_credit(*gift) > 0;
         if !lines.is_empty() && self.state.credit_at_risk(&self.order).keys().any(is_withheld) {
             lines.push(texts.withheld.to_owned());
@@ -231,6 +253,11 @@ impl OrderContext<'_> {
                 (way_back, amounts.in_money),
             ]);
             (set_off, unpaid) = (set_off + amounts.set_off, amounts.unpaid);
+        }
+        ways += sentences.iter().filter(|(_, amount)| *amount > 0).count();
+        if ways > 1 {
+            let total = self.format_money(parts().map(|part| part.amount).sum());
+            lines.insert(0, fill(texts.total, &[("amount", &total)]));
         }
         for (text, amount) in sentences.into_iter().chain([(texts.still_to_pay, unpaid)]).filter(|(_, sum)| *sum > 0) {
             lines.push(fill(text, &[("amount", &self.format_money(amount))]));

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use booking::catalogue::prices::reductions::Reason;
 use booking::catalogue::prices::terms::CapReason;
 use booking::ids::TicketId;
+use booking::messages::Message;
 use booking::selling::orders::{Order, Ticket};
 use documents::receipt::{EXCHANGE_FEE, PRICE_DIFFERENCE, Receipt, TIER_FEES};
 use translations::fill;
@@ -43,7 +44,7 @@ pub(super) fn is_buyers(ticket: &Ticket) -> bool {
 }
 
 impl OrderContext<'_> {
-    pub(super) fn tickets(&self) -> Option<EmailContent> {
+    pub(super) fn tickets(&self, message: &Message) -> Option<EmailContent> {
         if !self.order.tickets.iter().any(Ticket::is_valid) {
             return None;
         }
@@ -55,7 +56,7 @@ impl OrderContext<'_> {
         self.texts.ticket.booked.clone_into(&mut content.banner.news);
         Some(EmailContent {
             totals: self.totals(),
-            included_taxes: self.included_taxes(),
+            below_total: [self.included_taxes(), self.gift_rows(message)].concat(),
             refunds: self.refund_section(|_| true),
             calendar: self.calendar(),
             confirms_tickets: true,
@@ -103,7 +104,8 @@ impl OrderContext<'_> {
             return Stub { place: String::new(), lines: Vec::new(), number };
         };
         let showtime = (count > 1 && self.has_several_showtimes()).then(|| self.showtime_name(view));
-        let kind = ticket.line(&self.order).map(|line| view.ticket_type_name(line.tier, line.ticket_type).to_owned());
+        let kind = ticket.line(&self.order).map(|line| view.ticket_type_name(line.tier, line.ticket_type));
+        let kind = kind.map(|name| self.translated(name).to_owned());
         let position = (count > 1)
             .then(|| fill(self.texts.ticket.position, &[("nth", &nth.to_string()), ("n", &count.to_string())]));
         let kind: Vec<String> = kind.into_iter().chain(position).filter(|part| !part.is_empty()).collect();
@@ -135,7 +137,7 @@ impl OrderContext<'_> {
                 TIER_FEES => texts.fees,
                 EXCHANGE_FEE => self.texts.exchange.fee,
                 PRICE_DIFFERENCE => self.texts.exchange.price_difference,
-                name => name,
+                name => self.translated(name),
             };
             totals.push((name.to_owned(), self.format_money(fee.amount)));
         }
@@ -152,7 +154,7 @@ impl OrderContext<'_> {
             let Some((view, line)) = self.showtimes.get(usize::from(ticket.part)).zip(ticket.line(&self.order)) else {
                 continue;
             };
-            let kind = view.ticket_type_name(line.tier, line.ticket_type);
+            let kind = self.translated(view.ticket_type_name(line.tier, line.ticket_type));
             let kind = if kind.is_empty() { self.formatter.texts.ticket } else { kind };
             let name = if self.has_several_showtimes() { format!("{kind}, {}", view.title()) } else { kind.to_owned() };
             match rows.iter_mut().find(|(known, price, _)| *known == name && *price == line.price) {

@@ -6,7 +6,6 @@ use booking::ids::VenueId;
 use booking::selling::orders::Ticket;
 use documents::format::Formatter;
 use documents::showtime_view::ShowtimeView;
-use documents::venue_notes;
 use translations::fill;
 
 use super::OrderContext;
@@ -59,22 +58,27 @@ impl OrderContext<'_> {
     }
 
     /// The local time at which doors open, as `HH:MM`. Empty if the organization has not set how long before the start
-    /// doors open.
+    /// doors open, and for a slot.
     pub(super) fn doors_open(&self, view: &ShowtimeView) -> String {
         let minutes = self.state.mailing_settings(self.order.organization).doors_minutes;
-        if minutes == 0 {
+        if minutes == 0 || view.is_timed_entry() {
             return String::new();
         }
         let details = &view.showtime.details;
         Formatter::format_clock(details.starts_at_ms.saturating_sub(u64::from(minutes) * 60_000), &details.zone)
     }
 
-    /// The times of the selected tickets' showtimes, and the way to each of their venues.
+    /// The times of the selected tickets' showtimes, their notes on access, and the way to each of their venues.
     pub(super) fn visit_sections(&self, is_selected: impl Fn(&Ticket) -> bool) -> Vec<Section> {
         let showtimes = self.showtimes_with(is_selected);
         let times = showtimes.iter().filter_map(|(view, _)| self.line_about(view, showtimes.len(), self.times(view)));
         let times = Section { heading: self.texts.visit.on_the_day, lines: times.collect(), link: None };
-        let mut sections = if times.lines.is_empty() { Vec::new() } else { vec![times] };
+        let access = showtimes.iter().filter_map(|(view, _)| {
+            let note = self.state.event(view.showtime.event)?.details.accessibility.to_string();
+            self.line_about(view, showtimes.len(), note)
+        });
+        let access = Section { heading: self.formatter.texts.event_access, lines: access.collect(), link: None };
+        let mut sections: Vec<Section> = [times, access].into_iter().filter(|one| !one.lines.is_empty()).collect();
         let mut venues: Vec<VenueId> = Vec::new();
         for (view, _) in &showtimes {
             if !venues.contains(&view.plan.venue) {
@@ -94,8 +98,8 @@ impl OrderContext<'_> {
         let (details, texts) = (&view.showtime.details, &self.texts.visit);
         let doors = Some(self.doors_open(view)).filter(|time| !time.is_empty());
         let doors = doors.map(|time| fill(texts.doors, &[("time", &time)]));
-        let end =
-            details.ends_at_ms.map(|ms| fill(texts.ends, &[("time", &Formatter::format_clock(ms, &details.zone))]));
+        let ends = if view.is_timed_entry() { texts.slot_ends } else { texts.ends };
+        let end = details.ends_at_ms.map(|ms| fill(ends, &[("time", &Formatter::format_clock(ms, &details.zone))]));
         let age = self.state.event(view.showtime.event).and_then(|event| event.details.age_limit);
         let age = age.map(|years| self.formatter.texts.minimum_age.replace("{}", &years.to_string()));
         [doors, end, age].into_iter().flatten().collect::<Vec<_>>().join(" ")
@@ -103,7 +107,7 @@ impl OrderContext<'_> {
 
     pub(super) fn directions(&self, view: &ShowtimeView) -> Option<Section> {
         let venue = &self.state.venue(view.plan.venue)?.details;
-        let notes = venue_notes::with_headings(self.state, view.plan.venue, Some(self.texts.language));
+        let notes = documents::venue::notes_with_headings(self.state, view.plan.venue, Some(self.texts.language));
         let notes = notes.into_iter().map(|(heading, text)| format!("{heading}: {text}"));
         Some(Section {
             heading: self.texts.visit.getting_here,
@@ -131,7 +135,7 @@ impl OrderContext<'_> {
         let texts = &self.texts.visit;
         let now_ms = self.state.now_ms();
         let Some(terms) = self.state.refund_terms(&self.order, ticket, now_ms) else {
-            return texts.no_refund.to_owned();
+            return if view.is_timed_entry() { texts.slot_no_refund } else { texts.no_refund }.to_owned();
         };
         let Some(until_ms) = terms.until_ms else { return texts.refund_after_change.to_owned() };
         let until = self.format_time(view, until_ms);

@@ -49,11 +49,12 @@ pub(super) fn anchor(link: &str, attributes: &str, label: &str) -> String {
 }
 
 /// The cards, and the QR code for banking apps if there is one.
-pub(crate) fn showtimes(content: &EmailContent) -> String {
+pub(crate) fn showtimes(content: &EmailContent, branding: &Branding) -> String {
     let mut out = String::new();
     for card in &content.cards {
         let has_title = content.cards.len() > 1 || card.title != content.banner.title;
         out.push_str(&if card.facts.is_empty() { boxed_card(card) } else { fact_card(card, has_title) });
+        out.extend(card.button.zip(card.link.as_deref()).map(|(label, link)| button_to(link, label, branding)));
     }
     if let Some((caption, _)) = &content.qr {
         out.push_str(&paragraph(&format!(
@@ -64,12 +65,14 @@ pub(crate) fn showtimes(content: &EmailContent) -> String {
     out
 }
 
-fn card_link(link: &str) -> String {
-    anchor(link, &format!("class=\"ink\" style=\"{INK};word-break:break-all\""), &markup(link))
+/// The link of a card that has no button.
+fn card_link(card: &Card) -> Option<String> {
+    let link = card.link.as_deref().filter(|_| card.button.is_none())?;
+    Some(anchor(link, &format!("class=\"ink\" style=\"{INK};word-break:break-all\""), &markup(link)))
 }
 
 fn boxed_card(card: &Card) -> String {
-    let rest = card.lines.iter().map(|line| markup(line)).chain(card.link.as_deref().map(card_link));
+    let rest = card.lines.iter().map(|line| markup(line)).chain(card_link(card));
     format!(
         "{TABLE} class=\"soft\" style=\"background:#f5eff0;border-radius:12px;margin:0 0 16px\"><tr><td class=\"ink\" \
          style=\"padding:16px 20px;{FONT};font-size:16px;line-height:24px;{INK}\">\
@@ -104,7 +107,7 @@ fn fact_card(card: &Card, has_title: bool) -> String {
         };
     }
     out.push_str("</table>\n");
-    out.extend(card.link.as_deref().map(|link| paragraph(&card_link(link))));
+    out.extend(card_link(card).map(|link| paragraph(&link)));
     out
 }
 
@@ -153,7 +156,7 @@ pub(crate) fn sections<'a>(sections: impl Iterator<Item = &'a Section>, branding
     out
 }
 
-/// The cost breakdown, with the taxes that the total includes below it.
+/// The cost breakdown, with its notes below the total.
 pub(crate) fn totals(content: &EmailContent) -> String {
     let Some((total, rows)) = content.totals.split_last() else { return String::new() };
     let (texts, _) = texts_and_formatter(Some(content.language));
@@ -172,15 +175,18 @@ pub(crate) fn totals(content: &EmailContent) -> String {
         row("ink", &format!("font-size:16px;{INK}"), line);
     }
     row("ink", &format!("font-size:16px;font-weight:700;{INK}"), total);
-    for tax in &content.included_taxes {
-        row("dim", &format!("font-size:14px;{MUTED}"), tax);
+    for line in &content.below_total {
+        row("dim", &format!("font-size:14px;{MUTED}"), line);
     }
     out + "</table></div>\n"
 }
 
 /// The e-mail's button, in the organization's colour.
 pub(crate) fn button(content: &EmailContent, branding: &Branding) -> String {
-    let Some((label, link)) = &content.link else { return String::new() };
+    content.link.as_ref().map(|(label, link)| button_to(link, label, branding)).unwrap_or_default()
+}
+
+fn button_to(link: &str, label: &str, branding: &Branding) -> String {
     let [button, _] = &branding.buttons;
     // Outlook uses the cell's colour; all other clients use the link's.
     let style = format!(

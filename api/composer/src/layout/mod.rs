@@ -119,7 +119,7 @@ pub(crate) fn text(content: &EmailContent, body: &str) -> String {
                 parts.push(content.tickets.note.clone());
             }
             BodyBlock::Totals => {
-                let rows = content.totals.iter().chain(&content.included_taxes);
+                let rows = content.totals.iter().chain(&content.below_total);
                 parts.push(rows.map(|(name, amount)| format!("{name}: {amount}")).collect::<Vec<_>>().join("\n"));
             }
             BodyBlock::Button => parts.extend(content.link.iter().map(|(label, link)| format!("{label}:\n{link}"))),
@@ -179,7 +179,7 @@ mod tests {
             tickets: EnclosedTickets { stubs, ..EnclosedTickets::default() },
             visit: vec![section("Getting here")],
             refunds: Some(section("Refunds")),
-            included_taxes: vec![(text(), "1".to_owned())],
+            below_total: vec![(text(), "1".to_owned())],
             footer: Some(Footer {
                 email: text(),
                 phone: text(),

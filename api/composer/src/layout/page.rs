@@ -148,7 +148,7 @@ fn body_rows(content: &EmailContent, branding: &Branding, body: &str) -> (String
                 }
             }
             BodyBlock::SmallPrint => is_small = true,
-            BodyBlock::Showtimes => current.push_str(&blocks::showtimes(content)),
+            BodyBlock::Showtimes => current.push_str(&blocks::showtimes(content, branding)),
             BodyBlock::Tickets => {
                 let tickets = blocks::tickets(content);
                 if !tickets.is_empty() {

@@ -33,7 +33,7 @@ pub struct PassContent {
 pub struct PassAdmission {
     pub code: String,
     pub place: TicketPlace,
-    /// The name of the ticket's type.
+    /// The name of the ticket's type, with the place's note on access.
     pub kind: String,
 }
 
@@ -52,12 +52,14 @@ impl PassContent {
             (state.organization(order.organization)?, &state.venue(showtime_view.plan.venue)?.details);
         let admission = if serial.admits(ticket) {
             let line = ticket.line(order)?;
-            let kind = showtime_view.ticket_type_name(line.tier, line.ticket_type).to_owned();
+            let name = showtime_view.ticket_type_name(line.tier, line.ticket_type);
+            let name = organization.brand.in_language(formatter.texts.language, name);
+            let note = formatter.access_note(&showtime_view, ticket.place);
+            let kind = note.map_or_else(|| name.to_owned(), |note| format!("{name} ({note})"));
             Some(PassAdmission { code: code_of(order, ticket)?, place: ticket.place, kind })
         } else {
             None
         };
-        let address: Vec<&str> = [&*venue.address, &*venue.city].into_iter().filter(|text| !text.is_empty()).collect();
         Some(Self {
             serial,
             booking_reference: order.booking_reference(),
@@ -66,7 +68,7 @@ impl PassContent {
             organizer: organization.name.to_string(),
             color: organization.brand.accent.map_or(DEFAULT_ACCENT, Into::into),
             venue: venue.name.to_string(),
-            address: address.join("\n"),
+            address: crate::venue::address(venue, "\n"),
             notice: match showtime_view.showtime.details.state {
                 ShowtimeState::Cancelled => Some(formatter.texts.cancelled),
                 ShowtimeState::Postponed => Some(formatter.texts.postponed),

@@ -4,12 +4,13 @@ mod pdf;
 
 use booking::State;
 use booking::catalogue::ShowtimeState;
+use booking::finance::money::Money;
 use booking::selling::orders::{Order, Ticket, TicketPlace};
+use translations::fill;
 
 use crate::format::Formatter;
 use crate::pdf_page::Rgb;
 use crate::showtime_view::ShowtimeView;
-use crate::venue_notes;
 pub use pdf::{DEFAULT_ACCENT, render};
 
 pub struct PrintedTicket {
@@ -28,7 +29,7 @@ pub struct PrintedTicket {
     /// Labels and values: ticket type, price, entrance, holder, booking reference and ticket number.
     fields: Vec<(String, String)>,
     terms: Vec<String>,
-    /// The venue's notes for visitors, each with its heading. They are printed only if there is room.
+    /// The event's note on access and the venue's notes, each with its heading. They are printed only if there is room.
     notes: Vec<(&'static str, String)>,
     /// A sentence with the URL that shows the original spelling. It is printed only if the fonts lack a character.
     transliteration_note: String,
@@ -64,12 +65,19 @@ impl PrintedTicket {
             TicketPlace::Seat(_) => texts.seat,
             TicketPlace::Area(_) => texts.area,
         };
-        let kind = showtime_view.ticket_type_name(line.tier, line.ticket_type).to_owned();
-        let money = booking::finance::money::Money { amount: line.unit_total(), ..order.total };
+        let organization = state.organization(order.organization)?;
+        let kind =
+            organization.brand.in_language(texts.language, showtime_view.ticket_type_name(line.tier, line.ticket_type));
+        let money = |amount| formatter.format_money(Money { amount, ..order.total });
+        let price = if line.discount > 0 {
+            fill(texts.discounted_price, &[("price", &money(line.unit_total())), ("discount", &money(line.discount))])
+        } else {
+            money(line.unit_total())
+        };
         let holder = ticket.holder.as_ref().map_or(&*order.buyer.name, |holder| &*holder.name);
         let fields = [
-            (texts.ticket, kind),
-            (texts.price, formatter.format_money(money)),
+            (texts.ticket, kind.to_owned()),
+            (texts.price, price),
             (texts.entrance, showtime_view.entrance(ticket.place).unwrap_or_default()),
             (texts.holder, holder.to_owned()),
             (texts.booking_reference, order.booking_reference().to_string()),
@@ -81,24 +89,27 @@ impl PrintedTicket {
             None => texts.no_refund.to_owned(),
         });
         terms.extend(event.age_limit.map(|years| texts.minimum_age.replace("{}", &years.to_string())));
-        let address = [&*venue.address, &*venue.city].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>();
+        let mut notes = crate::venue::notes_with_headings(state, showtime_view.plan.venue, Some(language));
+        if !event.accessibility.is_empty() {
+            notes.insert(0, (texts.event_access, event.accessibility.to_string()));
+        }
         Some(Self {
-            organizer: state.organization(order.organization)?.name.to_string(),
+            organizer: organization.name.to_string(),
             heading: texts.ticket,
             title: event.title.to_string(),
             date_time: format_time(details.starts_at_ms),
             venue: venue.name.to_string(),
-            address: address.join(", "),
+            address: crate::venue::address(venue, ", "),
             warning: warning.to_owned(),
             place: (place, formatter.format_place(showtime_view, ticket.place)),
-            color: state.organization(order.organization)?.brand.accent.map(Into::into),
+            color: organization.brand.accent.map(Into::into),
             fields: fields
                 .into_iter()
                 .filter(|(_, value)| !value.is_empty())
                 .map(|(name, value)| (name.to_owned(), value))
                 .collect(),
             terms,
-            notes: venue_notes::with_headings(state, showtime_view.plan.venue, Some(language)),
+            notes,
             transliteration_note: texts.transliteration_note.replace("{}", page_url),
             language: language.to_owned(),
         })

@@ -1,5 +1,6 @@
 //! `/api/v1/events`: creating, reading, updating and deleting events. An event is a production, which has showtimes.
-//! `check` lists what an event lacks, `normalize` normalises its texts, and `questions` has its questions for buyers.
+//! `check` lists what an event lacks, `description` renders its Markdown, `normalize` normalises its texts, and
+//! `questions` has its questions for buyers.
 
 use std::collections::BTreeMap;
 
@@ -27,6 +28,7 @@ use crate::json::time::Time;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
 
 pub(crate) mod check;
+pub(crate) mod description;
 pub(crate) mod normalize;
 pub(crate) mod questions;
 
@@ -72,6 +74,10 @@ pub(crate) struct EventBody {
     /// A one-sentence summary.
     #[serde(default)]
     summary: Box<str>,
+    /// Up to five translations of the summary, by language, such as `de`.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(value_type = BTreeMap<String, String>)]
+    summaries: BTreeMap<Box<str>, Box<str>>,
     /// The full description, in Markdown.
     #[serde(default)]
     description: Box<str>,
@@ -152,6 +158,13 @@ pub(crate) struct EventJson {
     path: String,
     #[serde(flatten)]
     body: EventBody,
+    /// With `html=true`: the description as HTML.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    description_html: Option<String>,
+    /// With `html=true`: its translations as HTML.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(value_type = BTreeMap<String, String>)]
+    descriptions_html: BTreeMap<Box<str>, String>,
     created_at: Time,
 }
 
@@ -160,6 +173,7 @@ impl EventBody {
         Self {
             title: d.title.clone(),
             summary: d.summary.clone(),
+            summaries: d.summaries.0.clone().unwrap_or_default(),
             description: d.description.clone(),
             descriptions: d.descriptions.0.clone().unwrap_or_default(),
             timed_entry: d.timed_entry.is_some(),
@@ -192,7 +206,8 @@ impl EventBody {
             title: self.title,
             summary: self.summary,
             description: self.description,
-            descriptions: Added(Some(normalize::descriptions(self.descriptions)?).filter(|all| !all.is_empty())),
+            summaries: normalize::by_language("summaries", self.summaries, |text| !text.trim().is_empty())?,
+            descriptions: normalize::by_language("descriptions", self.descriptions, |text| !text.trim().is_empty())?,
             timed_entry: Added(self.timed_entry.then_some(())),
             category: normalize::category(&self.category),
             tags: normalize::tags(&self.tags),
@@ -230,6 +245,8 @@ pub(crate) fn event_json(e: &Event, intervals: Option<u8>, state: &booking::Stat
         organization: e.organization,
         path: event_path(e),
         body: EventBody { images, ..EventBody::new(&e.details, intervals) },
+        description_html: None,
+        descriptions_html: BTreeMap::new(),
         created_at: Time(e.created_at_ms),
     }
 }
@@ -277,16 +294,33 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     super::cached(&app, key, &request.headers, make).await
 }
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct EventQuery {
+    #[serde(default)]
+    html: bool,
+    consistency: Option<Consistency>,
+}
+
 #[utoipa::path(get, path = "/api/v1/events/{event}", tag = "Catalogue", summary = "Get an event",
+    params(("html" = Option<bool>, Query, description = "Also return the descriptions as the event's page shows them")),
     responses((status = 200, description = "The event", body = EventJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
     Id(id): Id<EventId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    let state = app.read(request.consistency(Consistency::Local)?).await?;
+    let query: EventQuery = request.query()?;
+    let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let event = visibility::event(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
-    let response = state.ok(&event_json(event, *event.intervals, &state))?;
+    let mut json = event_json(event, *event.intervals, &state);
+    if query.html {
+        let EventBody { description: main, descriptions: translations, .. } = &json.body;
+        json.description_html = Some(description::html(main));
+        json.descriptions_html =
+            translations.iter().map(|(tag, text)| (tag.clone(), description::html(text))).collect();
+    }
+    let response = state.ok(&json)?;
     Ok(match images::etag_variant(&event.details.images, &state) {
         Some(variant) => response.variant(event.version, &variant),
         None => response.version(event.version),

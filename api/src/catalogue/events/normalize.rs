@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State as AxumState;
+use booking::Added;
 use search::names::key;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -49,16 +50,21 @@ pub(super) fn languages(tags: &[Box<str>]) -> Result<Vec<Box<str>>, Problem> {
     Ok(all)
 }
 
-/// Normalises the language tags. An empty text is no translation.
-pub(super) fn descriptions(texts: BTreeMap<Box<str>, Box<str>>) -> Result<BTreeMap<Box<str>, Box<str>>, Problem> {
+/// Normalises the language tags of a member's translations. Those that `keep` refuses are no translations.
+pub(crate) fn by_language<T, const RULES: u32>(
+    member: &str,
+    mut translations: BTreeMap<Box<str>, T>,
+    keep: impl Fn(&mut T) -> bool,
+) -> Result<Added<BTreeMap<Box<str>, T>, RULES>, Problem> {
+    translations.retain(|_, translation| keep(translation));
     let mut all = BTreeMap::new();
-    for (language, text) in texts.into_iter().filter(|(_, text)| !text.trim().is_empty()) {
-        if language_tag(language.trim()).is_none_or(|tag| all.insert(tag.into(), text).is_some()) {
-            let detail = format!("descriptions: {language:?} is not a language tag such as de, or is given twice");
-            return Err(Kind::RuleViolated.detail(detail).with("pointer", "/descriptions"));
+    for (language, translation) in translations {
+        if language_tag(language.trim()).is_none_or(|tag| all.insert(tag.into(), translation).is_some()) {
+            let detail = format!("{member}: {language:?} is not a language tag such as de, or is given twice");
+            return Err(Kind::RuleViolated.detail(detail).with("pointer", format!("/{member}")));
         }
     }
-    Ok(all)
+    Ok(Added(Some(all).filter(|all| !all.is_empty())))
 }
 
 /// Parses a language tag (RFC 5646, section 2.1) and returns it in its conventional letter case. Its parts are

@@ -145,6 +145,7 @@ impl ExampleBuilder<'_> {
             questions: Vec::new(),
             state: EventState::Published,
             descriptions: Added(None),
+            summaries: Added(None),
             timed_entry: Added(None),
             exchanges: Added(None),
             resale: Added(None),

@@ -1,5 +1,5 @@
-//! `/images/{file}`: a stored JPEG, its crop for link previews, or the same picture as WebP. Only the JPEG is stored
-//! and replicated, because e-mails and PDFs need it. Each node derives the others on request and keeps them in memory.
+//! `/images/{file}`: a stored picture, its crop for link previews, an icon of it, or the same picture as WebP. Only
+//! JPEG and a logo's PNG are stored and replicated. Each node derives the others on request and keeps them in memory.
 
 use std::time::Duration;
 
@@ -19,7 +19,11 @@ const CACHE_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 /// connection.
 const CONVERSION_WAIT: Duration = Duration::from_millis(500);
 
-/// A parsed file name: the hash of the stored JPEG, and the requested rendition.
+/// The sizes of icons, in pixels.
+pub(super) const ICON_SIDES: [u16; 3] = [64, 180, 512];
+const PNG_SIGNATURE: &[u8] = b"\x89PNG";
+
+/// A parsed file name: the hash of the stored file, and the requested rendition.
 pub(crate) struct FileName {
     hash: [u8; 32],
     rendition: Rendition,
@@ -31,6 +35,8 @@ enum Rendition {
     /// Cropped for link previews, with this point in view.
     Preview(Focus),
     Webp,
+    /// A square with a side of this many pixels.
+    Icon(u16),
 }
 
 impl FromPath for FileName {
@@ -44,7 +50,11 @@ impl FileName {
         if let Some(name) = text.strip_suffix(".webp") {
             return Some(Self { hash: parse_hash(name)?, rendition: Rendition::Webp });
         }
-        let name = text.strip_suffix(".jpg")?;
+        if let Some((hash, side)) = text.strip_suffix(".png").and_then(|name| name.split_once('-')) {
+            let side = side.parse().ok().filter(|side| ICON_SIDES.contains(side))?;
+            return Some(Self { hash: parse_hash(hash)?, rendition: Rendition::Icon(side) });
+        }
+        let name = text.strip_suffix(".jpg").or_else(|| text.strip_suffix(".png"))?;
         let Some((hash, at)) = name.split_once('-') else {
             return Some(Self { hash: parse_hash(name)?, rendition: Rendition::Stored });
         };
@@ -62,6 +72,7 @@ impl FileName {
             Rendition::Stored => self.hash,
             Rendition::Preview(Focus { x, y }) => derived(&[x, y]),
             Rendition::Webp => derived(b"webp"),
+            Rendition::Icon(side) => derived(format!("icon {side}").as_bytes()),
         }
     }
 }
@@ -70,40 +81,52 @@ impl FileName {
     description = "File names come from an image's `files`. Anyone who knows one can download the file, even before \
         the event is published; names cannot be guessed. With `-X-Y` before `.jpg`, the image is cropped to 1.91:1 \
         for link previews, keeping the point at X and Y per cent in view. With `.webp` instead of `.jpg` you get a \
-        smaller WebP, or the JPEG if the node is too busy to convert it.",
-    responses((status = 200, description = "The image", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/webp")))))]
+        smaller WebP, or the JPEG if the node is too busy to convert it. With `-64.png`, `-180.png` or `-512.png` you \
+        get a square icon.",
+    responses((status = 200, description = "The image",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/webp"), (Vec<u8> = "image/png")))))]
 pub(crate) async fn file(
     AxumState(app): AxumState<App>,
     Id(name): Id<FileName>,
     _: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let key = name.key();
-    let media_type = if matches!(name.rendition, Rendition::Webp) { "image/webp" } else { "image/jpeg" };
-    let cacheable =
-        |file| ApiResponse::bytes(media_type, file).with_etag(format!("\"{}\"", hex::encode(key)), CACHE_IMMUTABLE);
+    let cacheable = |file: Bytes| {
+        let lossy = if matches!(name.rendition, Rendition::Webp) { "image/webp" } else { "image/jpeg" };
+        let media_type = if file.starts_with(PNG_SIGNATURE) { "image/png" } else { lossy };
+        ApiResponse::bytes(media_type, file).with_etag(format!("\"{}\"", hex::encode(key)), CACHE_IMMUTABLE)
+    };
     if let Some(file) = app.catalogue.image_cache.get(&key) {
         return Ok(cacheable(file));
     }
-    let jpeg = load_file(&app, name.hash).await?;
+    let stored = load_file(&app, name.hash).await?;
     match name.rendition {
-        Rendition::Stored => Ok(cacheable(jpeg)),
+        Rendition::Stored => Ok(cacheable(stored)),
+        // Converting a logo would lose its transparency.
+        Rendition::Webp if stored.starts_with(PNG_SIGNATURE) => Ok(cacheable(stored)),
         Rendition::Preview(Focus { x, y }) => {
-            let cropped = app
-                .catalogue
-                .picture_pool
-                .run(move || pictures::preview(&jpeg, pictures::FocalPoint { x, y }, raft::FILE_BYTES_MAX))
-                .await?;
-            let cropped = Bytes::from(cropped.map_err(|_| Kind::Internal.problem())?);
-            app.catalogue.image_cache.insert(key, &cropped);
-            Ok(cacheable(cropped))
+            let crop = move || pictures::preview(&stored, pictures::FocalPoint { x, y }, raft::FILE_BYTES_MAX);
+            derive(&app, key, crop).await.map(cacheable)
         }
-        Rendition::Webp => match tokio::time::timeout(CONVERSION_WAIT, convert(&app, key, jpeg.clone())).await {
+        Rendition::Icon(side) => derive(&app, key, move || pictures::icon(&stored, side)).await.map(cacheable),
+        Rendition::Webp => match tokio::time::timeout(CONVERSION_WAIT, convert(&app, key, stored.clone())).await {
             Ok(Some(file)) => Ok(cacheable(file)),
             // Browsers go by the content type, not the file name. This fallback is not cacheable, so the next request
             // gets the WebP.
-            Ok(None) | Err(_) => Ok(ApiResponse::bytes("image/jpeg", jpeg)),
+            Ok(None) | Err(_) => Ok(ApiResponse::bytes("image/jpeg", stored)),
         },
     }
+}
+
+/// Makes a rendition on the pool for pictures, and caches it.
+async fn derive(
+    app: &App,
+    key: [u8; 32],
+    make: impl FnOnce() -> Result<Vec<u8>, pictures::Error> + Send + 'static,
+) -> Result<Bytes, Problem> {
+    let file = Bytes::from(app.catalogue.picture_pool.run(make).await?.map_err(|_| Kind::Internal.problem())?);
+    app.catalogue.image_cache.insert(key, &file);
+    Ok(file)
 }
 
 /// Converts a JPEG to WebP. Only one conversion runs at a time, so that many requests for the same poster share one

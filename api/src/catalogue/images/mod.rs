@@ -9,12 +9,15 @@ pub(crate) mod palette;
 pub(crate) use cache::ImageCache;
 pub(crate) use download::load_file;
 
+use std::slice;
+
 use axum::body::Bytes;
 use axum::extract::State as AxumState;
-use booking::State;
 use booking::catalogue::images::{EventImage, Focus, Image, ImageFile, ImageStyle};
 use booking::command::AddImage;
+use booking::identity::brand::Brand;
 use booking::ids::{ImageId, OrganizationId};
+use booking::{Added, State};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
@@ -66,13 +69,15 @@ pub(crate) struct ImageJson {
 }
 
 fn files(image: &Image) -> Vec<FileJson> {
+    let (files, extension) =
+        image.transparent.as_ref().map_or((&*image.files, "jpg"), |png| (slice::from_ref(png), "png"));
     let file = |f: &ImageFile| FileJson {
-        url: format!("/images/{}.jpg", hex::encode(f.hash)),
+        url: format!("/images/{}.{extension}", hex::encode(f.hash)),
         width: f.width,
         height: f.height,
         bytes: f.bytes,
     };
-    image.files.iter().map(file).collect()
+    files.iter().map(file).collect()
 }
 
 fn color(image: &Image) -> String {
@@ -84,7 +89,7 @@ fn focus(palette: Option<&ImageStyle>) -> Focus {
 }
 
 pub(crate) fn view(image: &Image, palette: Option<&ImageStyle>) -> ImageJson {
-    let widest = image.files.last();
+    let widest = image.transparent.as_ref().or(image.files.last());
     ImageJson {
         id: image.id,
         organization: image.organization,
@@ -151,6 +156,16 @@ pub(crate) fn preview_url(event_image: &EventImage, state: &State) -> Option<Str
     Some(format!("/images/{}-{x}-{y}.jpg", hex::encode(hash)))
 }
 
+/// The paths of an organization's icons, from its icon or else its logo: for a tab, an iPhone and a web app manifest.
+/// Home screens show transparent parts in black, so only the tab's icon has any.
+pub(crate) fn icon_urls(brand: &Brand, state: &State) -> Option<[String; 3]> {
+    let image = state.image(brand.icon.as_ref().or(brand.logo.as_ref())?.image)?;
+    let opaque = image.files.iter().find(|file| file.width >= download::ICON_SIDES[2]).or(image.files.last())?;
+    let [tab, iphone, manifest] = download::ICON_SIDES;
+    let files = [(image.transparent.as_ref().unwrap_or(opaque), tab), (opaque, iphone), (opaque, manifest)];
+    Some(files.map(|(file, side)| format!("/images/{}-{side}.png", hex::encode(file.hash))))
+}
+
 /// An entity tag suffix for a response with these pictures, because a focal point can change without a new version of
 /// the resource. `None` if all focal points are the default.
 pub(crate) fn etag_variant<'a>(event_image: impl IntoIterator<Item = &'a EventImage>, state: &State) -> Option<String> {
@@ -190,12 +205,25 @@ impl EventImageBody {
     }
 }
 
+#[derive(Deserialize)]
+struct UploadQuery {
+    #[serde(default)]
+    transparent: bool,
+}
+
+async fn store_file(app: &App, file: Vec<u8>, width: u16, height: u16) -> Result<ImageFile, Problem> {
+    let bytes = file.len() as u32;
+    Ok(ImageFile { hash: app.cluster.store_file(Bytes::from(file)).await?, width, height, bytes })
+}
+
 #[utoipa::path(post, path = "/api/v1/images", tag = "Catalogue", summary = "Upload an image",
     description = "A JPEG, PNG or WebP of up to 16 MiB and 40 megapixels, between 1:4 and 4:1 in shape. It is rotated \
         upright, converted to sRGB, stripped of metadata, placed on white if it is transparent, and saved as JPEG in \
         up to four widths (320, 640, 1,280 and 1,920 pixels). The response is sent when a majority of the nodes has \
-        the image on disk.\n\nUse the ID in an event's `images`, or as an organization's `logo` or `poster`. Unused \
-        images are deleted after a day.",
+        the image on disk.\n\nUse the ID in an event's `images`, or as an organization's `logo`, `icon` or `poster`. \
+        Unused images are deleted after a day.",
+    params(("transparent" = Option<bool>, Query,
+        description = "For a logo or an icon: if it is transparent, `files` has one PNG of up to 640 pixels instead")),
     request_body(content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/png"), (Vec<u8> = "image/webp"))),
     responses((status = 201, description = "The image", body = ImageJson)))]
 pub(crate) async fn create(
@@ -205,22 +233,22 @@ pub(crate) async fn create(
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
     request.must_have_media_type(&["image/jpeg", "image/png", "image/webp"])?;
-    let body = request.body.clone();
-    let processed = app
-        .catalogue
-        .picture_pool
-        .run(move || pictures::process(&body, raft::FILE_BYTES_MAX))
-        .await?
-        .map_err(|error| Kind::InvalidImage.detail(error.to_string()))?;
-    let mut files = Vec::with_capacity(processed.files.len());
+    let (body, query) = (request.body.clone(), request.query::<UploadQuery>()?);
+    let convert = move || {
+        let processed = pictures::process(&body, raft::FILE_BYTES_MAX)?;
+        Ok((processed, if query.transparent { pictures::transparent(&body)? } else { None }))
+    };
+    let converted: Result<_, pictures::Error> = app.catalogue.picture_pool.run(convert).await?;
+    let (processed, png) = converted.map_err(|error| Kind::InvalidImage.detail(error.to_string()))?;
+    let (mut files, mut transparent) = (Vec::with_capacity(processed.files.len()), Added(None));
     for picture in processed.files {
-        let bytes = Bytes::from(picture.jpeg);
-        let length = bytes.len() as u32;
-        let hash = app.cluster.store_file(bytes).await?;
-        files.push(ImageFile { hash, width: picture.width, height: picture.height, bytes: length });
+        files.push(store_file(&app, picture.jpeg, picture.width, picture.height).await?);
+    }
+    if let Some(picture) = png {
+        *transparent = Some(store_file(&app, picture.png, picture.width, picture.height).await?);
     }
     let id = app.mint(ImageId::mint);
-    let command = AddImage { id, organization, files, color: processed.color };
+    let command = AddImage { id, organization, files, color: processed.color, transparent };
     let written = app.commit(&request, organization, command).await?;
     let image = &written.reply;
     let palette = palette::store_palette(&app, &request, image, processed.background).await?;

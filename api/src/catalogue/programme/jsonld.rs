@@ -1,4 +1,5 @@
-//! `/api/v1/events/{event}/jsonld`: an event as schema.org data, with one `Event` for each showtime.
+//! `/api/v1/events/{event}/jsonld`: an event as schema.org data, with one `Event` for each showtime. The event's page
+//! has a shorter form.
 
 use axum::extract::State as AxumState;
 use booking::catalogue::{EventDetails, ShowtimeState};
@@ -9,9 +10,15 @@ use serde_json::{Map, Value, json};
 
 use super::{PublicEvent, PublicShowtime, base_url, find_public_event};
 use crate::app::App;
+use crate::catalogue::events::description;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
+
+/// The most showtimes in a page. Search engines show only the next few.
+const PAGE_SHOWTIMES_MAX: usize = 36;
+/// A page repeats the description for each showtime, so it has only the beginning.
+const PAGE_DESCRIPTION_CHARS_MAX: usize = 500;
 
 /// The schema.org event type that best matches the event's category.
 fn schema_type(details: &EventDetails) -> &'static str {
@@ -37,15 +44,20 @@ fn schema_type(details: &EventDetails) -> &'static str {
     }
 }
 
-fn common_fields(public_event: &PublicEvent, base: &str) -> Map<String, Value> {
+fn common_fields(public_event: &PublicEvent, base: &str, description_chars_max: usize) -> Map<String, Value> {
     let details = &public_event.event.details;
     let mut fields = Map::new();
     let mut put = |name: &str, value: Value| fields.insert(name.to_owned(), value);
     put("@type", schema_type(details).into());
     put("name", (*details.title).into());
-    let text = if details.description.is_empty() { &details.summary } else { &details.description };
+    let mut text = description::plain_text(&details.description);
+    if let Some((end, _)) = text.char_indices().nth(description_chars_max) {
+        text.truncate(text.split_at(end).0.rfind(char::is_whitespace).unwrap_or(end));
+        text.push('…');
+    }
+    let text = if text.is_empty() { &*details.summary } else { &text };
     if !text.is_empty() {
-        put("description", (**text).into());
+        put("description", text.into());
     }
     if !public_event.pictures.is_empty() {
         put("image", public_event.pictures.iter().map(|(path, _)| format!("{base}{path}")).collect());
@@ -90,9 +102,13 @@ fn venue_json(showing: &PublicShowtime) -> Value {
     object("Place", fields.into_iter().chain(geo))
 }
 
-fn showtime_json(public_event: &PublicEvent, showing: &PublicShowtime, base: &str) -> Value {
+fn showtime_json(
+    mut event: Map<String, Value>,
+    public_event: &PublicEvent,
+    showing: &PublicShowtime,
+    base: &str,
+) -> Map<String, Value> {
     let details = &showing.showtime.details;
-    let mut event = common_fields(public_event, base);
     let mut put = |name: &str, value: Value| event.insert(name.to_owned(), value);
     // An identifier must stay the same when the title changes.
     put("@id", format!("{base}/events/{}#{}", public_event.event.id, showing.showtime.id).into());
@@ -125,13 +141,41 @@ fn showtime_json(public_event: &PublicEvent, showing: &PublicShowtime, base: &st
         let offer = object("AggregateOffer", fields.into_iter().chain(from));
         put("offers", offer);
     }
-    Value::Object(event)
+    event
 }
 
-/// The JSON-LD graph of an event, with one node for each showtime.
-pub(crate) fn graph(public_event: &PublicEvent, base: &str) -> Value {
-    let showings: Vec<Value> = public_event.showtimes.iter().map(|s| showtime_json(public_event, s, base)).collect();
-    json!({ "@context": "https://schema.org", "@graph": showings })
+fn graph(events: impl Iterator<Item = Map<String, Value>>) -> Value {
+    json!({ "@context": "https://schema.org", "@graph": events.collect::<Vec<_>>() })
+}
+
+/// Slots are opening hours rather than events, so they are one `Event` from the first day to the last.
+fn slots_json(common: Map<String, Value>, public_event: &PublicEvent, base: &str) -> Option<Map<String, Value>> {
+    let open = || public_event.showtimes.iter().filter(|slot| !slot.showtime.is_called_off());
+    let offered =
+        open().min_by_key(|slot| (slot.showtime.details.state != ShowtimeState::OnSale, slot.tickets.is_sold_out()));
+    let day = |slot: &PublicShowtime| {
+        let local = format_local(slot.showtime.details.starts_at_ms, &slot.showtime.details.zone);
+        Value::from(local.split('T').next().unwrap_or_default())
+    };
+    let mut event = showtime_json(common, public_event, offered?, base);
+    event.remove("previousStartDate");
+    event.extend([
+        ("@id".to_owned(), format!("{base}/events/{}", public_event.event.id).into()),
+        ("startDate".to_owned(), day(open().next()?)),
+        ("endDate".to_owned(), day(open().next_back()?)),
+        ("eventStatus".to_owned(), "https://schema.org/EventScheduled".into()),
+    ]);
+    Some(event)
+}
+
+/// The JSON-LD for an event's page, from its coming showtimes.
+pub(crate) fn page_graph(public_event: &PublicEvent, base: &str) -> Value {
+    let common = common_fields(public_event, base, PAGE_DESCRIPTION_CHARS_MAX);
+    if public_event.event.details.timed_entry.is_some() {
+        return graph(slots_json(common, public_event, base).into_iter());
+    }
+    let next = public_event.showtimes.iter().take(PAGE_SHOWTIMES_MAX);
+    graph(next.map(|showing| showtime_json(common.clone(), public_event, showing, base)))
 }
 
 #[utoipa::path(get, path = "/api/v1/events/{event}/jsonld", tag = "Programme",
@@ -147,6 +191,10 @@ pub(crate) async fn read(
         let state = app.read(request.consistency(Consistency::Local)?).await?;
         (find_public_event(&state, id)?, state.index())
     };
-    let bytes = serde_json::to_vec(&graph(&public_event, base_url(&app))).map_err(|_| Kind::Internal.problem())?;
+    let base = base_url(&app);
+    let common = common_fields(&public_event, base, usize::MAX);
+    let events =
+        public_event.showtimes.iter().map(|showing| showtime_json(common.clone(), &public_event, showing, base));
+    let bytes = serde_json::to_vec(&graph(events)).map_err(|_| Kind::Internal.problem())?;
     Ok(ApiResponse::bytes("application/ld+json", bytes.into()).at_index(index).cache_publicly())
 }

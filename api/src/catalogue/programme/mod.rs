@@ -13,7 +13,7 @@ use std::sync::Arc;
 use booking::State;
 use booking::catalogue::{Event, Showtime, Venue};
 use booking::finance::money::Currency;
-use booking::ids::{EventId, OrganizationId};
+use booking::ids::{EventId, OrganizationId, ShowtimeId};
 
 use crate::app::App;
 use crate::catalogue::{images, visibility};
@@ -22,6 +22,10 @@ use tickets::TicketsLeft;
 
 /// The most showtimes of one event to include. Upcoming ones are kept first.
 const SHOWTIMES_MAX: usize = 1_000;
+/// The most slots that an event's page is made from. Its scripts load the others day by day.
+const SLOTS_MAX: usize = 100;
+/// How many of the showtimes that have begun are searched for one that is still running.
+const BEGUN_MAX: usize = 50;
 
 /// A public showtime with its venue, availability and price range.
 pub(crate) struct PublicShowtime {
@@ -68,31 +72,50 @@ pub(crate) fn base_url(app: &App) -> &str {
     app.config.public_urls.first().map_or("", |url| url.trim_end_matches('/'))
 }
 
-fn build_public_event(state: &State, event: &Arc<Event>) -> PublicEvent {
-    let mut public: Vec<_> =
-        state.showtimes_of(event.id).filter(|s| visibility::showtime_is_public(state, s)).collect();
-    // Past showtimes come last.
-    public.sort_by_key(|s| {
-        (s.details.ends_at_ms.unwrap_or(s.details.starts_at_ms) < state.now_ms(), s.details.starts_at_ms)
-    });
-    let showings: Vec<PublicShowtime> = public
-        .into_iter()
-        .take(SHOWTIMES_MAX)
-        .filter_map(|showtime| {
-            let inventory = state.inventory(showtime.id)?;
-            let venue = state.venue(inventory.plan().venue)?.clone();
-            let prices = prices(showtime, state.now_ms());
-            let changed_at_ms = showtime.changed_at_ms.max(state.venue_changed_at_ms(venue.id).unwrap_or_default());
-            Some(PublicShowtime {
-                showtime: showtime.clone(),
-                venue,
-                changed_at_ms,
-                tickets: TicketsLeft::of_showtime(state, showtime, state.now_ms()),
-                has_queue: state.has_queue(showtime.id),
-                prices,
-            })
-        })
-        .collect();
+fn public_showtime(state: &State, showtime: &Arc<Showtime>) -> Option<PublicShowtime> {
+    let venue = state.venue(state.inventory(showtime.id)?.plan().venue)?.clone();
+    Some(PublicShowtime {
+        showtime: showtime.clone(),
+        changed_at_ms: showtime.changed_at_ms.max(state.venue_changed_at_ms(venue.id).unwrap_or_default()),
+        venue,
+        tickets: TicketsLeft::of_showtime(state, showtime, state.now_ms()),
+        has_queue: state.has_queue(showtime.id),
+        prices: prices(showtime, state.now_ms()),
+    })
+}
+
+fn is_over(showtime: &Showtime, now_ms: u64) -> bool {
+    showtime.details.ends_at_ms.unwrap_or(showtime.details.starts_at_ms) < now_ms
+}
+
+fn with_all_showtimes(state: &State, event: &Arc<Event>) -> PublicEvent {
+    let mut public: Vec<_> = state.showtimes_of(event.id).filter(|one| visibility::is_public(event, one)).collect();
+    public.sort_by_key(|showtime| (is_over(showtime, state.now_ms()), showtime.details.starts_at_ms));
+    build_public_event(state, event, public.into_iter().take(SHOWTIMES_MAX))
+}
+
+/// An event with the showtimes that its page shows, in a time that does not depend on the number of past ones.
+pub(crate) fn with_coming_showtimes(state: &State, event: &Arc<Event>, now_ms: u64) -> PublicEvent {
+    let public = |from_ms, until_ms| {
+        let all = state.showtimes_of_by_start(event.id, (from_ms, ShowtimeId(0)), until_ms);
+        all.filter(|showtime| visibility::is_public(event, showtime))
+    };
+    if event.details.timed_entry.is_some() {
+        // The last slot says until when the event runs.
+        let mut coming = public(now_ms, u64::MAX);
+        let last = coming.next_back();
+        return build_public_event(state, event, coming.take(SLOTS_MAX).chain(last));
+    }
+    let running: Vec<_> = public(0, now_ms).rev().take(BEGUN_MAX).filter(|one| !is_over(one, now_ms)).collect();
+    build_public_event(state, event, running.into_iter().rev().chain(public(now_ms, u64::MAX)).take(SHOWTIMES_MAX))
+}
+
+fn build_public_event<'a>(
+    state: &State,
+    event: &Arc<Event>,
+    showtimes: impl Iterator<Item = &'a Arc<Showtime>>,
+) -> PublicEvent {
+    let showings = showtimes.filter_map(|showtime| public_showtime(state, showtime)).collect();
     let organizer = state.organization(event.organization).map_or_else(Box::default, |o| o.name.clone());
     let event_images = event.details.images.iter();
     let pictures = event_images.filter_map(|i| Some((images::widest_url(i, state)?, i.alt.clone()))).collect();
@@ -102,7 +125,7 @@ fn build_public_event(state: &State, event: &Arc<Event>) -> PublicEvent {
 /// Looks up a public event, whether listed or unlisted.
 pub(crate) fn find_public_event(state: &State, id: EventId) -> Result<PublicEvent, Problem> {
     let event = state.event(id).filter(|e| visibility::event_is_public(e)).ok_or_else(|| Kind::NotFound.problem())?;
-    Ok(build_public_event(state, event))
+    Ok(with_all_showtimes(state, event))
 }
 
 /// An organization's name and its listed events, the newest first.
@@ -113,5 +136,5 @@ pub(crate) fn listed_events(
 ) -> Result<(Box<str>, Vec<PublicEvent>), Problem> {
     let organization = state.organization(id).ok_or_else(|| Kind::NotFound.problem())?;
     let listed = state.events().rev().filter(|e| e.organization == id && visibility::event_is_listed(e));
-    Ok((organization.name.clone(), listed.take(max).map(|e| build_public_event(state, e)).collect()))
+    Ok((organization.name.clone(), listed.take(max).map(|e| with_all_showtimes(state, e)).collect()))
 }

@@ -5,6 +5,8 @@
 
 mod follow;
 
+use std::collections::BTreeMap;
+
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::catalogue::Showtime;
@@ -81,6 +83,13 @@ pub(crate) struct HitJson {
     title: Vec<PieceJson>,
     /// The matching part of the summary or description, or its beginning.
     snippet: Vec<PieceJson>,
+    /// The translations of the summary, by language; absent if `snippet` has a match.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<BTreeMap<String, String>>)]
+    summaries: Option<BTreeMap<Box<str>, Box<str>>>,
+    /// Whether the showtimes are entry slots.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) timed_entry: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     image: Option<EventImageBody>,
     #[schema(value_type = String)]
@@ -108,8 +117,9 @@ pub(crate) struct HitJson {
 }
 
 impl HitJson {
-    pub(crate) fn snippet_text(&self) -> String {
-        self.snippet.iter().map(|piece| piece.text.as_str()).collect()
+    pub(crate) fn snippet_text(&self, language: &str) -> String {
+        let translated = self.summaries.as_ref().and_then(|all| all.get(language)).map(ToString::to_string);
+        translated.unwrap_or_else(|| self.snippet.iter().map(|piece| piece.text.as_str()).collect())
     }
 }
 
@@ -218,12 +228,15 @@ fn hit_json(state: &State, caller: &Caller, hit: &Hit, now_ms: u64) -> Option<Hi
     let tickets = EventTickets::new(state, visible.clone().map(|(_, current)| current), now_ms);
     let next = tickets.next.and_then(|next| visible.clone().find(|(_, current)| current.id == next.id));
     let listed = visible.take(SHOWTIMES_LISTED_MAX);
+    let snippet = pieces(&hit.snippet);
     Some(HitJson {
         id: event.id,
         path,
         organization: event.organization,
         title: pieces(&hit.title),
-        snippet: pieces(&hit.snippet),
+        summaries: event.details.summaries.0.clone().filter(|_| !snippet.iter().any(|piece| piece.found)),
+        snippet,
+        timed_entry: event.details.timed_entry.map(|()| true),
         image: event.details.images.first().map(|i| EventImageBody::with_details(i, state)),
         category: event.details.category.clone(),
         tags: event.details.tags.clone(),

@@ -140,14 +140,13 @@ impl ShowtimeFilter {
 
     /// The organization whose showtimes have to be scanned, or `None` to scan all.
     fn owner(&self, state: &State) -> Option<OrganizationId> {
-        let of_event = || Some(state.event(self.event?)?.organization);
         let of_venue = || Some(state.venue(self.venue?)?.organization);
-        self.organization.or_else(of_event).or_else(of_venue)
+        self.organization.or_else(of_venue)
     }
 
     fn matches(&self, ListedShowtime { showtime, event, venue }: &ListedShowtime) -> bool {
         let state = ShowtimeStateJson::from_state(showtime.details.state);
-        self.event.is_none_or(|id| event.id == id)
+        self.organization.is_none_or(|id| event.organization == id)
             && self.venue.is_none_or(|id| venue.id == id)
             && self.states.as_ref().is_none_or(|states| states.contains(&state))
     }
@@ -157,7 +156,7 @@ impl ShowtimeFilter {
     description = "Showtimes of all events you can list, earliest first. A page may have fewer items than `limit`; \
         the list ends when `next_cursor` is null.",
     params(("organization" = Option<String>, Query, description = "Only of this organization"),
-        ("event" = Option<String>, Query, description = "Only of this event"),
+        ("event" = Option<String>, Query, description = "Only of this event, which may be unlisted"),
         ("venue" = Option<String>, Query, description = "Only at this venue"),
         ("state" = Option<String>, Query, description = "Only in this state, or in one of several separated by commas",
             example = "on_sale,closed"),
@@ -175,12 +174,17 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
         let after = after.filter(|after| after.0 >= from_ms);
         let from =
             after.map_or((from_ms, ShowtimeId(0)), |ListCursor(at_ms, id)| (at_ms, ShowtimeId(id.0.saturating_add(1))));
-        let showtimes = state.showtimes_by_start(owner, from, until_ms).take(most);
-        showtimes.filter_map(|showtime| ListedShowtime::load(state, showtime)).collect()
+        let load = |showtime| ListedShowtime::load(state, showtime);
+        match filter.event {
+            Some(event) => state.showtimes_of_by_start(event, from, until_ms).take(most).filter_map(load).collect(),
+            None => state.showtimes_by_start(owner, from, until_ms).take(most).filter_map(load).collect(),
+        }
     };
     let caller = &request.caller;
     let is_listed = |listed: &ListedShowtime| {
-        filter.matches(listed) && visibility::lists_showtime(caller, &listed.event, &listed.showtime)
+        // Whoever names an unlisted event can list its showtimes anyway.
+        let is_named = filter.event.is_some() && visibility::is_public(&listed.event, &listed.showtime);
+        filter.matches(listed) && (is_named || visibility::lists_showtime(caller, &listed.event, &listed.showtime))
     };
     // Scan up to an organization's quota of showtimes, so that in a list of its future ones only the last page has
     // fewer than `limit` items.

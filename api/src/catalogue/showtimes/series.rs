@@ -1,8 +1,8 @@
 //! `/api/v1/events/{event}/showtimes/series`: creates up to 500 showtimes from a recurrence rule, all or none.
 //!
 //! Times are wall-clock times in the showtimes' zone, so 20:00 stays 20:00 when the clocks change. A time that the
-//! clocks skip is moved later by the length of the gap, and for a time that occurs twice the first is used. The
-//! response lists both kinds.
+//! clocks skip is moved later by the length of the gap, or left out if it is a slot or the series has that later
+//! time too. For a time that occurs twice the first is used. The response lists all of these.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ use axum::extract::State as AxumState;
 use booking::command::{CreateShowtimes, ShowtimeTimes};
 use booking::ids::{EventId, ShowtimeId};
 use booking::limits;
-use documents::time::format_local;
+use documents::time::{format_local, timestamp};
 use jiff::civil::{Date, DateTime, Time as WallTime, Weekday};
 use jiff::tz::{AmbiguousOffset, TimeZone};
 use serde::{Deserialize, Serialize};
@@ -126,7 +126,8 @@ pub(crate) struct SeriesShowtimeJson {
 pub(crate) struct AdjustedTimeJson {
     /// The local time that was requested.
     wall_time: String,
-    /// `skipped` (the clocks jump over the time) or `repeated` (the time occurs twice, and the first is used).
+    /// `skipped` (the clocks jump over the time, so it is moved), `left_out` (they jump over it, and nothing is
+    /// created) or `repeated` (the time occurs twice, and the first is used).
     why: &'static str,
     local_starts_at: String,
 }
@@ -239,6 +240,29 @@ pub fn resolve_wall_time(at: DateTime, zone: &TimeZone) -> Result<(u64, Option<&
     ms.map(|ms| (ms, adjustment)).ok_or_else(|| malformed_body("", "expected times from 1970 to 9999"))
 }
 
+/// The starts in Unix ms, and the times that a change of the clocks affects.
+fn resolve_starts(
+    local_times: &BTreeSet<DateTime>,
+    zone: &str,
+    are_slots: bool,
+) -> Result<(Vec<u64>, Vec<AdjustedTimeJson>), Problem> {
+    let time_zone = TimeZone::get(zone).map_err(|_| Kind::Internal.problem())?;
+    let (mut starts, mut adjusted) = (Vec::new(), Vec::new());
+    for wall in local_times {
+        let (at_ms, adjustment) = resolve_wall_time(*wall, &time_zone)?;
+        let moved_to = time_zone.to_datetime(timestamp(at_ms));
+        let is_left_out = moved_to != *wall && (are_slots || local_times.contains(&moved_to));
+        if let Some(why) = if is_left_out { Some("left_out") } else { adjustment } {
+            let wall_time = wall.strftime("%Y-%m-%dT%H:%M").to_string();
+            adjusted.push(AdjustedTimeJson { wall_time, why, local_starts_at: format_local(at_ms, zone) });
+        }
+        starts.extend((!is_left_out).then_some(at_ms));
+    }
+    // A time that was moved may have overtaken the next one.
+    starts.sort_unstable();
+    Ok((starts, adjusted))
+}
+
 /// Parses the showtimes' common fields as strictly as a showtime's body. They must not include times, which the series
 /// sets.
 fn parse_common_fields(fields: &Map<String, Value>) -> Result<ShowtimeBody, Problem> {
@@ -257,7 +281,8 @@ fn parse_common_fields(fields: &Map<String, Value>) -> Result<ShowtimeBody, Prob
     summary = "Create a series of showtimes",
     description = "Creates up to 500 showtimes from a rule, from single dates, or both: all or none. Times are local \
         to the showtimes' `zone` (by default the venue's), so 20:00 stays 20:00 when the clocks change. A time that \
-        the clocks skip is moved forward, and of a time that occurs twice the first is taken; `adjusted` lists both.",
+        the clocks skip is moved forward, or left out with timed entry or if the series has the later time too. Of a \
+        time that occurs twice the first is taken. `adjusted` lists all of these.",
     params(("preview" = Option<bool>, Query, description = "Return the result without creating anything")),
     request_body = SeriesBody,
     responses((status = 201, description = "The showtimes", body = SeriesJson),
@@ -288,29 +313,19 @@ pub(crate) async fn create(
     if body.sales_end_minutes_before.is_some_and(|m| m > 100_000) {
         return Err(malformed_body("/sales_end_minutes_before", "expected at most 100000"));
     }
-    let time_zone = TimeZone::get(&details.zone).map_err(|_| Kind::Internal.problem())?;
     // The ids ascend in the order of `times`, so the sorted ids in the command's reply can be matched to `times` by
     // position.
     let id_base = (random_u128() << 16) & ((1 << 80) - 1);
-    let (mut times, mut adjusted) = (Vec::new(), Vec::new());
-    for (nth, wall) in (0_u128..).zip(&local_times) {
-        let (starts_at_ms, adjustment) = resolve_wall_time(*wall, &time_zone)?;
-        if let Some(why) = adjustment {
-            let wall_time = wall.strftime("%Y-%m-%dT%H:%M").to_string();
-            adjusted.push(AdjustedTimeJson {
-                wall_time,
-                why,
-                local_starts_at: format_local(starts_at_ms, &details.zone),
-            });
-        }
-        times.push(ShowtimeTimes {
-            id: ShowtimeId::mint(app.now_ms(), id_base | nth),
-            starts_at_ms,
-            ends_at_ms: body.duration_minutes.map(|m| starts_at_ms + u64::from(m) * 60_000),
-            on_sale_from_ms: details.on_sale_from_ms,
-            on_sale_until_ms: body.sales_end_minutes_before.map(|m| starts_at_ms.saturating_sub(u64::from(m) * 60_000)),
-        });
-    }
+    let has_slots = app.find(|state| state.event(event).map(|found| found.details.timed_entry.is_some())).await?;
+    let (starts, adjusted) = resolve_starts(&local_times, &details.zone, has_slots == Some(true))?;
+    let with_times = |(nth, starts_at_ms): (u128, u64)| ShowtimeTimes {
+        id: ShowtimeId::mint(app.now_ms(), id_base | nth),
+        starts_at_ms,
+        ends_at_ms: body.duration_minutes.map(|m| starts_at_ms + u64::from(m) * 60_000),
+        on_sale_from_ms: details.on_sale_from_ms,
+        on_sale_until_ms: body.sales_end_minutes_before.map(|m| starts_at_ms.saturating_sub(u64::from(m) * 60_000)),
+    };
+    let times: Vec<ShowtimeTimes> = (0..).zip(starts).map(with_times).collect();
     let to_json = |ids: Option<&[ShowtimeId]>| SeriesJson {
         zone: details.zone.to_string(),
         showtimes: times

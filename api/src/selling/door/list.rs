@@ -41,6 +41,9 @@ struct DoorTicketJson {
     number: TicketNumber,
     /// Section, row and number, or the name of the area.
     label: String,
+    /// `wheelchair`, `companion`, `restricted_view` or `aisle`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    attributes: Vec<&'static str>,
     ticket_type_name: String,
     /// With `names`: the ticket's holder, or else its buyer.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -134,6 +137,7 @@ fn page(state: &State, door: ShowtimeId, query: &DoorListQuery, after: Option<Or
                 label: showtime_view
                     .as_ref()
                     .map_or_else(String::new, |showtime_view| showtime_view.label(ticket.place)),
+                attributes: showtime_view.as_ref().map(|view| view.attribute_names(ticket.place)).unwrap_or_default(),
                 ticket_type_name: priced
                     .map_or("", |(view, l)| view.ticket_type_name(l.tier, l.ticket_type))
                     .to_owned(),

@@ -83,6 +83,9 @@ struct ProposalJson {
     /// Negative if money goes back.
     #[serde(skip_serializing_if = "Option::is_none")]
     difference: Option<MoneyJson>,
+    /// The free wheelchair spaces at any price; absent unless one of the tickets is for such a space.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    wheelchair_spaces: Option<usize>,
 }
 
 fn hold(view: &ShowtimeView, places: &PricedPlaces, old: Option<Replaced>) -> HoldJson {
@@ -114,6 +117,7 @@ fn proposal(state: &State, search: &ExchangeSearch<'_>, showtime: &Showtime) -> 
         labels: Vec::new(),
         hold: None,
         difference: None,
+        wheelchair_spaces: search.wheelchair_spaces(showtime),
     };
     if let ProposedPlaces::Found { places, difference, .. } = proposed
         && let Some(view) = ShowtimeView::current(state, showtime.id)
@@ -156,9 +160,8 @@ fn proposals(
             && !showtime.is_called_off()
             && visibility::showtime_is_public(state, showtime)
     };
-    let mut all: Vec<_> = state.showtimes_of(event.id).filter(|one| key(one) > after && is_listed(one)).collect();
-    all.sort_unstable_by_key(|showtime| key(showtime));
-    Ok(page(all.into_iter(), limit, |showtime| showtime.id, |showtime| proposal(state, &search, showtime)))
+    let all = state.showtimes_of_by_start(event.id, after, u64::MAX).filter(|one| key(one) > after && is_listed(one));
+    Ok(page(all, limit, |showtime| showtime.id, |showtime| proposal(state, &search, showtime)))
 }
 
 #[utoipa::path(get, path = "/api/v1/orders/{order}/exchanges/proposals", tag = "Holds and orders",

@@ -129,7 +129,7 @@ struct AreaTicketsBody {
     area: Box<str>,
     #[schema(minimum = 1, maximum = 500)]
     quantity: u32,
-    /// By default the tier's first type that is not hidden and has no quota.
+    /// By default the tier's first type that is not hidden, is not for companions and has no quota.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
     ticket_type: Option<Box<str>>,

@@ -24,7 +24,7 @@ use booking::selling::orders::{Order, Ticket, TicketNumber, TicketPlace, TicketS
 use documents::qr::QrMatrix;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use documents::ticket::PrintedTicket;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
@@ -34,7 +34,7 @@ use crate::http::caller::Caller;
 use crate::http::idempotency::hash_parts;
 use crate::http::pagination::Page;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest};
+use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 use crate::http::tokens::Tokens;
 use crate::json::time::Time;
@@ -114,6 +114,9 @@ struct SeatJson<'a> {
     section: &'a str,
     row: &'a str,
     number: &'a str,
+    /// `wheelchair`, `companion`, `restricted_view` or `aisle`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    attributes: Vec<&'static str>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -151,6 +154,7 @@ pub(crate) fn view<'a>(
             section,
             row,
             number,
+            attributes: showtime_view.attribute_names(ticket.place),
         }),
         entrance: showtime_view.entrance(ticket.place),
         tier,
@@ -335,10 +339,32 @@ async fn pdf_response(
     Ok(ApiResponse::bytes(PDF, file.into()))
 }
 
+/// Narrows an order's tickets or its calendar to one showtime.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ShowtimeQuery {
+    showtime: Option<ShowtimeId>,
+    consistency: Option<Consistency>,
+}
+
+impl ShowtimeQuery {
+    fn selects(&self, id: ShowtimeId) -> bool {
+        self.showtime.is_none_or(|only| only == id)
+    }
+
+    fn check(&self, order: &Order) -> Result<(), Problem> {
+        if self.showtime.is_some() && !order.parts.iter().any(|part| self.selects(part.showtime)) {
+            return Err(Kind::NotFound.detail("the order has no tickets for this showtime"));
+        }
+        Ok(())
+    }
+}
+
 #[utoipa::path(get, path = "/api/v1/orders/{order}/tickets", tag = "Holds and orders",
     summary = "List an order's tickets",
     description = "As JSON, or with `Accept: application/pdf` as a PDF of the valid tickets, one on each page; 409 \
         `conflict` if there are none. Valid tickets have their `code` for their holder and for staff with the scope `sell`.",
+    params(("showtime" = Option<String>, Query, description = "Only those for this showtime")),
     responses((status = 200, description = "The tickets",
             content((Page<TicketJson> = "application/json"),
         (String = "application/pdf")))))]
@@ -347,12 +373,15 @@ pub(crate) async fn list(
     Id(id): Id<OrderId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    let query: ShowtimeQuery = request.query()?;
+    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (order, showtime_views, index) = orders::find(&app, &request.caller, |s| s.order(id).cloned())?;
+    query.check(&order)?;
+    let is_selected = |ticket: &&Ticket| order.part_of(ticket).is_some_and(|part| query.selects(part.showtime));
     if request.prefers(PDF) {
         let (mut printable, mut last_problem) =
             (Vec::new(), Kind::Conflict.detail("the order has no tickets yet: it has not been paid"));
-        for ticket in &order.tickets {
+        for ticket in order.tickets.iter().filter(is_selected) {
             match check_code_access(&app, &request.caller, &order, ticket) {
                 Ok(()) => printable.push(ticket.id),
                 Err(problem) => last_problem = problem,
@@ -371,7 +400,7 @@ pub(crate) async fn list(
             ..view(&order, &showtime_views, ticket)?
         })
     };
-    let items: Vec<TicketJson> = order.tickets.iter().filter_map(with_code).collect();
+    let items: Vec<TicketJson> = order.tickets.iter().filter(is_selected).filter_map(with_code).collect();
     // The order's version covers neither the caller's access to the codes nor the signing key, so hash the codes into
     // the `ETag`.
     let codes: Vec<&[u8]> = items.iter().filter_map(|ticket| ticket.code.as_deref()).map(str::as_bytes).collect();

@@ -4,8 +4,11 @@
 pub(crate) mod access;
 pub(crate) mod sites;
 
+use std::collections::BTreeMap;
+
 use axum::extract::State as AxumState;
 use axum::http::{HeaderMap, header};
+use booking::identity::brand::Translations;
 use booking::ids::{EventId, OrganizationId};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -36,6 +39,13 @@ pub(crate) struct WidgetJson<'a> {
     organization: OrganizationId,
     #[serde(skip_serializing_if = "Option::is_none")]
     seller: Option<SellerJson>,
+    /// The organization's translations of names, by language.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<BTreeMap<String, BTreeMap<String, String>>>)]
+    translations: Option<&'a BTreeMap<Box<str>, Translations>>,
+    /// Whether the event's showtimes are entry slots.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    timed_entry: Option<bool>,
     #[schema(required = false)]
     payment: MethodJson<'a>,
 }
@@ -65,6 +75,8 @@ pub(crate) async fn read(
         nodes: app.config.public_urls.iter().map(|url| url.trim_end_matches('/').to_owned()).collect(),
         organization: event.organization,
         seller: organization.and_then(|organization| organization.seller()).map(SellerJson::new),
+        translations: organization.and_then(|organization| organization.brand.translations.as_ref()),
+        timed_entry: event.details.timed_entry.map(|()| true),
         payment: MethodJson::new(&app, &state, event.organization),
     };
     Ok(ApiResponse::ok(&json)?.at_index(state.index()).with_body_etag())

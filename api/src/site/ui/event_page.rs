@@ -1,17 +1,19 @@
 //! `/events/{event}`: an event's page at its canonical address. A binary without the web UI serves the same content as
 //! a plain page.
 
+use std::sync::Arc;
+
 use axum::extract::{Request, State as AxumState};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use booking::ids::EventId;
+use booking::catalogue::Event;
 use documents::escape::markup;
 
 use super::prerender::Renderer;
 use super::{shell, wants_html};
 use crate::app::App;
 use crate::catalogue::programme::address::{event_in_segment, event_path};
-use crate::catalogue::programme::{base_url, find_public_event};
+use crate::catalogue::programme::{base_url, with_coming_showtimes};
 use crate::catalogue::visibility;
 use crate::http::problem::{Kind, Problem};
 use crate::http::response::ApiResponse;
@@ -28,9 +30,9 @@ fn redirect(path: &str, query: Option<&str>) -> Result<Response, Problem> {
     Ok((StatusCode::MOVED_PERMANENTLY, headers).into_response())
 }
 
-fn plain_page(app: &App, id: EventId, headers: &HeaderMap) -> Result<Response, Problem> {
+fn plain_page(app: &App, event: &Arc<Event>, headers: &HeaderMap) -> Response {
     let state = app.cluster.state();
-    let public_event = find_public_event(&state, id)?;
+    let public_event = with_coming_showtimes(&state, event, app.now_ms());
     let renderer = Renderer::new(app, headers);
     let html = format!(
         "<!doctype html><html lang=\"{}\"><meta charset=\"utf-8\"><meta name=\"viewport\" \
@@ -38,14 +40,14 @@ fn plain_page(app: &App, id: EventId, headers: &HeaderMap) -> Result<Response, P
          <link rel=\"stylesheet\" href=\"/style.css\">{}</html>",
         renderer.language(),
         markup(&public_event.event.details.title),
-        markup(&public_event.event.details.summary),
-        shell::event_metadata(&public_event, base_url(app)),
+        markup(event.details.summary_in(renderer.language())),
+        shell::event_metadata(event, base_url(app)) + &shell::structured_data(&public_event, base_url(app)),
         renderer.event(&state, &public_event).html,
     );
     let mut response = ApiResponse::bytes("text/html; charset=utf-8", html.into()).with_body_etag().into_response();
     response.headers_mut().append(header::VARY, HeaderValue::from_static("accept-language"));
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(PLAIN_CSP));
-    Ok(response)
+    response
 }
 
 #[utoipa::path(get, path = "/events/{event}", tag = "Programme", summary = "Open an event's page",
@@ -68,6 +70,6 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: Request) -> Re
     }
     match Box::pin(shell::page(&app, &parts, true)).await {
         Some(page) => Ok(page),
-        None => plain_page(&app, event.id, &parts.headers),
+        None => Ok(plain_page(&app, &event, &parts.headers)),
     }
 }

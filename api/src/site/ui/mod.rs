@@ -5,7 +5,6 @@
 pub(crate) mod event_page;
 pub(crate) mod files;
 mod manifest;
-mod markdown;
 mod prerender;
 mod robots;
 mod shell;

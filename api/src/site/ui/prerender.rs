@@ -5,6 +5,7 @@
 //! moves when the scripts replace them. What follows has the class `late`: a browser that runs scripts shows it only if
 //! they take long.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use axum::http::HeaderMap;
@@ -20,6 +21,7 @@ use pictures::text_colour;
 use translations::{Programme as Texts, fill};
 
 use crate::app::App;
+use crate::catalogue::events::description;
 use crate::catalogue::images;
 use crate::catalogue::programme::tickets::{
     TicketsLeft, TicketsStatus, advertising_rank, is_or_will_be_on_sale, sales_begin_ms,
@@ -31,6 +33,7 @@ use crate::http::read_request::languages;
 /// The `sizes` of a page's hero image. It must match `ui/src`, or the image would be fetched twice.
 pub(super) const HERO_IMAGE_SIZES: &str = "(min-width: 44rem) 50vw, 100vw";
 const SHOWTIMES_MAX: usize = 200;
+const SLOTS_MAX: usize = 48;
 /// A longer summary stands below the booking button, as in `ui/src/pages/Event.svelte`.
 const SHORT_SUMMARY_MAX: usize = 110;
 const MARK: &str = "<svg viewBox=\"0 0 32 22\" width=\"32\" height=\"22\" aria-hidden=\"true\"><path d=\"M2 0h18v3h2V0h8a2 \
@@ -86,7 +89,7 @@ impl Prerendered {
             return;
         }
         let _ = write!(self.html, "<h2 class=\"rule\">{}</h2>", markup(heading));
-        super::markdown::push_html(&mut self.html, text);
+        self.html.push_str(&description::html(text));
     }
 }
 
@@ -102,6 +105,11 @@ pub(super) fn lead_event<'a>(state: &'a State, hits: &'a [HitJson]) -> Option<(&
         let image = state.event(hit.id)?.details.images.first()?;
         state.image(image.image).is_some().then_some((hit, image))
     })
+}
+
+fn next_venue<'a>(state: &'a State, hit: &HitJson) -> Option<&'a Venue> {
+    let next = state.showtime(hit.next_showtime.as_ref()?.id)?;
+    Some(state.venue(state.plan(next.details.plan)?.venue)?)
 }
 
 fn venue_and_city(venue: &Venue) -> String {
@@ -277,11 +285,7 @@ impl Renderer {
         let organization = state.organization(public_event.event.organization).map(|organization| &**organization);
         let mut page = self.begin(state, organization);
         page.set_title_size(&details.title);
-        let is_coming = |showing: &&PublicShowtime| {
-            let times = &showing.showtime.details;
-            times.ends_at_ms.unwrap_or(times.starts_at_ms) > self.now_ms
-        };
-        let coming: Vec<&PublicShowtime> = public_event.showtimes.iter().filter(is_coming).collect();
+        let coming: Vec<&PublicShowtime> = public_event.showtimes.iter().collect();
         let (mut venues, has_slots) = (Vec::<&Venue>::new(), details.timed_entry.is_some());
         for showing in &coming {
             if venues.iter().all(|venue| venue.id != showing.venue.id) {
@@ -295,9 +299,10 @@ impl Renderer {
             page.add_poster(state, poster);
         }
         let _ = write!(page.html, "<div class=\"hero-text\"><h1 class=\"show-title\">{}</h1>", markup(&details.title));
-        if !details.summary.is_empty() {
-            let long = if details.summary.chars().count() > SHORT_SUMMARY_MAX { " long" } else { "" };
-            let _ = write!(page.html, "<p class=\"say{long}\">{}</p>", markup(&details.summary));
+        let summary = details.summary_in(self.texts.language);
+        if !summary.is_empty() {
+            let long = if summary.chars().count() > SHORT_SUMMARY_MAX { " long" } else { "" };
+            let _ = write!(page.html, "<p class=\"say{long}\">{}</p>", markup(summary));
         }
         let age = details.age_limit.filter(|age| *age > 0).map(|age| fill(self.texts.ages, &[("n", &age.to_string())]));
         let _ = write!(
@@ -309,31 +314,32 @@ impl Renderer {
             age.unwrap_or_default(),
             self.texts.dates
         );
-        page.html.extend(coming.iter().take(SHOWTIMES_MAX).map(|showing| self.date_row(showing, has_slots)));
+        let listed = coming.iter().take(if has_slots { SLOTS_MAX } else { SHOWTIMES_MAX });
+        page.html.extend(listed.map(|showing| self.date_row(showing, has_slots)));
         let note = if coming.is_empty() { self.texts.no_dates } else { self.texts.fees_included };
         let _ = write!(page.html, "</ol><p class=\"rule\">{note}</p>");
         page.add_section(self.texts.about, details.description_in(self.texts.language));
         page.add_section(self.texts.access, &details.accessibility);
         for venue in venues {
-            let address = [&*venue.details.address, &*venue.details.city].into_iter().filter(|part| !part.is_empty());
-            page.add_section(&venue.details.name, &address.collect::<Vec<_>>().join(", "));
+            page.add_section(&venue.details.name, &documents::venue::address(&venue.details, ", "));
         }
         page.html.push_str("</div></main>");
         page
     }
 
     /// The next date of a hit with the number of dates, and a second line with venue, price and what is left.
-    fn hit_lines(&self, state: &State, hit: &HitJson) -> String {
+    fn hit_lines(&self, state: &State, hit: &HitJson, names_venue: bool) -> String {
         let Some(next) = hit.next_showtime.as_ref().and_then(|next| state.showtime(next.id)) else {
             return String::new();
         };
-        let venue = state.plan(next.details.plan).and_then(|plan| state.venue(plan.venue));
+        let venue = next_venue(state, hit).filter(|_| names_venue);
         let facts = [
-            venue.map(|venue| venue_and_city(venue)),
+            venue.map(venue_and_city),
             hit.tickets.and_then(|tickets| self.price(tickets, self.texts.price_from)),
             hit.tickets.and_then(|tickets| self.shortage(tickets)).map(str::to_owned),
         ];
-        let count = fill(self.texts.date_count, &[("n", &hit.showtimes_total.to_string())]);
+        let count = if hit.timed_entry.is_some() { self.texts.timed_entry } else { self.texts.date_count };
+        let count = fill(count, &[("n", &hit.showtimes_total.to_string())]);
         let count = if hit.showtimes_total > 1 { format!(" · {count}") } else { String::new() };
         let facts: Vec<String> = facts.into_iter().flatten().collect();
         format!("<p><strong>{}</strong>{count}<br>{}</p>", self.short_date(next), facts.join(" · "))
@@ -350,6 +356,8 @@ impl Renderer {
         let title = |hit: &HitJson| state.event(hit.id).map(|event| event.details.title.clone()).unwrap_or_default();
         let poster = organization.and_then(|organization| organization.brand.poster.as_ref()).filter(|_| !is_filtered);
         let lead = lead_event(state, hits).filter(|_| !is_filtered && poster.is_none());
+        let venues: BTreeSet<_> = hits.iter().filter_map(|hit| Some(next_venue(state, hit)?.id)).collect();
+        let names_venue = organization.is_none() || venues.len() > 1;
         let mut page = self.begin(state, organization);
         page.html.push_str("<main>");
         if let Some(poster) = poster {
@@ -366,8 +374,8 @@ impl Renderer {
                 "<div class=\"hero-text\"><h2 class=\"show-title\">{}</h2><p class=\"say\">{}</p>{}\
                  <a class=\"button main\" href=\"{}\">{}</a></div></article></section>",
                 markup(&title(hit)),
-                markup(&hit.snippet_text()),
-                self.hit_lines(state, hit),
+                markup(&hit.snippet_text(self.texts.language)),
+                self.hit_lines(state, hit, names_venue),
                 hit.path,
                 if is_sold_out { self.texts.details } else { self.texts.book_tickets }
             );
@@ -378,7 +386,7 @@ impl Renderer {
             self.texts.title
         );
         for hit in hits {
-            let (title, lines) = (markup(&title(hit)), self.hit_lines(state, hit));
+            let (title, lines) = (markup(&title(hit)), self.hit_lines(state, hit, names_venue));
             let _ = write!(page.html, "<li><h2><a href=\"{}\">{title}</a></h2>{lines}</li>", hit.path);
         }
         page.html.push_str("</ol></div></main>");

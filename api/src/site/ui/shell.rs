@@ -2,6 +2,7 @@
 //! and the API responses that the scripts need first. Links therefore have a preview, and the first view needs no
 //! second round trip. The programme and the pages of events also get their content (see `prerender`).
 
+use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -12,7 +13,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use booking::State;
-use booking::catalogue::Visibility;
+use booking::catalogue::{Event, Visibility};
 use booking::identity::organizations::Organization;
 use booking::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use booking::messages::contacts::Channel;
@@ -20,8 +21,8 @@ use documents::escape::{in_script, markup};
 
 use super::prerender::{self, HERO_IMAGE_SIZES, Prerendered, Renderer};
 use crate::app::App;
-use crate::catalogue::programme::address::event_in_segment;
-use crate::catalogue::programme::{PublicEvent, base_url, find_public_event, jsonld};
+use crate::catalogue::programme::address::{event_in_segment, event_path};
+use crate::catalogue::programme::{PublicEvent, base_url, jsonld, with_coming_showtimes};
 use crate::catalogue::{self, brand, events, images, search, showtimes, venues, visibility};
 use crate::finance::gift_vouchers::shop;
 use crate::http::problem::Problem;
@@ -32,6 +33,8 @@ use crate::http::response::ApiResponse;
 /// not used.
 const EVENTS_PAGE_SIZE: u32 = 24;
 const SHOWTIMES_PAGE_SIZE: u32 = 100;
+/// The most venues that an event's page embeds.
+const VENUES_MAX: usize = 4;
 /// The placeholder in the shell for the URL's title and meta tags.
 const HEAD_PLACEHOLDER: &str = "<!--head-->";
 const CONTENT_PLACEHOLDER: &str = "<!--content-->";
@@ -175,37 +178,45 @@ fn canonical_tags(url: &str) -> String {
     )
 }
 
-/// What search engines are told about an event: its canonical address, its schema.org data, and whether to list it.
-pub(super) fn event_metadata(public_event: &PublicEvent, base: &str) -> String {
-    let is_unlisted = public_event.event.details.visibility == Visibility::Unlisted;
-    format!(
-        "{}<script type=\"application/ld+json\">{}</script>{}",
-        canonical_tags(&format!("{base}{}", public_event.path)),
-        in_script(&jsonld::graph(public_event, base).to_string()),
-        if is_unlisted { NOINDEX } else { "" }
-    )
+/// What search engines are told on every page about an event: its canonical address, and whether to list it.
+pub(super) fn event_metadata(event: &Event, base: &str) -> String {
+    let is_unlisted = event.details.visibility == Visibility::Unlisted;
+    canonical_tags(&format!("{base}{}", event_path(event))) + if is_unlisted { NOINDEX } else { "" }
 }
 
-/// Adds what all pages about an event have in common. Returns the event if it is public.
-async fn add_event(app: &App, id: EventId, content: &mut PageContent) -> Option<PublicEvent> {
-    let (public_event, picture) = {
+/// The schema.org data, which only the event's own page has.
+pub(super) fn structured_data(public_event: &PublicEvent, base: &str) -> String {
+    let graph = in_script(&jsonld::page_graph(public_event, base).to_string());
+    format!("<script type=\"application/ld+json\">{graph}</script>")
+}
+
+/// Adds what all pages about an event have in common. `query` is the one with which the page's scripts read the event.
+/// Returns the event if it is public.
+async fn add_event(
+    app: &App,
+    id: EventId,
+    query: &str,
+    language: &str,
+    content: &mut PageContent,
+) -> Option<Arc<Event>> {
+    let (event, organizer, picture) = {
         let state = app.cluster.state();
-        let public_event = find_public_event(&state, id);
-        let first = public_event.as_ref().ok().and_then(|public_event| public_event.event.details.images.first());
+        let event = state.event(id).filter(|event| visibility::event_is_public(event))?.clone();
+        let first = event.details.images.first();
         let picture = first.and_then(|image| Some((images::preview_url(image, &state)?, image.alt.clone())));
-        (public_event, picture)
+        let organizer = state.organization(event.organization)?.name.clone();
+        (event, organizer, picture)
     };
-    let public_event = public_event.ok()?;
-    let details = &public_event.event.details;
-    content.set_title(&format!("{} · {}", details.title, public_event.organizer), &details.summary);
+    content.set_title(&format!("{} · {organizer}", event.details.title), event.details.summary_in(language));
     if let Some((path, alt)) = &picture {
         content.set_preview_image(app, path, alt);
     }
-    content.head.push_str(&event_metadata(&public_event, base_url(app)));
-    let url = format!("/api/v1/events/{id}");
-    content.embed_response(url, events::read(AxumState(app.clone()), Id(id), ReadRequest::default()).await);
-    add_branding(app, public_event.event.organization, content).await;
-    Some(public_event)
+    content.head.push_str(&event_metadata(&event, base_url(app)));
+    let url = format!("/api/v1/events/{id}{query}");
+    let response = events::read(AxumState(app.clone()), Id(id), ReadRequest::anonymous(url.parse().ok()?)).await;
+    content.embed_response(url, response);
+    add_branding(app, event.organization, content).await;
+    Some(event)
 }
 
 async fn add_gift_shop(app: &App, id: OrganizationId, content: &mut PageContent) {
@@ -245,7 +256,7 @@ pub(super) async fn page(app: &App, request: &Parts, is_known_page: bool) -> Opt
 async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_known_page: bool) -> ApiResponse {
     let uri = &request.uri;
     let mut content = PageContent::default();
-    let path = uri.path();
+    let (path, language) = (uri.path(), Renderer::new(app, &request.headers).language());
     let mut exists = is_known_page;
     if path == "/" {
         add_programme(app, request, &mut content).await;
@@ -256,11 +267,11 @@ async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_kn
         };
     } else if let Some(id) = showtime_with_queue(app, path) {
         // The seating plan is not preloaded, because most visitors have to queue and many never reach the seat map.
-        add_showtime_page(app, id, &mut content).await;
+        add_showtime_page(app, id, language, &mut content).await;
         let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
         content.redirect_without_scripts(&format!("/q/{id}/plain{query}"));
     } else if let Some(id) = path.strip_prefix("/s/").and_then(|id| id.parse::<ShowtimeId>().ok()) {
-        if let Some(plan) = add_showtime_page(app, id, &mut content).await {
+        if let Some(plan) = add_showtime_page(app, id, language, &mut content).await {
             // The geometry is the largest download that the seat map waits for.
             let _ = write!(
                 content.preload_links,
@@ -268,7 +279,7 @@ async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_kn
             );
         }
     } else if let Some(id) = ["/w/", "/q/"].iter().find_map(|page| path.strip_prefix(page)?.parse().ok()) {
-        add_showtime_page(app, id, &mut content).await;
+        add_showtime_page(app, id, language, &mut content).await;
     } else if let Some(id) = path.strip_prefix("/gift/").and_then(|id| id.parse().ok()) {
         add_gift_shop(app, id, &mut content).await;
     }
@@ -292,7 +303,7 @@ async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_kn
         markup(&nodes),
         markup(method)
     );
-    let _ = write!(content.head, "<link rel=\"manifest\" href=\"{}\">", super::manifest::PATH);
+    content.head.push_str(&super::manifest::links(&app.cluster.state()));
     if app.cluster.state().are_sales_closed() {
         content.head.push_str("<meta name=\"usher-closed\" content=\"yes\">");
     }
@@ -327,29 +338,25 @@ fn showtime_with_queue(app: &App, path: &str) -> Option<ShowtimeId> {
 }
 
 async fn add_event_page(app: &App, id: EventId, headers: &HeaderMap, content: &mut PageContent) -> bool {
-    let Some(public_event) = add_event(app, id, content).await else { return false };
-    {
-        let renderer = Renderer::new(app, headers);
+    let renderer = Renderer::new(app, headers);
+    let Some(event) = add_event(app, id, "", renderer.language(), content).await else { return false };
+    let venues: BTreeSet<_> = {
         let state = app.cluster.state();
+        let public_event = with_coming_showtimes(&state, &event, app.now_ms());
+        content.head.push_str(&structured_data(&public_event, base_url(app)));
         content.set_body(&renderer.event(&state, &public_event), renderer.language());
-        if let Some(poster) = public_event.event.details.images.first() {
+        if let Some(poster) = event.details.images.first() {
             content.preload_hero_image(&prerender::srcset(&state, poster));
         }
-    }
-    let url = format!("/api/v1/events/{id}/showtimes?limit={SHOWTIMES_PAGE_SIZE}");
-    let Ok(api_uri) = url.parse() else { return true };
-    let response = showtimes::list(AxumState(app.clone()), Id(id), ReadRequest::anonymous(api_uri)).await;
-    content.embed_response(url, response);
-    let venues: Vec<_> = {
-        let state = app.cluster.state();
-        let venue_of = |s: &Arc<booking::catalogue::Showtime>| state.plan(s.details.plan).map(|p| p.venue);
-        let mut all: Vec<_> = state.showtimes_of(id).filter_map(venue_of).collect();
-        all.sort_unstable();
-        all.dedup();
-        all.truncate(4);
-        all
+        public_event.showtimes.iter().map(|showing| showing.venue.id).collect()
     };
-    for venue in venues {
+    // The scripts read slots by day.
+    let url = format!("/api/v1/events/{id}/showtimes?limit={SHOWTIMES_PAGE_SIZE}");
+    if let Some(api_uri) = url.parse().ok().filter(|_| event.details.timed_entry.is_none()) {
+        let response = showtimes::list(AxumState(app.clone()), Id(id), ReadRequest::anonymous(api_uri)).await;
+        content.embed_response(url, response);
+    }
+    for venue in venues.into_iter().take(VENUES_MAX) {
         let response = venues::read(AxumState(app.clone()), Id(venue), ReadRequest::default()).await;
         content.embed_response(format!("/api/v1/venues/{venue}"), response);
     }
@@ -357,7 +364,7 @@ async fn add_event_page(app: &App, id: EventId, headers: &HeaderMap, content: &m
 }
 
 /// Embeds the responses that a showtime's page needs first. Returns the id of its plan if the showtime is public.
-async fn add_showtime_page(app: &App, id: ShowtimeId, content: &mut PageContent) -> Option<PlanId> {
+async fn add_showtime_page(app: &App, id: ShowtimeId, language: &str, content: &mut PageContent) -> Option<PlanId> {
     let response = showtimes::read(AxumState(app.clone()), Id(id), ReadRequest::default()).await;
     if response.is_err() {
         return None;
@@ -371,7 +378,7 @@ async fn add_showtime_page(app: &App, id: ShowtimeId, content: &mut PageContent)
     };
     let mut plan = None;
     if let Some(showtime) = showtime
-        && add_event(app, showtime.event, content).await.is_some()
+        && add_event(app, showtime.event, "", language, content).await.is_some()
     {
         plan = Some(showtime.details.plan);
     }

@@ -203,8 +203,13 @@ async fn palettes_of_older_images_are_computed_in_the_background() {
     let node = Node::start().await;
     let uploaded = upload(&node, &node.key, "", "image/png", poster([0xf3, 0xbf, 0xae], [0x0d, 0x34, 0x40])).await;
     let same = node.cluster.state().image(id(&uploaded.expect(201)).parse().unwrap()).unwrap().clone();
-    let older =
-        AddImage { id: ImageId(7), organization: same.organization, files: same.files.clone(), color: same.color };
+    let older = AddImage {
+        id: ImageId(7),
+        organization: same.organization,
+        files: same.files.clone(),
+        color: same.color,
+        transparent: booking::Added(None),
+    };
     let request = CommandRequest::from_node(Command::AddImage(older));
     node.cluster.propose(None, request).await.unwrap().outcome.unwrap();
     let path = format!("/api/v1/images/{}", ImageId(7));

@@ -1,7 +1,8 @@
 //! Tests of `api/src/catalogue`, through the router.
 
 pub(crate) mod brand;
-pub(crate) mod example;
+pub(crate) mod descriptions;
+mod example;
 pub(crate) mod images;
 pub(crate) mod plans;
 pub(crate) mod prices;

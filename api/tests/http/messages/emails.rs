@@ -24,7 +24,7 @@ async fn sell(node: &Node, fixture: &Fixture, places: &[&str]) -> Value {
     node.staff("POST", "/api/v1/orders", &body).await.expect(201)
 }
 
-fn newest_message(node: &Node) -> Arc<Message> {
+pub(crate) fn newest_message(node: &Node) -> Arc<Message> {
     node.cluster.state().messages_from(MessageId(0)).next_back().unwrap().clone()
 }
 

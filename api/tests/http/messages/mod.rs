@@ -1,5 +1,6 @@
 //! Tests of `api/src/messages`, through the router.
 
+mod after_buying;
 pub(crate) mod contacts;
 pub(crate) mod emails;
 pub(crate) mod mailings;

@@ -1,5 +1,6 @@
 //! Tests of `api/src/selling`, through the router.
 
+mod access;
 pub(crate) mod answers;
 pub(crate) mod booking_references;
 pub(crate) mod csv_exports;

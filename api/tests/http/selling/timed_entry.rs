@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::catalogue::runs::{another, read};
 use crate::messages::mailings::{sell, tick};
-use crate::support::{Fixture, Node, id};
+use crate::support::{Fixture, Node, id, showtime};
 
 async fn scan(node: &Node, door: &Fixture, order: &Value, slots: Option<&str>) -> Value {
     let body = json!({"ticket": order["tickets"][0]["number"], "slots": slots});
@@ -50,6 +50,78 @@ async fn one_door_serves_the_slots_of_a_day_and_asks_about_those_out_of_time() {
     clock.advance(48 * 3_600_000);
     tick(&node).await;
     assert_eq!(names("&names=true").await, json!([null, null, null]));
+}
+
+#[tokio::test]
+async fn slots_that_run_on_past_midnight_belong_to_the_evenings_door() {
+    let node = Node::start().await;
+    let first = Fixture::build(&node).await;
+    let mut slots = Vec::new();
+    // From half past eleven to two, a morning slot, and the next evening.
+    for time in ["17T23:30", "18T00:00", "18T02:00", "18T05:00", "18T22:00"] {
+        let slot = another(&node, &first, &format!("2099-05-{time}:00+02:00")).await;
+        slots.push((sell(&node, &slot, &["1-1"], "ada").await, slot));
+    }
+    for (door, served) in [(0, 0..3), (2, 0..3), (3, 3..5), (4, 3..5)] {
+        let list = read(&node, &slots[door].1, "/door-list?slots=day").await;
+        let listed: Vec<_> =
+            list["tickets"].as_array().unwrap().iter().map(|ticket| ticket["showtime"].clone()).collect();
+        assert_eq!(
+            listed,
+            slots[served].iter().map(|(_, slot)| json!(slot.showtime)).collect::<Vec<_>>(),
+            "door {door}"
+        );
+    }
+    for (slot, verdict) in [(0, "admitted"), (1, "admitted"), (4, "wrong_showtime")] {
+        assert_eq!(scan(&node, &slots[0].1, &slots[slot].0, Some("day")).await["verdict"], verdict);
+    }
+}
+
+/// Adds showtimes at local times in Berlin, and returns the response.
+pub(crate) async fn add_series(node: &Node, fixture: &Fixture, rule: Value) -> Value {
+    let mut common = showtime(&fixture.plan);
+    common.as_object_mut().unwrap().remove("starts_at");
+    let path = format!("/api/v1/events/{}/showtimes/series", fixture.event);
+    node.staff("POST", &path, &json!({"showtime": common, "rule": rule})).await.expect(201)
+}
+
+#[tokio::test]
+async fn a_time_that_the_clocks_skip_never_doubles_another() {
+    let node = Node::start().await;
+    let every_half_hour = ["01:00", "01:30", "02:00", "02:30", "03:00", "03:30"];
+    for (timed_entry, times, starts) in [
+        (true, &every_half_hour[..], &["01:00", "01:30", "03:00", "03:30"][..]),
+        (true, &["01:30", "02:15", "03:00"], &["01:30", "03:00"]),
+        (false, &["02:00", "02:30", "03:00"], &["03:00", "03:30"]),
+    ] {
+        let fixture = Fixture::build(&node).await;
+        let path = format!("/api/v1/events/{}", fixture.event);
+        node.staff("PATCH", &path, &json!({"timed_entry": timed_entry})).await.expect(200);
+        let series =
+            add_series(&node, &fixture, json!({"from": "2031-03-30", "until": "2031-03-30", "times": times})).await;
+        let created = series["showtimes"].as_array().unwrap().iter();
+        assert_eq!(created.map(|one| &one["local_starts_at"].as_str().unwrap()[11..16]).collect::<Vec<_>>(), starts);
+        assert_eq!(series["adjusted"][0]["why"], "left_out");
+    }
+}
+
+#[tokio::test]
+async fn an_unlisted_events_slots_are_listed_by_date_for_whoever_names_it() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    node.staff("PATCH", &format!("/api/v1/events/{}", fixture.event), &json!({"visibility": "unlisted"}))
+        .await
+        .expect(200);
+    let count = async |query: String| {
+        let list = node.buyer("GET", &format!("/api/v1/showtimes?{query}"), &Value::Null).await.expect(200);
+        list["items"].as_array().unwrap().len()
+    };
+    assert_eq!(
+        [count(format!("event={}", fixture.event)).await, count(format!("venue={}", fixture.venue)).await],
+        [1, 0]
+    );
+    node.staff("PATCH", &format!("/api/v1/events/{}", fixture.event), &json!({"state": "archived"})).await.expect(200);
+    assert_eq!(count(format!("event={}", fixture.event)).await, 0);
 }
 
 #[tokio::test]

@@ -23,7 +23,7 @@ pub use style::{Focus, ImageStyle};
 /// An image in one width.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ImageFile {
-    /// The SHA-256 of the JPEG file.
+    /// The SHA-256 of the file.
     pub hash: [u8; 32],
     /// In pixels.
     pub width: u16,
@@ -36,7 +36,7 @@ pub struct ImageFile {
 pub struct Image {
     pub id: ImageId,
     pub organization: OrganizationId,
-    /// The image in several widths, narrowest first.
+    /// The image as JPEG in several widths, narrowest first.
     pub files: Vec<ImageFile>,
     /// The average colour (RGB), shown as a placeholder while the image loads.
     pub color: [u8; 3],
@@ -48,6 +48,8 @@ pub struct Image {
     pub created_at_ms: u64,
     /// How pages display the image; `None` until its colours have been analysed.
     pub style: Added<ImageStyle, 9>,
+    /// A PNG that keeps the transparency of a logo, which the other files have on white.
+    pub transparent: Added<ImageFile, 11>,
 }
 
 impl Image {
@@ -84,6 +86,7 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddImage) -> Result<A
         unused_since_ms: Some(cx.now_ms),
         created_at_ms: cx.now_ms,
         style: Added(None),
+        transparent: c.transparent,
     });
     state.images.all.insert(&mut cx.journal, c.id, image.clone());
     cx.changes.push(Change::ImageAdded(c.id));
@@ -159,7 +162,7 @@ impl Index<Image> for ImageIndex {
         if let Some(at_ms) = image.purge_at_ms() {
             self.unused.set((at_ms, image.id), (), is_present);
         }
-        for ImageFile { hash, .. } in &image.files {
+        for ImageFile { hash, .. } in image.files.iter().chain(&*image.transparent) {
             self.files.set(hash, is_present);
         }
     }

@@ -49,7 +49,13 @@ fn check_ticket_types(tier: &PriceTier) -> Result<(), Rejection> {
     text::count("price_tiers.ticket_types", tier.types.len(), 1, limits::TICKET_TYPES_MAX)?;
     // "Sold out" and the waitlist rely on every free place being on sale with the default type.
     if tier.default_type().is_none() && tier.types.iter().any(|ticket_type| !ticket_type.hidden) {
-        return Err(Violation::EveryTypeHasQuota { tier: tier.name.clone() }.into());
+        let (is_for_companions, tier) = (!tier.types.iter().any(TicketType::is_for_everybody), tier.name.clone());
+        let violation = if is_for_companions {
+            Violation::OnlyCompanionTypes { tier }
+        } else {
+            Violation::EveryTypeHasQuota { tier }
+        };
+        return Err(violation.into());
     }
     if let [only] = &tier.types[..]
         && only.id.is_empty()

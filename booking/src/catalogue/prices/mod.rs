@@ -6,6 +6,7 @@
 //! - `places`: the prices that a hold or an order stores
 //! - `terms`, `reductions`: why a ticket costs less and what it then costs; the reasons as receipts name them
 //! - `quotas`: limits on the tickets of one type
+//! - `companions`: ticket types that are sold only with a wheelchair space
 //! - `vat`: which tax is VAT
 
 use serde::{Deserialize, Serialize};
@@ -16,6 +17,7 @@ use crate::ids::ShowtimeId;
 
 pub mod calculation;
 pub(crate) mod check;
+pub(crate) mod companions;
 pub mod places;
 pub(crate) mod quotas;
 pub mod reductions;
@@ -53,6 +55,8 @@ pub struct TicketType {
     pub hidden: bool,
     /// The most tickets with this id at the showtime, held or sold, in all tiers together.
     pub quota: Added<u32, 10>,
+    /// Present if a buyer can have only one such ticket for each of their wheelchair spaces.
+    pub companion: Added<(), 11>,
 }
 
 impl TicketType {
@@ -68,7 +72,13 @@ impl TicketType {
             max_per_order: crate::limits::PLACES_PER_ORDER_MAX,
             hidden: false,
             quota: Added(None),
+            companion: Added(None),
         }
+    }
+
+    /// Whether everybody can buy the type, without a voucher or a wheelchair space.
+    pub fn is_for_everybody(&self) -> bool {
+        !self.hidden && self.companion.is_none()
     }
 
     /// The price that applies at a given time, in minor units.
@@ -87,7 +97,7 @@ pub struct PriceTier {
     pub fees: i64,
     /// The names of the plan's categories that the tier covers. Each category is in at most one tier.
     pub categories: Vec<Box<str>>,
-    /// At least one. The first that is not hidden and has no quota is the default.
+    /// At least one. The first that is for everybody and has no quota is the default.
     pub types: Vec<TicketType>,
 }
 
@@ -99,7 +109,7 @@ impl PriceTier {
 
     /// The type that is sold when a request names none; `None` if all types are hidden.
     pub fn default_type(&self) -> Option<(u16, &TicketType)> {
-        (0_u16..).zip(&self.types).find(|(_, candidate)| !candidate.hidden && candidate.quota.is_none())
+        (0_u16..).zip(&self.types).find(|(_, candidate)| candidate.is_for_everybody() && candidate.quota.is_none())
     }
 }
 
@@ -190,9 +200,9 @@ impl Prices {
         Some(self.ticket_total(tier, price) + self.order_surcharges(price, 1, is_additional).total())
     }
 
-    /// The lowest and highest [`Prices::single_ticket_cost`] among a tier's visible types; `None` if all are hidden.
+    /// The lowest and highest [`Prices::single_ticket_cost`] among a tier's types for everybody, if it has any.
     pub fn cost_range(&self, tier: u16, now_ms: u64) -> Option<(i64, i64)> {
-        let visible = (0_u16..).zip(&self.tier(tier)?.types).filter(|(_, candidate)| !candidate.hidden);
+        let visible = (0_u16..).zip(&self.tier(tier)?.types).filter(|(_, candidate)| candidate.is_for_everybody());
         let costs =
             || visible.clone().filter_map(|(ticket_type, _)| self.single_ticket_cost(tier, ticket_type, now_ms));
         Some((costs().min()?, costs().max()?))

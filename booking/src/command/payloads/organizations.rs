@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::identity::api_keys::Scope;
-use crate::identity::organizations::Brand;
+use crate::identity::brand::Brand;
 use crate::ids::{KeyId, OrganizationId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -138,6 +138,9 @@ reasons! {
     ResaleNotOffered => "tickets for this event cannot be returned for resale",
     DuplicateVat { what: Box<str> } => "only one tax on {what} can be VAT",
     HoldForExchange => "these places are held for an exchange, and cannot be used for anything else",
+    CompanionWithoutSpace => "each companion's ticket needs a wheelchair space for the same showtime",
+    OnlyCompanionTypes { tier: Box<str> } => "{tier} needs one public ticket type that is not for companions",
+    NotAWebAddress { member: Box<str> } => "{member} must be an address that begins with https:// or http://",
 }
 
 reasons! {

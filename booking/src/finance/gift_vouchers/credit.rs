@@ -10,7 +10,7 @@ use crate::finance::books::ledger::{Posting, PostingId, PostingKind, post};
 use crate::finance::books::tenders::{Method, Tender};
 use crate::finance::gift_vouchers;
 use crate::finance::money::Money;
-use crate::ids::{CustomerId, GiftId, OrderId, RefundId};
+use crate::ids::{CustomerId, GiftId, OrderId, OrganizationId, RefundId};
 use crate::rules_version;
 use crate::selling::orders::{Order, OrderStep, add_step, change};
 use crate::state::{Context, State};
@@ -223,6 +223,17 @@ impl State {
         }
         let named = self.gift_vouchers.gifts.index().by_customer.range((id, GiftId(0))..=(id, GiftId(u128::MAX)));
         named.map(|((_, gift), ())| *gift).collect()
+    }
+
+    /// The credit of the record that brought an e-mail address, so that a mistaken merge cannot give anybody's money
+    /// away. An institution has none, because its addresses belong to different people.
+    pub fn credit_of_address(&self, organization: OrganizationId, email: &str) -> BTreeSet<GiftId> {
+        let customer = self.customer_by_email(organization, email);
+        let record = customer.and_then(|customer| self.record_of_address(customer.id, email));
+        record
+            .filter(|record| !record.details.is_institution)
+            .map(|one| self.credit_of_record(one.id))
+            .unwrap_or_default()
     }
 
     /// Includes that of merged records.

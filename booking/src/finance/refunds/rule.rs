@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::catalogue::prices::companions;
 use crate::command::rejection::{Rejection, Violation};
 use crate::rules_version;
 use crate::selling::orders::{Order, Ticket};
@@ -70,8 +71,10 @@ pub(super) fn check_buyer_refund(
     if tickets.iter().any(|ticket| ticket.admission.is_some()) {
         return Err(Violation::UsedTicketRefund.into());
     }
-    tickets.iter().try_fold(false, |keeps_fees, ticket| {
+    let keeps_fees = tickets.iter().try_fold(false, |keeps_fees, ticket| {
         let terms = state.refund_terms(order, ticket, now_ms).ok_or(Violation::NotRefundable)?;
-        if terms.is_open(now_ms) { Ok(keeps_fees || terms.keeps_fees) } else { Err(Violation::RefundTooLate.into()) }
-    })
+        if terms.is_open(now_ms) { Ok(keeps_fees || terms.keeps_fees) } else { Err(Violation::RefundTooLate) }
+    })?;
+    companions::check_giving_up(state, order, tickets.iter(), &[])?;
+    Ok(keeps_fees)
 }

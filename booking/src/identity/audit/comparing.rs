@@ -81,7 +81,7 @@ pub fn showtime(old: &ShowtimeDetails, new: &ShowtimeDetails) -> Vec<FieldChange
             let types = s.prices.tiers.iter().flat_map(|tier| tier.types.iter().map(move |t| (&tier.categories, t)));
             types
                 .map(|(seats, t)| {
-                    (seats, &t.description, &t.early, t.min_per_order, t.max_per_order, t.hidden, t.quota)
+                    (seats, &t.description, &t.early, t.min_per_order, t.max_per_order, t.hidden, t.quota, t.companion)
                 })
                 .collect::<Vec<_>>()
         });
@@ -118,7 +118,7 @@ fn event(old: &Event, c: &UpdateEvent) -> Vec<FieldChange> {
         .value("category", |e| text(&e.category))
         .value("age_limit", |e| e.age_limit.map(number))
         .pair("intervals", None, old.intervals.map(number), c.intervals.unwrap_or(*old.intervals).map(number))
-        .fact("summary", |e| &e.summary)
+        .fact("summary", |e| (&e.summary, &e.summaries))
         .fact("description", |e| (&e.description, &e.descriptions))
         .value("timed_entry", |e| on_or_off(e.timed_entry.is_some()))
         .fact("tags", |e| &e.tags)
@@ -161,9 +161,10 @@ fn organization(old: &Organization, c: &UpdateOrganization) -> Vec<FieldChange> 
         .pair("name", None, text(&old.name), text(&c.name))
         .fact("colour", |b| b.accent)
         .fact("email", |b| &b.email)
-        .fact("logo", |b| &b.logo)
+        .fact("phone", |b| &b.phone)
+        .fact("logo", |b| (&b.logo, &b.icon))
         .fact("poster", |b| &b.poster)
-        .fact("texts", |b| &b.texts)
+        .fact("texts", |b| (&b.texts, &b.links, &b.translations))
         .fact("seller", |b| &b.seller)
         .finish()
 }

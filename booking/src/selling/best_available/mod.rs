@@ -214,7 +214,7 @@ impl<'a> Search<'a> {
         if picked.len() != self.criteria.quantity as usize {
             return false;
         }
-        let wheelchairs = picked.iter().filter_map(|n| self.seat(*n)).filter(|s| is_wheelchair(s)).count();
+        let wheelchairs = picked.iter().filter_map(|n| self.seat(*n)).filter(|s| s.is_wheelchair_space()).count();
         let has_duplicates = picked.iter().enumerate().any(|(i, n)| picked.iter().skip(i + 1).any(|m| m == n));
         let fits = |n: &u32| self.inventory.is_free(*n) && self.seat(*n).is_some_and(|s| self.fits(*n, s));
         wheelchairs == self.criteria.accessible as usize && !has_duplicates && picked.iter().all(fits)
@@ -282,7 +282,7 @@ impl<'a> Search<'a> {
         let measure = |number: u32| {
             let seat = self.seat(number);
             let mean_distance = seat.map_or(0, |seat| self.distance(seat) / u64::from(quantity));
-            (mean_distance, u32::from(seat.is_some_and(is_wheelchair)))
+            (mean_distance, u32::from(seat.is_some_and(Seat::is_wheelchair_space)))
         };
         let (mut mean_distance, mut wheelchairs) = (0, 0);
         for number in stretch.clone() {
@@ -298,8 +298,4 @@ impl<'a> Search<'a> {
             (mean_distance, wheelchairs) = (mean_distance - removed, wheelchairs - wheelchair);
         }
     }
-}
-
-fn is_wheelchair(seat: &Seat) -> bool {
-    seat.attributes & attribute::WHEELCHAIR != 0
 }

@@ -1,7 +1,7 @@
 //! The fallback when no seats are adjacent: the nearest free seats, wherever they are. Companions sit as near the
 //! wheelchair seats as possible.
 
-use super::{Search, is_wheelchair};
+use super::Search;
 use crate::catalogue::plans::{Point, Run, attribute};
 
 /// The sort key of a free seat: penalty, squared distance, seat number.
@@ -26,8 +26,9 @@ impl Search<'_> {
         }
         let all = Run { first: 0, len: self.plan().seats.len() as u32 };
         let ranked = |number: u32| -> Option<SortKey> {
-            let seat =
-                self.seat(number).filter(|seat| self.fits(number, seat) && is_wheelchair(seat) == wheelchairs)?;
+            let seat = self
+                .seat(number)
+                .filter(|seat| self.fits(number, seat) && seat.is_wheelchair_space() == wheelchairs)?;
             let companion = seat.attributes & attribute::COMPANION != 0;
             // Companion seats rank first if the party includes a wheelchair user, and last otherwise.
             let penalty = u8::from(companion != (self.criteria.accessible > 0));

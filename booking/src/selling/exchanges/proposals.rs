@@ -6,7 +6,6 @@ use super::pairing::PlaceIds;
 use super::pricing::Pricing;
 use super::{ExchangeTerms, OldTickets, quote};
 use crate::catalogue::Showtime;
-use crate::catalogue::plans::attribute;
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::command::rejection::{Rejection, Violation};
 use crate::command::{AreaTickets, BestAvailable, PlaceHold, Replaced, SeatType, StaffTerms};
@@ -91,6 +90,12 @@ impl<'a> ExchangeSearch<'a> {
         }
     }
 
+    /// The free wheelchair spaces at any price; `None` if none of the tickets is for one.
+    pub fn wheelchair_spaces(&self, showtime: &Showtime) -> Option<usize> {
+        let is_needed = self.old.tickets.iter().any(|ticket| self.is_wheelchair_space(ticket));
+        self.state.inventory(showtime.id).filter(|_| is_needed).map(|inventory| inventory.free_wheelchair_spaces())
+    }
+
     /// What a hold of the proposed places must name, if the rules in force take that.
     pub fn replaced(&self) -> Option<Replaced> {
         let tickets = self.old.by_id.keys().copied().collect();
@@ -103,7 +108,9 @@ impl<'a> ExchangeSearch<'a> {
             TicketPlace::Seat(_) => {
                 // Every hall has a seat A1.
                 let old_plan = self.state.plan(self.order.part_of(ticket)?.places.plan)?;
-                plan.seat_number(&ids.place).filter(|_| old_plan.venue == plan.venue).map(TicketPlace::Seat)
+                let place = TicketPlace::Seat(plan.seat_number(&ids.place).filter(|_| old_plan.venue == plan.venue)?);
+                // Another plan of the same hall may have an ordinary seat there.
+                Some(place).filter(|place| plan.is_wheelchair_space(*place) || !self.is_wheelchair_space(ticket))
             }
             TicketPlace::Area(_) => plan.area_index(&ids.place).map(TicketPlace::Area),
         };
@@ -111,9 +118,8 @@ impl<'a> ExchangeSearch<'a> {
     }
 
     fn is_wheelchair_space(&self, ticket: &Ticket) -> bool {
-        let TicketPlace::Seat(seat) = ticket.place else { return false };
         let plan = self.order.part_of(ticket).and_then(|part| self.state.plan(part.places.plan));
-        plan.and_then(|plan| plan.seats.get(seat as usize)).is_some_and(|s| s.attributes & attribute::WHEELCHAIR != 0)
+        plan.is_some_and(|plan| plan.is_wheelchair_space(ticket.place))
     }
 
     fn other_places(&self, showtime: &Showtime, inventory: &Inventory) -> Vec<Option<TicketPlace>> {
@@ -123,15 +129,18 @@ impl<'a> ExchangeSearch<'a> {
             if !matches!(place, Some(TicketPlace::Area(_))) {
                 let has_tier = showtime.details.prices.tiers.iter().any(|tier| tier.id == ids.tier);
                 let (accessible, group) = by_tier.entry(has_tier.then_some(&ids.tier)).or_default();
-                *accessible += u32::from(self.is_wheelchair_space(ticket));
-                group.push(place);
+                // The wheelchair spaces come first, here and among the picked seats.
+                let is_space = self.is_wheelchair_space(ticket);
+                group.insert(if is_space { *accessible as usize } else { group.len() }, place);
+                *accessible += u32::from(is_space);
             }
         }
         for (tier, (accessible, group)) in by_tier {
             let (quantity, tier) = (group.len() as u32, tier.map(Box::from));
             let (pick, types) = Default::default();
             let criteria = BestAvailable { quantity, tier, section: None, accessible, spread: 0, pick, types };
-            let picked = best_available::pick(inventory, showtime, &criteria, &taken);
+            let mut picked = best_available::pick(inventory, showtime, &criteria, &taken);
+            picked.sort_by_key(|seat| !inventory.plan().is_wheelchair_space(TicketPlace::Seat(*seat)));
             for (nth, place) in group.into_iter().enumerate() {
                 *place = picked.get(nth).copied().map(TicketPlace::Seat);
             }
@@ -147,6 +156,18 @@ impl<'a> ExchangeSearch<'a> {
         inventory: &Inventory,
         places: &[Option<TicketPlace>],
     ) -> Option<PricedPlaces> {
+        let with = |keeps_companions| self.priced_with(showtime, inventory, places, keeps_companions);
+        // A companion who changes date alone pays like everybody else.
+        with(true).or_else(|| showtime.details.prices.has_companion_types().then(|| with(false))?)
+    }
+
+    fn priced_with(
+        &self,
+        showtime: &Showtime,
+        inventory: &Inventory,
+        places: &[Option<TicketPlace>],
+        keeps_companions: bool,
+    ) -> Option<PricedPlaces> {
         let (mut seats, mut types, mut areas) = (Vec::new(), Vec::new(), BTreeMap::<_, u32>::new());
         let replaced = self.replaced();
         for ((place, ids), ticket) in places.iter().zip(&self.ids).zip(&self.old.tickets) {
@@ -156,6 +177,7 @@ impl<'a> ExchangeSearch<'a> {
                 |found| old.is_some_and(|old| old.keeps_type(self.state, &PlaceIds::of_type(showtime, tier, found)));
             let same_type =
                 tier.type_by_id(&ids.ticket_type).filter(|(_, found)| self.by_staff || !found.hidden || is_kept(found));
+            let same_type = same_type.filter(|(_, found)| keeps_companions || found.companion.is_none());
             let ticket_type = same_type.map(|_| ids.ticket_type.clone());
             match (*place)? {
                 TicketPlace::Seat(seat) => {

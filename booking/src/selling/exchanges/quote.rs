@@ -7,7 +7,7 @@ use super::pairing::PlaceIds;
 use super::pricing::{Priced, Pricing};
 use super::{Exchange, ExchangeTerms, LowerPrice, OldTickets};
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
-use crate::catalogue::prices::quotas;
+use crate::catalogue::prices::{companions, quotas};
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, ExchangeTickets, Pay, StaffTerms, text};
@@ -236,6 +236,7 @@ fn check_targets(
             return Err(Violation::ExchangeTarget.into());
         }
         check_type_limits(state, order, old, &new)?;
+        companions::check_giving_up(state, order, old.iter(), parts)?;
         if state.follows(rules_version::RESULT_LIMITS) {
             check_order_limits(state, order, &given, &new)?;
         }

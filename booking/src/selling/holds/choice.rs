@@ -3,6 +3,8 @@
 
 use crate::catalogue::Showtime;
 use crate::catalogue::blocks::Block;
+use crate::catalogue::plans::attribute;
+use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::{PerOrder, PricedPlaces, PricedPlacesBuilder, Unit};
 use crate::catalogue::prices::{PriceTier, Prices, TicketType, quotas};
 use crate::command::rejection::{Rejection, Resource, Violation};
@@ -11,7 +13,7 @@ use crate::finance::refunds::resale;
 use crate::selling::exchanges::OldTickets;
 use crate::selling::holds::{FromBlock, Hold, check_seats};
 use crate::selling::inventory::Inventory;
-use crate::selling::orders::{TicketPlace, terms};
+use crate::selling::orders::{Ticket, TicketPlace, terms};
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::{best_available, orphans};
 use crate::state::State;
@@ -105,8 +107,10 @@ impl Chooser<'_> {
         changed: Option<&Hold>,
     ) -> Result<Choice, Rejection> {
         let (held, tied_to) = (changed.map(|hold| &*hold.places), changed.and_then(|hold| hold.replaces.as_ref()));
-        let ordinary =
-            self.choose(c).and_then(|choice| quotas::check(state, showtime, &[&choice.places], held).map(|()| choice));
+        let ordinary = self.choose(c).and_then(|choice| {
+            quotas::check(state, showtime, &[&choice.places], held)?;
+            self.check_companions(state, &choice.places, None).map(|()| choice)
+        });
         let checked = |choice: Choice| resale::check_prices(state, [(showtime.id, &choice.places)]).map(|()| choice);
         let Some(replaced) = c.replaces.as_ref().or(tied_to).filter(|_| ordinary.is_err() || tied_to.is_some()) else {
             return ordinary.and_then(checked);
@@ -115,7 +119,40 @@ impl Chooser<'_> {
         let old = OldTickets::new(state, order.ok_or(Rejection::NotFound(Resource::Order))?, &replaced.tickets)?;
         let choice = Chooser { old: Some(&old), ..*self }.choose(c)?;
         quotas::check_exchange(state, showtime, &[&choice.places], held.as_slice(), (old.order, &old.tickets))?;
+        self.check_companions(state, &choice.places, Some(&old))?;
         checked(Choice { replaces: Some(replaced.clone()), ..choice })
+    }
+
+    /// In an exchange, the wheelchair spaces that the order keeps count too.
+    fn check_companions(
+        &self,
+        state: &State,
+        places: &PricedPlaces,
+        old: Option<&OldTickets<'_>>,
+    ) -> Result<(), Rejection> {
+        if self.is_seller || !self.showtime.details.prices.has_companion_types() {
+            return Ok(());
+        }
+        let id = self.showtime.id;
+        let Some(old) = old else {
+            let count = |places| Companions::default().with_places(state, id, places);
+            return count(places).check(state, &self.previous.map(|held| count(held.places)).unwrap_or_default());
+        };
+        let before = Companions::of_order(state, old.order);
+        // What becomes of the other showtimes depends on the exchange's other holds.
+        let is_here = |ticket: &&Ticket| old.order.part_of(ticket).is_some_and(|part| part.showtime == id);
+        let rest = before.clone().without(state, old.order, old.tickets.iter().filter(is_here));
+        rest.with_places(state, id, places).check(state, &before)
+    }
+
+    /// Puts the wheelchair spaces first and the seats beside them last, where `units` gives out the companions' types.
+    fn sort_for_companions(&self, criteria: &BestAvailable, picked: &mut [u32]) {
+        if criteria.types.iter().any(|one| self.showtime.details.prices.is_companion_type(&one.ticket_type)) {
+            let seat = |number: u32| self.inventory.plan().seats.get(number as usize);
+            picked.sort_by_key(|number| {
+                seat(*number).map(|seat| (!seat.is_wheelchair_space(), seat.attributes & attribute::COMPANION != 0))
+            });
+        }
     }
 
     /// Validates the requested places and prices them.
@@ -125,7 +162,8 @@ impl Chooser<'_> {
         check_seats(self.inventory, &seats, |owner| self.block().is_some_and(|block| block.serial == owner))?;
         let areas = self.check_areas(&c.areas)?;
         if let Some(criteria) = &c.best {
-            let picked = best_available::choose(self.inventory, self.showtime, criteria, &seats)?;
+            let mut picked = best_available::choose(self.inventory, self.showtime, criteria, &seats)?;
+            self.sort_for_companions(criteria, &mut picked);
             seats.extend(picked);
         }
         let details = &self.showtime.details;
@@ -213,7 +251,11 @@ impl Chooser<'_> {
         let prices = &self.showtime.details.prices;
         let mut emit = |unit| emit(self.previous.map_or(unit, |held| held.keep_price(&mut remaining, unit, prices)));
         // `seats` lists the explicitly chosen seats first, then those from the best-available search.
-        let types = c.best.iter().flat_map(|b| &b.types);
+        let types_for = |companions: bool| {
+            let all = c.best.iter().flat_map(|b| &b.types);
+            all.filter(move |one| prices.is_companion_type(&one.ticket_type) == companions)
+        };
+        let types = types_for(false).chain(types_for(true));
         let mut best_types = types.flat_map(|t| std::iter::repeat_n(&*t.ticket_type, t.quantity as usize));
         for (nth, &seat) in seats.iter().enumerate() {
             let plan_seat =
@@ -258,7 +300,8 @@ impl Chooser<'_> {
                 .filter(|(_, definition)| is_allowed(definition))
                 .ok_or(Rejection::NotFound(Resource::TicketType))?
         } else {
-            let any = || (0_u16..).zip(&price_tier.types).find(|(_, definition)| is_allowed(definition));
+            let is_usual = |definition: &TicketType| is_allowed(definition) && definition.companion.is_none();
+            let any = || (0_u16..).zip(&price_tier.types).find(|(_, definition)| is_usual(definition));
             price_tier.default_type().or_else(any).ok_or_else(not_sold)?
         };
         let price = definition.price_at(self.now_ms);

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::layout::Layout;
-use crate::catalogue::plans::{Plan, Run};
+use crate::catalogue::plans::{Plan, Run, Seat};
 use crate::catalogue::{OrphanRule, Showtime};
 use crate::command::AreaQuantity;
 use crate::ids::ShowtimeId;
@@ -412,6 +412,11 @@ impl Inventory {
     pub fn has_free_general_place(&self, category: u16) -> bool {
         let free = self.by_category.get(usize::from(category)).map_or(0, |counts| counts.get(PlaceState::Free));
         free as usize > self.layout.accessible_seats.len() || (free > 0 && self.free_general_places(category) > 0)
+    }
+
+    pub(crate) fn free_wheelchair_spaces(&self) -> usize {
+        let is_space = |seat: u32| self.plan.seats.get(seat as usize).is_some_and(Seat::is_wheelchair_space);
+        self.layout.accessible_seats.iter().filter(|seat| is_space(**seat) && self.is_free(**seat)).count()
     }
 
     pub(crate) fn free_general_places(&self, category: u16) -> u32 {

@@ -1,9 +1,10 @@
 //! Orders with credit, gift vouchers, exchanges and returns leave memory too.
 
-use booking::command::{Pay, PayRest, SetRetention};
+use booking::command::{FindOrders, Pay, PayRest, SetRetention};
 use booking::finance::books::tenders::Method::Cash;
-use booking::ids::OrderId;
+use booking::ids::{MessageId, OrderId};
 use booking::limits::DAY_MS;
+use booking::messages::MessageKind;
 use booking::operations::archive::ArchivePolicy;
 use booking::{Payload, Position, Record};
 
@@ -53,6 +54,19 @@ fn credit_and_vouchers_keep_their_balance_and_their_history() {
     let pay = Pay::Remote { gifts: vec!["CREDIT".into(), "PRESENT".into()], rest: PayRest::Nothing };
     office.place_order(holds, pay).unwrap();
     assert_eq!(office.left_on("PRESENT").unwrap().0, 10_000 - 2 * TICKET_PRICE);
+}
+
+#[test]
+fn credit_is_found_by_its_address_after_its_order_was_archived() {
+    let mut office = BoxOffice::with_dated_ids();
+    let order = office.sell(2, all_by(Cash)).unwrap();
+    office.refund_to_gift(&order, "CREDIT").unwrap();
+    assert_eq!(office.archive_later(), 0);
+    for (email, expected) in [("bea@example.org", 0), ("ada@example.org", 1)] {
+        office.apply(FindOrders { email: email.into() }.into_command()).unwrap();
+        let messages = office.fixture.state.messages_from(MessageId(0));
+        assert_eq!(messages.filter(|message| message.kind == MessageKind::OrderLinks(order.id)).count(), expected);
+    }
 }
 
 #[test]

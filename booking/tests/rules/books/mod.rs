@@ -4,6 +4,7 @@ mod archived;
 mod balance;
 mod chargebacks;
 mod choice;
+mod companions;
 mod corrections;
 mod credits;
 mod customer_credit;

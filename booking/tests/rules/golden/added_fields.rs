@@ -53,6 +53,7 @@ pub(super) fn records() -> Vec<Record> {
         .chain(super::exchanges::records())
         .chain(super::terms::records())
         .chain(super::repayments::records())
+        .chain(super::shop::records())
         .collect()
 }
 
@@ -81,6 +82,7 @@ pub(super) fn commands() -> Vec<Command> {
         .into_iter()
         .chain(super::terms::commands())
         .chain(super::repayments::commands_with_added_fields())
+        .chain(super::shop::commands_with_added_fields())
         .collect()
 }
 

@@ -75,6 +75,7 @@ mod repayments;
 mod roles;
 mod runs;
 mod schedule_notices;
+mod shop;
 mod showtime_changes;
 mod terms;
 mod time;
@@ -266,6 +267,7 @@ fn image() -> Image {
         unused_since_ms: Some(4),
         created_at_ms: 1,
         style: Added(None),
+        transparent: Added(None),
     }
 }
 
@@ -379,7 +381,13 @@ fn commands() -> Vec<Command> {
         }),
         Command::ExtendHold(ExtendHold { id: HOLD, organization: None }),
         Command::ReleaseHold(ReleaseHold { id: HOLD, organization: Some(ORG) }),
-        Command::AddImage(AddImage { id: IMAGE, organization, files: vec![image_file()], color: [1, 2, 3] }),
+        Command::AddImage(AddImage {
+            id: IMAGE,
+            organization,
+            files: vec![image_file()],
+            color: [1, 2, 3],
+            transparent: Added(None),
+        }),
         series(),
     ]
 }

@@ -3,14 +3,15 @@
 use booking::Command;
 use booking::catalogue::images::EventImage;
 use booking::command::UpdateOrganization;
-use booking::identity::organizations::{Brand, Organization, Texts};
+use booking::identity::brand::{Brand, Texts};
+use booking::identity::organizations::Organization;
 
 use super::{IMAGE, ORG};
 
 fn brand() -> Brand {
     let texts = Texts { help: "h".into(), accessibility: "a".into(), terms: "t".into(), privacy: "p".into() };
     let [logo, poster] = ["l", "p"].map(|alt| Some(EventImage { image: IMAGE, alt: alt.into() }));
-    Brand { accent: Some([1, 2, 3]), logo, email: "e@x".into(), texts, poster, seller: booking::Added(None) }
+    Brand { accent: Some([1, 2, 3]), logo, email: "e@x".into(), texts, poster, ..Brand::default() }
 }
 
 pub(super) fn organization() -> Organization {

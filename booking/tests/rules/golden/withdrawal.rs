@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use booking::command::{SendWithdrawalLinks, WithdrawOrder};
 use booking::finance::gift_vouchers::withdrawal::WithdrawalMessage;
-use booking::identity::organizations::Seller;
+use booking::identity::brand::Seller;
 use booking::ids::{MessageId, RefundId};
 use booking::messages::{DeliveryStatus, Message, MessageKind};
 use booking::selling::orders::{Order, OrderStep};

@@ -9,7 +9,7 @@ use booking::command::{
     SetVenueViews, UpdateEvent, UpdateOrganization, UpdateVenue,
 };
 use booking::identity::api_keys::Scope;
-use booking::identity::organizations::Brand;
+use booking::identity::brand::Brand;
 use booking::ids::{EventId, ImageId, KeyId, VenueId};
 use booking::{Added, Command, State};
 
@@ -54,7 +54,13 @@ impl Generator {
             7 | 8 => {
                 let file = |width| ImageFile { hash: [self.rng.below(5) as u8; 32], width, height: 9, bytes: 9 };
                 let files = [320, 640].map(file).to_vec();
-                Command::AddImage(AddImage { id: self.some_image(), organization, files, color: [1, 2, 3] })
+                Command::AddImage(AddImage {
+                    id: self.some_image(),
+                    organization,
+                    files,
+                    color: [1, 2, 3],
+                    transparent: Added(None),
+                })
             }
             9 => {
                 let expected = state.organization(organization).map_or(0, |current| current.version);

@@ -17,6 +17,7 @@ use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use super::{Fees, find, refund_amount};
+use crate::catalogue::prices::companions;
 use crate::catalogue::{Showtime, blocks};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
@@ -174,6 +175,12 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetResa
         if pending.is_some_and(|paid| order.part_of(ticket).is_some_and(|part| paid.places_at(part.showtime) > 0)) {
             return Err(Conflict::OrderBeingPaid.into());
         }
+    }
+    let is_by_buyer = c.organization.is_none() && actor != Actor::Node;
+    if is_by_buyer && c.is_returned {
+        companions::check_giving_up(state, &order, tickets.iter().copied(), &[])?;
+    } else if is_by_buyer {
+        companions::check_taking_back(state, &order, tickets.iter().copied())?;
     }
     for ticket in tickets {
         let Some(resale) = ticket.resale.as_deref().copied() else {

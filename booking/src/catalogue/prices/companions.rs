@@ -1,0 +1,105 @@
+//! Ticket types for the companion of a wheelchair user. A buyer can have one such ticket for each wheelchair space that
+//! they have at the same showtime. Staff can sell more, and a buyer who was sold more can keep them.
+
+use std::collections::BTreeMap;
+
+use crate::catalogue::ShowtimeState;
+use crate::catalogue::prices::places::{Line, PricedPlaces};
+use crate::catalogue::prices::{PriceTier, Prices};
+use crate::command::rejection::{Rejection, Violation};
+use crate::ids::ShowtimeId;
+use crate::selling::orders::{Order, OrderPart, Ticket, TicketPlace};
+use crate::state::State;
+
+impl Prices {
+    pub fn has_companion_types(&self) -> bool {
+        self.tiers.iter().flat_map(|tier| &tier.types).any(|ticket_type| ticket_type.companion.is_some())
+    }
+
+    /// Whether any tier has a type for companions with this id.
+    pub(crate) fn is_companion_type(&self, id: &str) -> bool {
+        let has = |tier: &PriceTier| tier.type_by_id(id).is_some_and(|(_, found)| found.companion.is_some());
+        self.tiers.iter().any(has)
+    }
+}
+
+/// For each showtime, the tickets for companions less the wheelchair spaces.
+#[derive(Clone, Default)]
+pub(crate) struct Companions(BTreeMap<ShowtimeId, i32>);
+
+/// 1 for a companion's ticket, -1 for any other ticket on a wheelchair space, and otherwise 0.
+fn weight(state: &State, showtime: ShowtimeId, places: &PricedPlaces, place: TicketPlace, line: (u16, u16)) -> i32 {
+    let is_companion = |prices: &Prices| prices.ticket_type(line.0, line.1).is_some_and(|one| one.companion.is_some());
+    if state.prices_of(showtime, places.prices).is_some_and(|prices| is_companion(&prices)) {
+        return 1;
+    }
+    -i32::from(state.plan(places.plan).is_some_and(|plan| plan.is_wheelchair_space(place)))
+}
+
+impl Companions {
+    /// Counts an order's valid tickets.
+    pub(crate) fn of_order(state: &State, order: &Order) -> Self {
+        Self::default().with_tickets(state, order, order.tickets.iter().filter(|ticket| ticket.is_valid()), 1)
+    }
+
+    pub(crate) fn with_places(mut self, state: &State, showtime: ShowtimeId, places: &PricedPlaces) -> Self {
+        let weights =
+            places.units().map(|unit| weight(state, showtime, places, unit.place, (unit.tier, unit.ticket_type)));
+        *self.0.entry(showtime).or_default() += weights.sum::<i32>();
+        self
+    }
+
+    fn with_tickets<'a>(
+        mut self,
+        state: &State,
+        order: &Order,
+        tickets: impl Iterator<Item = &'a Ticket>,
+        sign: i32,
+    ) -> Self {
+        for ticket in tickets {
+            let Some((part, Line { tier, ticket_type, .. })) = order.part_of(ticket).zip(ticket.line(order)) else {
+                continue;
+            };
+            let weight = weight(state, part.showtime, &part.places, ticket.place, (*tier, *ticket_type));
+            *self.0.entry(part.showtime).or_default() += sign * weight;
+        }
+        self
+    }
+
+    /// Takes away those of the order's tickets that were counted.
+    pub(crate) fn without<'a>(self, state: &State, order: &Order, tickets: impl Iterator<Item = &'a Ticket>) -> Self {
+        self.with_tickets(state, order, tickets.filter(|ticket| ticket.is_valid()), -1)
+    }
+
+    /// Refuses a change that leaves more companions without a wheelchair space than there were `before`.
+    pub(crate) fn check(&self, state: &State, before: &Self) -> Result<(), Rejection> {
+        let is_cancelled = |id| state.showtime(id).is_some_and(|one| one.details.state == ShowtimeState::Cancelled);
+        let allowed = |id| before.0.get(&id).copied().unwrap_or(0).max(0);
+        if self.0.iter().any(|(id, count)| *count > allowed(*id) && !is_cancelled(*id)) {
+            return Err(Violation::CompanionWithoutSpace.into());
+        }
+        Ok(())
+    }
+}
+
+/// Checks a buyer's refund, return or exchange, which gives up the `old` tickets for the `new` parts.
+pub(crate) fn check_giving_up<'a>(
+    state: &State,
+    order: &Order,
+    old: impl Iterator<Item = &'a Ticket>,
+    new: &[OrderPart],
+) -> Result<(), Rejection> {
+    let before = Companions::of_order(state, order);
+    let rest = before.clone().without(state, order, old);
+    new.iter().fold(rest, |all, part| all.with_places(state, part.showtime, &part.places)).check(state, &before)
+}
+
+/// Checks that a buyer who takes returned tickets back does not get a companion's without its wheelchair space.
+pub(crate) fn check_taking_back<'a>(
+    state: &State,
+    order: &Order,
+    returned: impl Iterator<Item = &'a Ticket>,
+) -> Result<(), Rejection> {
+    let before = Companions::of_order(state, order);
+    before.clone().with_tickets(state, order, returned, 1).check(state, &before)
+}
