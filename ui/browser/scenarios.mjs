@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 const FILES = {
   'buying.mjs': 'buying',
   'my-tickets.mjs': 'afterBuying',
+  'own-shop.mjs': 'ownShop',
   'basket.mjs': 'basket',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',

@@ -1,14 +1,16 @@
 <!-- The frame of all pages: head and foot, which page is shown, and what is wrong with the network. -->
 <script lang="ts">
   import type { Component } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { meta } from './api/client';
   import { allKept } from './api/kept';
   import { say } from './i18n/words.svelte';
   import Browse from './pages/Browse.svelte';
-  import { brand, home, houseName, ofHouse, sellerLine, wear } from './parts/brand.svelte';
+  import { brand, home, houseName, inLanguage, ofHouse, phone, sellerLine, wear } from './parts/brand.svelte';
   import Choices from './parts/Choices.svelte';
   import { followPages } from './parts/focus.svelte';
-  import { headOnPaper } from './parts/paper.svelte';
+  import Logo from './parts/Logo.svelte';
+  import { currentPaper, headOnPaper } from './parts/paper.svelte';
   import ProblemBox from './parts/ProblemBox.svelte';
   import { here, routeOf, type Route } from './router.svelte';
 
@@ -59,6 +61,11 @@
   const isBasket = $derived(route.page === 'basket' || route.page === 'checkout');
   /** Looked up again on each page. Visitors with nothing to come back to never load the link. */
   const hasBasket = $derived(isBasket || (!!here.path && allKept().some((item) => !item.order || item.paysUntil)));
+  const logo = $derived(brand()?.logo?.files?.[0]);
+  const links = $derived(brand()?.links ?? []);
+  /** From this width on, a head beside a column of paper does not lie on it. */
+  const isWide = new MediaQuery('(min-width: 62rem)');
+  const HEADER_LINKS = 3;
   followPages(() => main);
 </script>
 
@@ -69,11 +76,12 @@
 {#if !alone}<header class="top" class:paper={headOnPaper() === 'whole'} class:half={headOnPaper() === 'half'}>
   <div class="wrap">
     <a class="brand" href={home()}>
-      {#if brand()?.logo?.files?.length}<img src={brand()?.logo?.files?.[0]?.url} alt={houseName()} width={brand()?.logo?.files?.[0]?.width} height={brand()?.logo?.files?.[0]?.height} />
+      {#if logo}<Logo file={logo} alt={houseName()} paper={headOnPaper() === 'half' && isWide.current ? [] : currentPaper()} />
       {:else}<svg viewBox="0 0 32 22" aria-hidden="true"><path d="M2 0h18v3h2V0h8a2 2 0 0 1 2 2v5a4 4 0 0 0 0 8v5a2 2 0 0 1-2 2h-8v-3h-2v3H2a2 2 0 0 1-2-2v-5a4 4 0 0 0 0-8V2a2 2 0 0 1 2-2zm18 6v4h2V6zm0 7v4h2v-4z" fill-rule="evenodd" /></svg>{houseName()}{/if}
     </a>
     <nav aria-label={say('nav')}>
       <a href="/">{say('nav.programme')}</a>
+      {#each headOnPaper() === 'half' ? [] : links.slice(0, HEADER_LINKS) as { label, url }, n (n)}<a class="own" href={url}>{inLanguage(label)}</a>{/each}
       {#if brand()?.sells_gifts}<a class="roomy" href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/find"><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 6h18v3.5a2.5 2.5 0 0 0 0 5V18H3v-3.5a2.5 2.5 0 0 0 0-5zM14.5 9v0m0 3v0m0 3v0" /></svg>{say('nav.find')}</a>
       {#if hasBasket}{#await import('./basket/HeaderLink.svelte') then { default: HeaderLink }}<HeaderLink isCurrent={isBasket} />{:catch}{/await}{/if}
@@ -105,7 +113,8 @@
 </main>
 {#if !alone}<footer class="foot">
   <div class="wrap">
-    {#if brand()?.email}<p class="reach">{say('reach', { house: houseName() })} <a href="mailto:{brand()?.email}">{brand()?.email}</a></p>{/if}
+    {#if brand()?.email || phone()}<p class="reach contact">{say('reach', { house: houseName() })} {#if phone()}<a href={phone()?.href} translate="no">{phone()?.text}</a>{/if} {#if brand()?.email}<a href="mailto:{brand()?.email}">{brand()?.email}</a>{/if}</p>{/if}
+    {#if links.length}<div class="links reach">{#each links as { label, url }, n (n)}<a href={url}><strong>{inLanguage(label)}</strong></a>{/each}</div>{/if}
     <div class="links">
       {#if brand()?.sells_gifts}<a href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/help{ofHouse()}">{say('nav.help')}</a>
@@ -124,5 +133,7 @@
 <style>
   main:focus { outline: none; }
   .choices { display: flex; flex-wrap: wrap; gap: inherit; min-inline-size: 0; }
+  .contact { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s4); }
+  @media (max-width: 69.99rem) { .own { display: none; } }
   .reach { flex-basis: 100%; max-inline-size: none; margin: 0; overflow-wrap: anywhere; }
 </style>

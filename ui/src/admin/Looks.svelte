@@ -5,6 +5,9 @@
   import { say, sayIf } from '../i18n/words.svelte';
   import { readable } from '../parts/colour';
   import { Work } from '../parts/work.svelte';
+  import Links from './branding/Links.svelte';
+  import Preview from './branding/Preview.svelte';
+  import { word } from './branding/words';
   import FocusOf from './FocusOf.svelte';
   import Head from './frame/Head.svelte';
   import Refusal from './Refusal.svelte';
@@ -19,6 +22,7 @@
   const PICTURES = [
     { part: 'logo', name: 'looks.logo', hint: 'looks.logo.hint' },
     { part: 'poster', name: 'looks.poster', hint: 'looks.poster.hint' },
+    { part: 'icon', name: 'looks.icon', hint: 'looks.icon.hint' },
   ] as const;
   type Part = (typeof PICTURES)[number]['part'];
   /** What the pages have without a colour of one's own. */
@@ -36,7 +40,7 @@
 
   function take(answer: { data?: Schemas['Brand']; response: Response }): void {
     if (!answer.data) return;
-    brand = answer.data;
+    brand = { links: [], ...answer.data };
     version = answer.response.headers.get('etag') ?? '';
     seller = toDraft(brand.seller);
     own = !!brand.accent;
@@ -59,8 +63,8 @@
       saved = false;
       if (!file || !brand) return;
       const headers = { 'content-type': file.type };
-      const made = await given(client.POST('/api/v1/images', { headers, body: file as never, bodySerializer: (body) => body as unknown as BodyInit }));
-      brand[part] = { image: made.id, alt: brand[part]?.alt || (part === 'logo' ? brand.name : ''), files: made.files, color: made.color, focus: made.focus, colors: made.colors };
+      const made = await given(client.POST('/api/v1/images', { params: { query: part === 'poster' ? {} : { transparent: true } }, headers, body: file as never, bodySerializer: (body) => body as unknown as BodyInit }));
+      brand[part] = { image: made.id, alt: brand[part]?.alt || (part === 'poster' ? '' : brand.name), files: made.files, color: made.color, focus: made.focus, colors: made.colors };
     });
 
   const save = () =>
@@ -68,7 +72,7 @@
       saved = false;
       if (!brand) return;
       const shown = (image: Schemas['EventImage'] | null | undefined) => (image ? { image: image.image, alt: image.alt ?? '' } : null);
-      const body = { name: brand.name.trim(), email: (brand.email ?? '').trim(), accent: own ? accent : null, logo: shown(brand.logo), poster: shown(brand.poster), texts, seller: toSeller(seller) };
+      const body = { name: brand.name.trim(), email: (brand.email ?? '').trim(), accent: own ? accent : null, logo: shown(brand.logo), poster: shown(brand.poster), icon: shown(brand.icon), phone: (brand.phone ?? '').trim(), links: (brand.links ?? []).filter(({ url }) => url).map(({ label, url }) => ({ label: label.trim(), url })), texts, seller: toSeller(seller) };
       const asked = client.PATCH('/api/v1/organizations/{organization}', { params: { path: { organization: brand.id } }, headers: { 'if-match': version }, body });
       await given(asked);
       take(await asked);
@@ -90,6 +94,7 @@
       <div class="slip stack">
         <label class="field"><span>{tell('looks.name')}</span><input bind:value={brand.name} required maxlength="200" /></label>
         <label class="field"><span>{tell('looks.email')}</span><input type="email" bind:value={brand.email} maxlength="200" /></label>
+        <label class="field"><span>{word('branding.phone')}</span><input type="tel" bind:value={brand.phone} maxlength="64" /><span class="hint">{word('branding.phone.hint')}</span></label>
       </div>
       <fieldset class="slip stack">
         <legend><h2>{tell('looks.accent')}</h2></legend>
@@ -113,7 +118,7 @@
               <img class="mark" src={image.files[0].url} alt={image.alt} />
               <button class="button small" type="button" onclick={() => brand && (brand[part] = null)}>{tell('looks.logo.take')}</button>
             </div>
-            <label class="field"><span>{tell('looks.alt')}</span><input bind:value={image.alt} maxlength="400" /></label>
+            {#if part !== 'icon'}<label class="field"><span>{tell('looks.alt')}</span><input bind:value={image.alt} maxlength="400" /></label>{/if}
             {#if part === 'poster' && brand.poster}<FocusOf bind:image={brand.poster} />{/if}
           {/if}
           <FileField label={tell('looks.file')} accept="image/jpeg,image/png,image/webp" disabled={work.busy} onchange={(e) => choose(part, e.currentTarget.files?.[0])} hint={tell(hint)} />
@@ -121,6 +126,8 @@
       {/each}
     </div>
     <div class="stack">
+      <Preview {brand} phone={brand.phone || seller.phone} />
+      {#if brand.links}<Links bind:links={brand.links} />{/if}
       <SellerFields bind:seller />
       <fieldset class="slip stack">
         <legend><h2>{tell('looks.texts')}</h2></legend>
@@ -138,5 +145,5 @@
   .ground { display: inline-flex; flex-wrap: wrap; max-inline-size: 100%; align-items: center; gap: var(--s3); padding: var(--s3) var(--s4); border-radius: 2px; }
   .light { background: #fffdfc; color: #21141a; }
   .dark { background: #150e12; color: #faf0ee; }
-  .mark { max-block-size: 80px; inline-size: auto; max-inline-size: 280px; }
+  .mark { background: repeating-conic-gradient(#bbb 0 25%, #999 0 50%) 0 0 / 16px 16px; max-block-size: 80px; inline-size: auto; max-inline-size: 280px; }
 </style>

@@ -4,6 +4,7 @@
   import { date, money, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Ask from '../pages/waitlist/Ask.svelte';
+  import { inLanguage } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import { paperColours } from '../parts/paper.svelte';
@@ -150,14 +151,16 @@
                       {@const left = type.id === ticket.ticket_type ? undefined : quotas?.get(type.id)}
                       <option value={type.id} disabled={left === 0}>
                         {money(type.id === ticket.ticket_type ? price : type.price, true)} · {left === undefined
-                          ? type.name
-                          : `${type.name} (${leftText(left)})`}
+                          ? inLanguage(type.name)
+                          : `${inLanguage(type.name)} (${leftText(left)})`}
                       </option>
                     {/each}
                   </select>
                 {:else}
                   <span class="type">
-                    {typeName(ticket) ? `${typeName(ticket)} · ` : ''}<Exact text={money(price, true)} />
+                    {typeName(ticket) ? `${inLanguage(typeName(ticket) ?? '')} · ` : ''}<Exact
+                      text={money(price, true)}
+                    />
                   </span>
                 {/if}
                 <button

@@ -3,6 +3,7 @@
   import type { Schemas } from '../api/client';
   import { feeName, list, money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import { inLanguage } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import { includedReductions, reductionName } from '../parts/reductions';
   import { adjustments, repeatedCodes } from './adjustments';
@@ -53,7 +54,7 @@
       <tr class="small dim"><th scope="row">{name}</th><td><Exact text={amount} /></td></tr>
     {/each}
     {#each receipt.fees as { name, amount }, n (n)}{@render row(
-        say('including', { name: feeName(name) }),
+        say('including', { name: feeName(inLanguage(name)) }),
         amount,
         'dim',
       )}{/each}

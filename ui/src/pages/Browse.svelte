@@ -3,8 +3,8 @@
   import { client, given, type Schemas } from '../api/client';
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { dayAndTime, dayKey, dayShort, money, time } from '../i18n/format';
-  import { say, sayIf } from '../i18n/words.svelte';
+  import { date, dayAndTime, dayKey, dayShort, money, time } from '../i18n/format';
+  import { language, say, sayIf } from '../i18n/words.svelte';
   import { brand, home } from '../parts/brand.svelte';
   import Combobox from '../parts/Combobox.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -15,6 +15,7 @@
   import Title from '../parts/Title.svelte';
   import { go, here } from '../router.svelte';
   import { letters } from '../show/letters';
+  import { type Common, commonPlace } from './browse/places';
   import { shortcuts, type Span } from './browse/when';
   import './hero.css';
 
@@ -25,6 +26,8 @@
 
   let result: Result | undefined = $state.raw();
   let problem: Problem | undefined = $state();
+  /** Learnt from the whole programme only: a search that finds one event must still say where it is. */
+  let common: Common | undefined = $state.raw();
   let busy = $state(false);
   let asked: URLSearchParams | undefined;
   let panel: 'dates' | 'filters' | undefined = $state();
@@ -52,6 +55,7 @@
       const found = await given(client.GET('/api/v1/search', { params: { query: { ...Object.fromEntries(search), limit: EVENTS, cursor } } }));
       if (asked !== search) return;
       [result, problem] = [cursor && result ? { ...found, items: [...result.items, ...found.items] } : found, undefined];
+      if (!filtered) common = commonPlace(result.items);
       // After Back or a reload, as many as were shown before.
       if (found.next_cursor && result.items.length < history.state?.shown) return load(search, found.next_cursor);
     } catch (error) {
@@ -105,8 +109,8 @@
       <Poster image={lead.image!} sizes="(min-width: 44rem) 50vw, 100vw" eager />
       <div class="hero-text">
         <h2 class="title show-title" style:--letters={letters(lead.title.map(({ text }) => text).join(''))}><a href={pathOf(lead)}>{@render pieces(lead.title)}</a></h2>
-        <p class="say">{@render pieces(lead.snippet)}</p>
-        {#if next}<p><strong><Exact text={dayAndTime(next.starts_at, next.zone)} /></strong>{@render dates(lead)}<br />{@render where(lead)}{#if shortage(lead)}&nbsp;· {shortage(lead)}{/if}</p>{/if}
+        <p class="say">{@render summary(lead)}</p>
+        {#if next}<p><strong><Exact text={lead.timed_entry ? date(next.starts_at, next.zone, { weekday: 'long', day: 'numeric', month: 'long' }) : dayAndTime(next.starts_at, next.zone)} /></strong>{@render dates(lead)}<br />{@render where(lead)}{#if shortage(lead)}&nbsp;· {shortage(lead)}{/if}</p>{/if}
         <span class="button main" aria-hidden="true">{say(lead.tickets && lead.tickets.status !== 'sold_out' ? 'tickets.book' : 'next.details')}</span>
       </div>
     </article>
@@ -119,11 +123,11 @@
   <div role="search" class="stack" aria-label={say('search')}>
     <Combobox value={get('q')} onsearch={(q) => set({ q })} onpick={pick} />
     {#if result}
-      <div class="chips one-line" role="group" aria-label={say('filter.category')}>
+      {#if result.facets.category.length > 1 || filtered}<div class="chips one-line" role="group" aria-label={say('filter.category')}>
         {#each result.facets.category as of (of.value)}
           <button type="button" class="chip" aria-pressed={get('category') === of.value} onclick={() => toggle('category', of.value)}>{categoryName(of.value)} <span class="dim num">{of.events}</span></button>
         {/each}
-      </div>
+      </div>{/if}
       <div class="chips" role="group" aria-label={say('filters')}>
         {#each soon as [name, days] (name)}
           <button type="button" class="chip" aria-pressed={isChosen(days)} onclick={() => set(isChosen(days) ? { from: '', until: '' } : days)}>{say(`filter.${name}`)}</button>
@@ -141,7 +145,7 @@
         <ProblemBox {problem} retry={() => load(query)} />
       {/if}
       {#if result}
-        <p class="row found" role="status"><strong>{say('found', { n: result.total })}</strong>{#if result.partial} <span class="dim">{say('found.partial')}</span>{/if}
+        <p class="row found" role="status"><strong>{lead ? (result.total > 1 ? say('found.more', { n: result.total - 1 }) : '') : say('found', { n: result.total })}</strong>{#if result.partial} <span class="dim">{say('found.partial')}</span>{/if}
           {#if filtered}<a class="button small quiet" href={home()}>{say('filter.clear')}</a>{/if}</p>
         {#if result.items.length === 0}
           <div class="note"><h2>{filtered ? say('none.match') : say('none.yet')}</h2><p>{say(get('q') ? 'none.match.more' : filtered ? 'none.filter.more' : 'none.yet.more')}</p></div>
@@ -154,11 +158,11 @@
               {#if event.image?.files?.length}<Poster image={{ ...event.image, alt: '' }} sizes={colors ? '(min-width: 56rem) 27vw, 100vw' : '(min-width: 56rem) 22vw, 45vw'} eager={!lead && i < 2} />{:else}<div class="poster blank" aria-hidden="true">{event.title.map(({ text }) => text).join('')}</div>{/if}
               <div>
                 <h2 class="title"><a href={pathOf(event) + dateQuery(event)}>{@render pieces(event.title)}</a></h2>
-                {#if colors}<p>{@render pieces(event.snippet)}</p>{/if}
-                {#if next}<p class="when">{dayShort(next.starts_at, next.zone)}, <Exact text={time(next.starts_at, next.zone)} />{@render dates(event)}</p>{/if}
+                {#if colors}<p>{@render summary(event)}</p>{/if}
+                {#if next}<p class="when">{dayShort(next.starts_at, next.zone)}{#if !event.timed_entry}, <Exact text={time(next.starts_at, next.zone)} />{/if}{@render dates(event)}</p>{/if}
                 <p class="dim">{@render where(event)}</p>
                 {#if shortage(event)}<p><span class="tag warn">{shortage(event)}</span></p>{/if}
-                {#if get('q')}<p class="dim">{@render pieces(event.snippet)}</p>{/if}
+                {#if get('q')}<p class="dim">{@render summary(event)}</p>{/if}
               </div>
             </li>
           {/each}
@@ -177,8 +181,9 @@
 
 {#snippet opener(of: typeof panel, name: string, inUse: boolean)}<button type="button" class="chip" aria-expanded={panel === of} aria-current={inUse} onclick={() => (panel = panel === of ? undefined : of)}>{name} <span aria-hidden="true">{panel === of ? '−' : '+'}</span></button>{/snippet}
 {#snippet pieces(of: Schemas['TextPiece'][])}{#each of as piece, k (k)}{#if piece.found}<mark>{piece.text}</mark>{:else}{piece.text}{/if}{/each}{/snippet}
-{#snippet dates({ showtimes_total: n }: Schemas['FoundEvent'])}{#if n > 1}&nbsp;· {say('showtimes.n', { n })}{/if}{/snippet}
-{#snippet where({ next_showtime: next, tickets }: Schemas['FoundEvent'])}{[next?.venue_name, next?.city].filter(Boolean).join(', ')}{#if tickets?.price_from}&nbsp;· <Filled text={say(tickets.price_from.amount ? 'price.from' : 'price.free')} price={money(tickets.price_from, true)} />{/if}{/snippet}
+{#snippet summary({ summaries, snippet }: Schemas['FoundEvent'])}{#if summaries?.[language()]}{summaries[language()]}{:else}{@render pieces(snippet)}{/if}{/snippet}
+{#snippet dates({ showtimes_total: n, timed_entry }: Schemas['FoundEvent'])}{#if timed_entry}&nbsp;· {say('browse.timed')}{:else if n > 1}&nbsp;· {say('showtimes.n', { n })}{/if}{/snippet}
+{#snippet where({ next_showtime: next, tickets }: Schemas['FoundEvent'])}{@const place = common?.venue ? '' : [next?.venue_name, !common?.city && next?.city].filter(Boolean).join(', ')}{place}{#if tickets?.price_from}{place && '\u00a0· '}<Filled text={say(tickets.price_from.amount ? 'price.from' : 'price.free')} price={money(tickets.price_from, true)} />{/if}{/snippet}
 
 <style>
   .page { padding-block: var(--s7); }

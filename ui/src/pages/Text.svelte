@@ -1,7 +1,7 @@
 <!-- Pages of words: help, accessibility, terms, privacy, the legal notice, with how to reach the house; and what is shown where there is nothing. -->
 <script lang="ts">
   import { say, sayIf, type Key } from '../i18n/words.svelte';
-  import { brand, houseName, sellerLine } from '../parts/brand.svelte';
+  import { brand, houseName, inLanguage, phone, sellerLine } from '../parts/brand.svelte';
   import Title from '../parts/Title.svelte';
   import { tell } from './texts/words';
 
@@ -9,7 +9,7 @@
   const title = $derived(say((id === 'none' ? 'notfound.title' : `nav.${id}`) as Key));
   type Own = 'help' | 'accessibility' | 'terms' | 'privacy';
   const seller = $derived(sellerLine() || brand()?.name || tell('text.seller'));
-  const builtIn = $derived([sayIf(`text.${id}`, { seller }), brand()?.sells_gifts ? sayIf(`text.${id}.gifts`) : ''].join('\n'));
+  const builtIn = $derived([(brand() && sayIf(`text.${id}.own`)) || sayIf(`text.${id}`, { seller, contact: tell(brand() ? 'text.contact.own' : 'text.contact') }), brand()?.sells_gifts ? sayIf(`text.${id}.gifts`) : ''].join('\n'));
   /** Headings and texts in turn, with a line between paragraphs: the organization's own, if it has any. */
   const parts = $derived((brand()?.texts?.[id as Own] || builtIn).split('\n').filter((part) => part.trim()));
 </script>
@@ -29,8 +29,11 @@
     </div>
     <aside class="panel" aria-labelledby="contact">
       <h2 id="contact">{tell('contact')}</h2>
-      {#if brand()?.email}<p>{tell('contact.more')}</p><p><strong>{houseName()}</strong><br /><a href="mailto:{brand()?.email}">{brand()?.email}</a></p>
-      {:else}<p>{tell('contact.none')}</p>{/if}
+      {#if brand()?.email || phone()}<p>{tell('contact.more')}</p><p><strong>{houseName()}</strong></p>
+        {#if phone()}<p><a href={phone()?.href} translate="no">{phone()?.text}</a></p>{/if}
+        {#if brand()?.email}<p><a href="mailto:{brand()?.email}">{brand()?.email}</a></p>{/if}
+      {:else}<p>{tell(brand() ? 'contact.none.own' : 'contact.none')}</p>{/if}
+      {#each brand()?.links ?? [] as { label, url }, n (n)}<p><a href={url}>{inLanguage(label)}</a></p>{/each}
       <p class="lost">{tell('tickets.lost')}<br /><a href="/find">{say('nav.find')}</a></p>
     </aside>
   </div>

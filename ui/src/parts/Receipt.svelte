@@ -4,6 +4,7 @@
   import { feeName, money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { seatNamed, seatNotes } from '../show/rows';
+  import { inLanguage } from './brand.svelte';
   import Exact from './Exact.svelte';
   import { reductionLines } from './reductions';
 
@@ -33,7 +34,7 @@
       {/each}
     {/each}
     {#each reductionLines(receipt) as { name, amount }, n (n)}<tr><th scope="row">{name}</th><td><Exact text={amount} /></td></tr>{/each}
-    {#each receipt.fees as fee (fee.name)}<tr><th scope="row">{feeName(fee.name)}</th><td><Exact text={money(fee.amount)} /></td></tr>{/each}
+    {#each receipt.fees as fee (fee.name)}<tr><th scope="row">{feeName(inLanguage(fee.name))}</th><td><Exact text={money(fee.amount)} /></td></tr>{/each}
     {#each receipt.taxes.filter((t) => !t.included) as tax (tax.name)}<tr><th scope="row">{tax.name}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
     <tr class="all"><th scope="row">{say('total')}</th><td data-total><Exact text={money(total)} /></td></tr>
     {#each receipt.taxes.filter((t) => t.included) as tax (tax.name)}<tr class="small dim"><th scope="row">{say('including', { name: tax.name })}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}

@@ -11,8 +11,8 @@ const worn: { id?: string; brand?: Schemas['Brand'] } = $state({});
 /** The organization whose pages these are; none if they are the product's own. */
 export const brand = (): Schemas['Brand'] | undefined => worn.brand;
 /** The name of a ticket type, price band, fee or link in the visitor's language, if the organization has translated it. */
-export function inLanguage(name: string): string {
-  const translation = worn.brand?.translations?.[language()]?.[name];
+export function inLanguage(name: string, of = worn.brand): string {
+  const translation = of?.translations?.[language()]?.[name];
   // A name such as "constructor" finds a function.
   return typeof translation === 'string' ? translation : name;
 }
@@ -20,6 +20,12 @@ export function inLanguage(name: string): string {
 export const houseName = (): string => worn.brand?.name ?? 'Usher';
 /** The seller's name and address in one line; empty until they are entered. */
 export const sellerLine = (): string => [worn.brand?.seller?.name, worn.brand?.seller?.address].join('\n').trim().replace(/\s*\n\s*/g, ', ');
+/** The box office's telephone number, and the link that dials it. */
+export function phone(): { text: string; href: string } | undefined {
+  const text = worn.brand?.phone || worn.brand?.seller?.phone;
+  // The zero in "+44 (0)20" is not dialled.
+  return text ? { text, href: `tel:${text.replace(/^(\+.*)\(0\)/, '$1').replace(/[^\d+]/g, '')}` } : undefined;
+}
 /** This organization's own programme. */
 export const home = (): string => (worn.id && worn.id !== house ? `/?organization=${worn.id}` : '/');
 /** What an address of a text needs behind it, so that it is this organization's. */

@@ -4,11 +4,14 @@ import type { Schemas } from '../api/client';
 import { brand } from './brand.svelte';
 import { paperOf } from './colour';
 
-const state = $state({ head: undefined as 'whole' | 'half' | undefined });
+const state = $state({ head: undefined as 'whole' | 'half' | undefined, colours: [] as readonly string[] });
 const PARTS = ['--paper-light', '--paper-dark', '--on-paper-light'] as const;
 
 /** How the head of the page lies on the event's paper: all of it, or only where the page is one column; not at all without one. */
 export const headOnPaper = () => state.head;
+
+/** The `paperColours` of the page; none if it has no paper. */
+export const currentPaper = () => state.colours;
 
 /** Paper by light and by dark, and the ink on the first; nothing is as the pages have it. */
 export function paperColours(poster: Pick<Schemas['EventImage'], 'color' | 'colors'> | undefined): readonly string[] {
@@ -24,9 +27,10 @@ export function printOn(head: 'whole' | 'half', poster: () => Pick<Schemas['Even
   $effect(() => {
     state.head = head;
     const colours = paperColours(poster());
+    state.colours = colours;
     PARTS.forEach((part, nth) => style.setProperty(part, colours[nth] ?? ''));
     return () => {
-      state.head = undefined;
+      [state.head, state.colours] = [undefined, []];
       for (const part of PARTS) style.removeProperty(part);
     };
   });

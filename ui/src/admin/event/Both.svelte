@@ -8,7 +8,7 @@
   /** A field's value in words. */
   function told(of: Partial<Fields>): string {
     if (field === 'questions') return (of.questions ?? []).map((one) => one.text).join('\n');
-    if (field === 'descriptions') return Object.values(of.descriptions ?? {}).join('\n\n');
+    if (field === 'descriptions' || field === 'summaries') return Object.values(of[field] ?? {}).join('\n\n');
     if (field === 'images') return (of.images ?? []).map((one, n) => one.alt || word('event.picture', { n: n + 1 })).join('\n');
     if (field === 'visibility') return word(`event.visibility.${of.visibility ?? 'public'}`);
     if (field === 'refunds') return of.refunds ? `${of.refunds.until_minutes_before_start} ${word('event.refunds.minutes')}${of.refunds.keep_fees ? `, ${word('event.refunds.fees')}` : ''}` : '';

@@ -18,6 +18,11 @@
     if (tag) editing.fields.descriptions = { ...editing.fields.descriptions, [tag]: to };
     else editing.fields.description = to;
   }
+  const summary = $derived(tag ? (editing.fields.summaries[tag] ?? '') : editing.fields.summary);
+  function writeSummary(to: string): void {
+    if (tag) editing.fields.summaries = { ...editing.fields.summaries, [tag]: to };
+    else editing.fields.summary = to;
+  }
   const paper = $derived(editing.fields.images[0]?.colors);
   const untitled = $derived(!!editing.id && editing.lacks.some((lack) => lack.why === 'title'));
 
@@ -44,11 +49,11 @@
       <input id="event-title" class="title" maxlength="200" autocomplete="off" bind:value={editing.fields.title} aria-invalid={untitled} aria-describedby="event-title-hint" />
       {#if untitled}<span class="wrong" id="event-title-hint">{word('event.publish.untitled')}</span>{:else if !editing.id}<span class="hint" id="event-title-hint">{word('event.title.hint')}</span>{/if}
       <Both {editing} field="title" /></div>
+    <div><span class="either" id="event-descriptions" role="group" aria-label={word('event.descriptions')}>{#each ['', 'de', 'en', 'tr'] as one (one)}<button type="button" aria-pressed={tag === one} onclick={() => (tag = one)}>{one ? languageName(one) : word('event.description.main')}{editing.fields.descriptions[one]?.trim() || editing.fields.summaries[one]?.trim() ? ' ✓' : ''}</button>{/each}</span></div>
     <div class="field"><label for="event-summary">{word('event.summary')}</label>
-      <input id="event-summary" maxlength="400" autocomplete="off" bind:value={editing.fields.summary} aria-describedby="event-summary-hint" />
+      <input id="event-summary" maxlength="400" autocomplete="off" lang={tag || undefined} placeholder={tag && editing.fields.summary} bind:value={() => summary, writeSummary} aria-describedby="event-summary-hint" />
       <span class="hint" id="event-summary-hint">{word('event.summary.hint')}</span>
-      <Both {editing} field="summary" /></div>
-    <div><span class="either" id="event-descriptions" role="group" aria-label={word('event.descriptions')}>{#each ['', 'de', 'en', 'tr'] as one (one)}<button type="button" aria-pressed={tag === one} onclick={() => (tag = one)}>{one ? languageName(one) : word('event.description.main')}{editing.fields.descriptions[one]?.trim() ? ' ✓' : ''}</button>{/each}</span></div>
+      <Both {editing} field="summary" /><Both {editing} field="summaries" /></div>
     <div class="pair">
       <div class="field">
         <div class="above"><label for="event-description">{word('event.description')}</label>
@@ -59,7 +64,7 @@
       <div class="reads" role="group" aria-label={word('event.reads')}>
         <div class="sheet-of" style:--light={paper?.paper} style:--light-ink={paper?.ink} style:--dark={paper?.dark_paper}>
           <p class="name">{editing.fields.title || word('event.title')}</p>
-          {#if editing.fields.summary}<p>{editing.fields.summary}</p>{/if}
+          {#if summary || editing.fields.summary}<p>{summary || editing.fields.summary}</p>{/if}
         </div>
         <div class="prose">{#if shown}<Prose text={shown} />{:else}<p>{word('event.reads.none')}</p>{/if}</div>
       </div>

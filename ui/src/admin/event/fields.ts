@@ -6,7 +6,7 @@ export type Picture = Schemas['EventImage'];
 export type Fields = Required<Omit<Schemas['EventBody'], 'state' | 'questions' | 'images'>> & { questions: Question[]; images: Picture[] };
 export type Field = keyof Fields;
 
-export const EMPTY: Fields = { title: '', summary: '', description: '', descriptions: {}, timed_entry: false, category: '', tags: [], languages: [], age_limit: null, intervals: null, accessibility: '', visibility: 'public', refunds: null, exchanges: null, resale: false, resale_same_price: false, questions: [], images: [] };
+export const EMPTY: Fields = { title: '', summary: '', summaries: {}, description: '', descriptions: {}, timed_entry: false, category: '', tags: [], languages: [], age_limit: null, intervals: null, accessibility: '', visibility: 'public', refunds: null, exchanges: null, resale: false, resale_same_price: false, questions: [], images: [] };
 export const FIELDS = Object.keys(EMPTY) as Field[];
 /** What pages keep in view of a picture if nobody says. */
 export const MIDDLE: Schemas['Focus'] = { x: 50, y: 50 };
@@ -23,12 +23,15 @@ const words = (text: string) => text.trim().replace(/\s+/g, ' ');
 /** Each once, however it is written; none that is empty. */
 export const once = (all: readonly string[]): string[] => all.map(words).filter((one, at, list) => one && list.findIndex((other) => other.toLowerCase() === one.toLowerCase()) === at);
 
+/** A patch keeps the languages that it does not name, so an empty text is sent for each that has none. */
+const inEachLanguage = (all: Record<string, string>) => Object.fromEntries(Object.entries({ de: '', en: '', tr: '', ...all }).map(([tag, text]) => [tag, text.trim() && text]));
+
 /** Fields as they are sent and compared: without what was only begun, and as the server would write them. */
 const CLEAN: { [F in Field]?: (value: Fields[F]) => unknown } = {
   category: (category) => words(category).toLowerCase(),
   tags: once,
-  // A patch keeps the languages that it does not name, so an empty text is sent for each that has none.
-  descriptions: (all) => Object.fromEntries(Object.entries({ de: '', en: '', tr: '', ...all }).map(([tag, text]) => [tag, text.trim() && text])),
+  descriptions: inEachLanguage,
+  summaries: inEachLanguage,
   age_limit: (age) => age || null,
   refunds: (rule) => rule && { until_minutes_before_start: rule.until_minutes_before_start, keep_fees: !!rule.keep_fees },
   exchanges: (rule) => rule && { until_minutes_before_start: rule.until_minutes_before_start, any_event: !!rule.any_event, max: rule.max, free: rule.free ?? 0, fee: rule.fee ?? 0, lower_price: rule.lower_price },

@@ -70,6 +70,7 @@ export const places: Record<string, Place> = {
   'plan-generate': { under: ['settings'], for: ['manage'], load: () => import('../venues/Generate.svelte') },
   'plan-move': { under: ['settings'], for: ['manage'], load: () => import('../venues/Move.svelte') },
   looks: { under: ['settings'], for: ['manage'], load: () => import('../Looks.svelte') },
+  translations: { under: ['settings'], for: ['manage'], load: () => import('../branding/Translations.svelte') },
   widget: { under: ['settings'], for: ['manage'], load: () => import('../widget/Widget.svelte') },
   register: { under: ['settings'], for: ['manage'], load: () => import('../register/Register.svelte') },
   messages: { under: ['settings'], for: ['manage'], load: () => import('../messages/Messages.svelte') },

@@ -8,6 +8,7 @@ const SETTINGS = [
   { group: 'theatre', name: 'seller', address: 'looks#seller' },
   { group: 'theatre', name: 'venues', address: 'venues' },
   { group: 'theatre', name: 'looks', address: 'looks' },
+  { group: 'theatre', name: 'translations', address: 'translations' },
   { group: 'theatre', name: 'widget', address: 'widget' },
   { group: 'selling', name: 'gifts', address: 'gifts/shop' },
   { group: 'selling', name: 'register', address: 'register' },

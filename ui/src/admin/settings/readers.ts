@@ -1,7 +1,7 @@
 // Reads the current value of each setting.
 import { client, given } from '../../api/client';
 import { every } from '../../api/every';
-import { date, locale, money } from '../../i18n/format';
+import { date, languageName, locale, money } from '../../i18n/format';
 import { hasMailServer } from '../../i18n/words.svelte';
 import { readSettings } from '../customers/settings';
 import { may, organization, usesOtherRegister } from '../session.svelte';
@@ -34,6 +34,12 @@ export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
     const { logo, accent } = await given(client.GET('/api/v1/organizations/{organization}', own()));
     if (logo) return { value: word(accent ? 'settings.looks.both' : 'settings.looks.logo') };
     return { value: word(accent ? 'settings.looks.colour' : 'settings.looks.standard') };
+  },
+  async translations() {
+    const { translations = {} } = await given(client.GET('/api/v1/organizations/{organization}', own()));
+    return listing(
+      Object.entries(translations).flatMap(([tag, all]) => (Object.keys(all).length ? languageName(tag) : [])),
+    );
   },
   async widget() {
     const { origins } = await given(client.GET('/api/v1/organizations/{organization}/sites', own()));

@@ -45,13 +45,13 @@
   </form>
 {:else}
   <div class="filters">
-    <label class="field"><span>{say('filter.city')}</span>
+    {#if get('city') || result.facets.city.length > 1}<label class="field"><span>{say('filter.city')}</span>
       <select value={get('city')} onchange={(e) => set({ city: e.currentTarget.value })}>
         <option value="">{say('filter.any')}</option>
         {#each result.facets.city as of (of.value)}<option value={of.value}>{of.value} ({of.events})</option>{/each}
         {#if get('city') && !result.facets.city.some((c) => c.value === get('city'))}<option value={get('city')}>{get('city')}</option>{/if}
       </select>
-    </label>
+    </label>{/if}
     <label class="field"><span>{say('filter.language')}</span>
       <select value={get('language')} onchange={(e) => set({ language: e.currentTarget.value })}>
         <option value="">{say('filter.any')}</option>

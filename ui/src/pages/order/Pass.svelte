@@ -6,7 +6,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { inWords } from '../../show/rows';
+  import { inWords, seatNotes } from '../../show/rows';
   import type { OpenOrder } from './open-order.svelte';
 
   type Props = { open: OpenOrder; ticket: Schemas['Ticket']; showtime: Schemas['Showtime']; position?: string };
@@ -33,7 +33,7 @@
       <Exact text={seat ? `${seat.section}, ${say('seat.name', { row: seat.row, seat: seat.number })}` : label} />
     </p>
     {#if about.some(Boolean)}<p class="small dim">{about.filter(Boolean).join(' · ')}</p>{/if}
-    {#if open.notesOf(ticket)}<p class="notes">{open.notesOf(ticket)}</p>{/if}
+    {#if seat && seatNotes(seat)}<p class="notes">{seatNotes(seat)}</p>{/if}
     <p class="printed">
       {open.events[ticket.event]?.title}, {day(showtime.starts_at, zone)}, <Exact
         text={time(showtime.starts_at, zone)}
@@ -69,7 +69,7 @@
     justify-items: center;
     flex: 0 0 100%;
     min-inline-size: 0;
-    padding-inline: var(--s3);
+    padding: var(--s1) var(--s3) 0;
     text-align: center;
     scroll-snap-align: center;
     scroll-snap-stop: always;
@@ -92,7 +92,8 @@
   }
   /* Scanners need dark on white, also in dark mode. */
   .code {
-    align-self: end;
+    grid-row: 1;
+    margin-block-end: var(--s3);
     display: grid;
     place-items: center;
     inline-size: min(100%, 15rem);
@@ -112,7 +113,7 @@
     display: inline-block;
   }
   .blank {
-    align-self: stretch;
+    aspect-ratio: 1;
     padding: var(--s4);
     background: var(--soft);
     color: var(--ink-2);

@@ -30,8 +30,8 @@
   );
 
   function download(path: string, accept: string, extension: string): Promise<void> {
-    const url = `/api/v1/orders/${order.id}/${path}`;
-    const name = `${open.hasSeveral ? order.booking_reference : open.events[showtime.event]?.title}.${extension}`;
+    const url = `/api/v1/orders/${order.id}/${path}${open.hasSeveral ? `?showtime=${showtime.id}` : ''}`;
+    const name = `${open.events[showtime.event]?.title ?? 'tickets'}.${extension}`;
     return work.do(() => save(url, { ...headers, accept }, name));
   }
   function close(): void {

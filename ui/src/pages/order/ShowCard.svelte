@@ -24,7 +24,7 @@
   let { open, showtime, tickets, href, about, children }: Props = $props();
   /** Nobody swipes through more tickets than this, and a group leader wants the PDF. */
   const UNFOLDED_MAX = 12;
-  const DAY = { weekday: 'short', day: 'numeric', month: 'long', year: 'numeric' } as const;
+  const DAY = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
   const event = $derived(open.events[showtime.event]);
   const venue = $derived(open.venues[showtime.venue ?? '']);
   const zone = $derived(showtime.zone ?? 'UTC');
@@ -87,7 +87,7 @@
     align-items: center;
     align-content: center;
     gap: var(--s4);
-    padding: var(--s4) var(--s4) var(--s5);
+    padding: var(--s4);
     background: var(--brief, light-dark(var(--light), var(--dark)));
     color: var(--on-brief, light-dark(var(--on-light), #faf0ee));
   }

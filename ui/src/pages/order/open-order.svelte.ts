@@ -6,8 +6,8 @@ import { codeOf } from '../../api/pictures';
 import { lostReason, type Problem, problemOf, read } from '../../api/problem';
 import { wouldGoBack } from '../../api/refunds.svelte';
 import { dayShort, time } from '../../i18n/format';
-import { brandOf } from '../../parts/brand.svelte';
-import { inWords, seatNotes } from '../../show/rows';
+import { brandOf, inLanguage } from '../../parts/brand.svelte';
+import { inWords } from '../../show/rows';
 import { dropTicket } from '../keep-offline';
 import { currentItems } from './items';
 import { putAside } from './put-aside';
@@ -126,15 +126,10 @@ export class OpenOrder {
 
   typeName(showtime: string, tier: string, type: string | null | undefined): string {
     const types = this.showtimes[showtime]?.price_tiers.find(({ id }) => id === tier)?.ticket_types;
-    return types?.find(({ id }) => id === type)?.name ?? '';
+    return inLanguage(types?.find(({ id }) => id === type)?.name ?? '', this.house);
   }
 
   readonly typeOf = ({ showtime, tier, ticket_type }: Ticket): string => this.typeName(showtime, tier, ticket_type);
-
-  notesOf({ showtime, place }: Ticket): string {
-    const places = this.order?.items.flatMap((item) => (item.showtime === showtime ? item.places : []));
-    return seatNotes(places?.find(({ id }) => id === place) ?? {});
-  }
 
   /** `holderToken` is that of a ticket which somebody passed on. */
   readonly load = async (holderToken = this.holderToken): Promise<void> => {

@@ -1,0 +1,76 @@
+<!-- The links from an organisation's shop to the rest of its website. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { Schemas } from '../../api/client';
+  import { say } from '../../i18n/words.svelte';
+  import { word } from './words';
+
+  let { links = $bindable() }: { links: NonNullable<Schemas['Brand']['links']> } = $props();
+  const LINKS_MAX = 6;
+  let element: HTMLElement | undefined = $state();
+
+  async function change(to: typeof links, focus: string): Promise<void> {
+    links = to;
+    await tick();
+    [...(element?.querySelectorAll<HTMLElement>(focus) ?? [])].at(-1)?.focus();
+  }
+  /** People type an address as they say it. */
+  const withScheme = (typed: string) => (!typed || /^[a-z]+:/i.test(typed) ? typed : `https://${typed}`);
+</script>
+
+<fieldset class="slip stack" bind:this={element}>
+  <legend><h2>{word('branding.links')}</h2></legend>
+  <p class="small dim">{word('branding.links.hint')}</p>
+  {#each links as link, n (link)}
+    <div class="link" role="group" aria-label={word('branding.link', { nth: n + 1 })}>
+      <label class="field">
+        <span>{word('branding.link.label')}</span>
+        <input bind:value={link.label} required={!!link.url} maxlength="64" data-label />
+      </label>
+      <label class="field">
+        <span>{word('branding.link.url')}</span>
+        <input
+          type="url"
+          pattern="https?://.+"
+          placeholder="https://"
+          maxlength="500"
+          bind:value={link.url}
+          onchange={() => (link.url = withScheme(link.url.trim()))}
+          required={!!link.label}
+        />
+      </label>
+      <button
+        class="button small"
+        type="button"
+        onclick={() =>
+          change(
+            links.filter((other) => other !== link),
+            'button',
+          )}
+      >
+        {say('remove')}
+      </button>
+    </div>
+  {/each}
+  {#if links.length < LINKS_MAX}
+    <button
+      class="button small"
+      type="button"
+      onclick={() => change([...links, { label: '', url: '' }], '[data-label]')}
+    >
+      {word('branding.link.add')}
+    </button>
+  {/if}
+</fieldset>
+
+<style>
+  .link {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: flex-end;
+    gap: var(--s2);
+  }
+  .field {
+    flex: 1 1 9rem;
+  }
+</style>
