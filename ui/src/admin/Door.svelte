@@ -13,6 +13,7 @@
   import Camera from './Camera.svelte';
   import { scanOf } from './codes';
   import { ago } from './days';
+  import { accessName } from './door/access';
   import Find from './door/Find.svelte';
   import { type Outcome, outcomeOf } from './door/outcome';
   import SeatLabel from './door/SeatLabel.svelte';
@@ -181,7 +182,7 @@
       if (scanned.ok && ticket) offline.passed(ticket.id, body.way ?? way);
       void count();
       const name = ticket?.holder?.name ?? scanned.buyer;
-      return { scanned, ...outcomeOf(scanned.verdict, body, { ticket: ticket?.id, label: ticket?.label, generation: ticket?.generation, transferred: !!ticket?.holder, name, ticket_type_name: scanned.ticket_type_name ?? '', startsAt: isTimed ? ticket?.starts_at : undefined }) };
+      return { scanned, ...outcomeOf(scanned.verdict, body, { ticket: ticket?.id, label: ticket?.label, attributes: ticket?.seat?.attributes, generation: ticket?.generation, transferred: !!ticket?.holder, name, ticket_type_name: scanned.ticket_type_name ?? '', startsAt: isTimed ? ticket?.starts_at : undefined }) };
     } catch (error) {
       if (!offline.ready || !isAway(problemOf(error))) throw error;
       offline.away = true;
@@ -217,7 +218,7 @@
 {:else if one}
   {@const { event, showtime, zone } = one}
   <Head title={event.title} window="{tell('door')}: {event.title}">
-    {#snippet sub()}{dayShort(showtime.starts_at, zone)}, {#if isTimed}{tell('door.slots')}{:else}<Exact text={time(showtime.starts_at, zone)} />{/if}{/snippet}
+    {#snippet sub()}{dayShort(offline.opensAt ?? showtime.starts_at, zone)}, {#if isTimed}{tell('door.slots')}{:else}<Exact text={time(showtime.starts_at, zone)} />{/if}{/snippet}
     {#if attendance}<span class="num" data-attendance><strong>{n(attendance.inside)}</strong> {tell('door.inside')} · {tell('door.came', { n: attendance.came, all: attendance.tickets })}</span>{/if}
   </Head>
 
@@ -228,6 +229,7 @@
       <span class="form" aria-hidden="true">{last.ok ? '✓' : last.offer ? '?' : '✕'}</span>
       <div><strong>{tell(last.word)}</strong>
         {#if last.type}<span class="type" translate="no" data-type>{last.type}</span>{/if}
+        {#if accessName(last.attributes)}<span class="type" data-access>{accessName(last.attributes)}</span>{/if}
         {#if last.slot}<span class="seat"><Filled text={tell('verdict.slot')} time={time(last.slot, zone)} /></span>{/if}
         {#if last.seat}<span class="seat" translate="no"><SeatLabel label={last.seat} /></span>{/if}
         {#if last.name}<span class:seat={last.offer} translate="no">{last.name}</span>{/if}

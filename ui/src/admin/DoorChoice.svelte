@@ -4,7 +4,7 @@
   import { type Problem, problemOf } from '../api/problem';
   import { dayShort, time } from '../i18n/format';
   import Exact from '../parts/Exact.svelte';
-  import { firstEntries, oncePerDay } from './entry-slots';
+  import { firstDoors, oncePerDay } from './entry-slots';
   import { keptShowtimes } from './kept-door';
   import Head from './frame/Head.svelte';
   import { type Listed, OVER_MS } from './programme';
@@ -16,8 +16,7 @@
   let problem: Problem | undefined = $state.raw();
   onMount(async () => {
     try {
-      const from = new Date(Date.now() - OVER_MS).toISOString();
-      all = await firstEntries({ from }, SHOWN, ({ timed_entry, state }) => !timed_entry || state === 'on_sale' || state === 'closed');
+      all = await firstDoors(Date.now() - OVER_MS, SHOWN);
     } catch (error) {
       problem = problemOf(error);
       const kept = (await keptShowtimes().catch(() => [])).map(({ showtime, event }) => ({ ...showtime, title: event.title }));

@@ -5,7 +5,7 @@ import { cluster } from '../api/clock';
 import { type Problem, problemOf } from '../api/problem';
 import { store, stored } from '../api/storage';
 import { DoorList, type Found } from './door-list';
-import { slotsOn } from './entry-slots';
+import { slotsAtDoor } from './entry-slots';
 import { keepDoor, type KeptDoor, keptDoor, namesEnd, passedAt, withoutNames } from './kept-door';
 import { addLate, bringIn, type Conflict, conflictsAt, forgetConflicts, type Late, waitingAt } from './late-scans';
 import type { Shown } from './programme';
@@ -48,6 +48,11 @@ export class OfflineDoor {
   /** Whether there is a list to go on by. */
   get ready(): boolean {
     return this.at !== undefined;
+  }
+
+  /** With timed entry, when the first slot of this door starts. */
+  get opensAt(): string | undefined {
+    return this.kept?.slots?.[0]?.starts_at;
   }
 
   get tickets(): Schemas['DoorTicket'][] {
@@ -97,7 +102,7 @@ export class OfflineDoor {
       cursor = page.next_cursor ?? undefined;
     } while (cursor);
     const { keys } = await given(client.GET('/api/v1/organizations/{organization}/ticket-keys', { params: { path: { organization: shown.event.organization } } }));
-    const slots = isTimed ? (await slotsOn(shown.showtime)).map(({ id, starts_at, ends_at }) => ({ id, starts_at, ends_at })) : [];
+    const slots = isTimed ? (await slotsAtDoor(shown.showtime)).map(({ id, starts_at, ends_at }) => ({ id, starts_at, ends_at })) : [];
     await keepDoor(this.learn({ shown, tickets, keys, slots, at }));
     store(this.name, this.since(at));
   }

@@ -4,8 +4,9 @@
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
   import { store, stored, visit } from '../../api/storage';
-  import { date, dayShort, time } from '../../i18n/format';
+  import { date, dayShort, list, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { grouped } from '../../parts/grouped';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
@@ -17,7 +18,7 @@
   import { ticks, timesOf } from './days';
   import { COPY_MARK, isGeneralAdmission, isNewest, offeredPlans } from './plans';
   import { events, type Listed, listed, plansOf } from './reading';
-  import { STARTS_MAX } from './rules';
+  import { openingDay, skippedAmong, STARTS_MAX } from './rules';
   import Selling from './Selling.svelte';
   import { copied, type Form, made, type Series, sellingOf, USUAL, wallsOf } from './series';
   import When from './When.svelte';
@@ -100,7 +101,7 @@
     if (fit?.price_tiers.length) return { of: fit, none: false };
     return { of: { price_tiers: [{ id: 'price', name: categories[0] ?? word('dates.room.name'), price: { amount: 0, currency }, categories: [] }] }, none: true };
   });
-  const all = $derived.by((): Series[] => {
+  const entered = $derived.by((): Series[] => {
     if (!opened) return [];
     if (form.how === 'copy') return copied(source, Number(form.shift) || 0, form.now ? 'on_sale' : 'draft');
     const stage = form.plan === ROOM ? Number(form.capacity) > 0 && { venue: form.venue, areas: [{ name: word('dates.room.name'), capacity: Number(form.capacity) }] } : plan && { plan: plan.id };
@@ -108,6 +109,10 @@
     return series ? [series] : [];
   });
   const isTimed = $derived(!!event.timed_entry || form.how === 'slots' || (form.how === 'copy' && !dates.length && !!source[0]?.timed_entry));
+  /** Moving a time slot that the clocks skip would double the capacity of a later one. */
+  const skipped = $derived(entered.map(({ extra, showtime }) => (isTimed ? skippedAmong(extra, (showtime.zone as string | undefined) ?? zone) : [])));
+  const all = $derived(entered.map((series, group) => ({ ...series, extra: series.extra.filter((wall) => !skipped[group]?.includes(wall)) })));
+  const clockTimes = (walls: string[]) => list(walls.map((wall) => time(`${wall}Z`, 'UTC')));
   const venueOf = (one: Series) => (form.how === 'copy' ? (source.find((of) => of.plan === one.showtime.plan)?.venue ?? '') : form.venue);
   const peers = $derived(form.how === 'copy' ? [] : dates.filter((of) => of.venue === form.venue && takesPlace(of)));
   const blocked = $derived(peers.filter((of) => of.places.blocked));
@@ -176,7 +181,7 @@
   const going = $derived(coming.filter((of) => !left.has(of.key)));
   const ticked = $derived(new Set(going.map((of) => of.key)));
   /** Time slots have a line for each day, and another for those of the day that clash. */
-  const lines = $derived([...grouped(coming, (of) => (isTimed ? `${of.wall.slice(0, 10)} ${!of.in}` : of.key)).values()]);
+  const lines = $derived([...grouped(coming, (of) => (isTimed ? `${form.how === 'slots' ? openingDay(of.wall, form.slots) : of.wall.slice(0, 10)} ${!of.in}` : of.key)).values()]);
   const clashes = $derived(going.filter((of) => of.in).length);
   /** Whether what is made can be sold at once. */
   const priced = $derived(form.how === 'copy' ? all.every((of) => (of.showtime.price_tiers as Priced['price_tiers']).some((tier) => tier.categories.length)) : !prices.none);
@@ -243,6 +248,9 @@
     {#if refused}<Refusal problem={refused} />{/if}
     {#if work.problem}<Refusal problem={work.problem} retry={add} />{/if}
     {#if lacksBlocks}<p class="note warn">{word('dates.blocks.failed')}</p>{/if}
+    {#each grouped(skipped.flat(), (wall) => wall.slice(0, 10)) as [day, walls] (day)}
+      <p class="note" role="status"><Filled text={word('dates.left-out', { n: walls.length, day: dayShort(day, 'UTC') })} times={clockTimes(walls)} /></p>
+    {/each}
     {#if coming.length}
       <fieldset>
         <legend>{word('dates.preview', { zone: coming[0]?.zone ?? zone })}</legend>
@@ -250,7 +258,7 @@
         <ul class="plain coming" tabindex="0" aria-label={word('dates.preview', { zone: coming[0]?.zone ?? zone })}>
           {#each lines as line (line[0].key)}
             {@const [of, keys] = [line[0], line.map(({ key }) => key)]}
-            {@const clocks = clocksMove(of.wall.slice(0, 10), of.zone)}
+            {@const clocks = clocksMove((line.at(-1) ?? of).wall.slice(0, 10), of.zone)}
             <li data-coming={of.wall}>
               <label class="check"><input type="checkbox" {...ticks(ticked, keys)} onchange={(e) => include(keys, e.currentTarget.checked)} /><span class="num">{date(of.starts_at, of.zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, <Exact text={timesOf(line)} /></span></label>
               {#if line.length > 1}<span class="dim small">{word('dates.slots', { n: line.length })}</span>{/if}

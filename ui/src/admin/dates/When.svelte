@@ -56,6 +56,9 @@
     </label>
     {@render weekdays(form.slots)}
   </div>
+  {#if form.slots.last && form.slots.last < form.slots.first}
+    <p class="small dim" role="status">{word('dates.slots.overnight')}</p>
+  {/if}
 {:else}
   {#each form.rules as rule, nth (nth)}
     <div class="line">

@@ -24,7 +24,7 @@ export async function* sendSeries(
       client.POST('/api/v1/events/{event}/showtimes/series', { params: { path: { event }, query: { preview } }, body }),
     );
     yield showtimes.map((one) => {
-      const odd = adjusted.find(({ local_starts_at: at }) => at === one.local_starts_at);
+      const odd = adjusted.find(({ local_starts_at: at, why }) => why !== 'left_out' && at === one.local_starts_at);
       return { ...one, zone, wall: odd?.wall_time ?? one.local_starts_at.slice(0, 16), odd: odd?.why };
     });
   }

@@ -1,23 +1,26 @@
 // Expands what staff enter for a run or for timed entry into local start times.
 import type { Schemas } from '../../api/client';
-import { addDays, daysBetween } from '../wall';
+import { grouped } from '../../parts/grouped';
+import { addDays, clocksMove, daysBetween, momentOf, wallOf } from '../wall';
 
 export type Weekday = Schemas['Weekday'];
 export const WEEKDAYS: Weekday[] = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
-/** Without days, it holds on every day. */
-export type Rule = { time: string; days: Weekday[] };
+/** Without days, it holds on every day. A time after midnight starts on the day after those that it names. */
+export type Rule = { time: string; days: Weekday[]; isAfterMidnight?: boolean };
 export type SlotRule = { every: number | null; first: string; last: string; days: Weekday[] };
 
 export const STARTS_MAX = 10_000;
 const DAYS_MAX = 3_660;
+const DAY_MINUTES = 1_440;
 const minutesOf = (time: string): number => Date.parse(`1970-01-01T${time}Z`) / 60_000;
 
-/** One rule for each entry time, including the last. */
+/** One rule for each entry time, including the last. A last entry before the first is on the next day. */
 export function slotRules({ every, first, last, days }: SlotRule): Rule[] {
   if (!every || !Number.isInteger(every) || every < 5) return [];
   const rules = [];
-  for (let at = minutesOf(first); at <= minutesOf(last); at += every)
-    rules.push({ time: new Date(at * 60_000).toISOString().slice(11, 16), days });
+  const end = minutesOf(last) + (last < first ? DAY_MINUTES : 0);
+  for (let at = minutesOf(first); at <= end; at += every)
+    rules.push({ time: new Date(at * 60_000).toISOString().slice(11, 16), days, isAfterMidnight: at >= DAY_MINUTES });
   return rules;
 }
 
@@ -30,9 +33,24 @@ export function startsOf(from: string, until: string, rules: Rule[]): string[] |
   for (let nth = 0; nth <= length; nth++) {
     const day = addDays(from, nth);
     const weekday = WEEKDAYS.at(new Date(day).getUTCDay() - 1);
-    for (const { time, days } of rules)
-      if (time && (!days.length || days.some((one) => one === weekday))) starts.add(`${day}T${time}`);
+    for (const { time, days, isAfterMidnight } of rules)
+      if (time && (!days.length || days.some((one) => one === weekday)))
+        starts.add(`${isAfterMidnight ? addDays(day, 1) : day}T${time}`);
     if (starts.size > STARTS_MAX) return undefined;
   }
   return [...starts].sort();
+}
+
+/** The day on which the run of slots began that this local start is part of. */
+export const openingDay = (start: string, { first, last }: SlotRule): string =>
+  addDays(start.slice(0, 10), last < first && start.slice(11, 16) < first ? -1 : 0);
+
+/** The local starts that the clocks of a time zone jump over. */
+export function skippedAmong(starts: string[], zone: string): string[] {
+  // Asking the browser about a time zone is slow, so the times are only checked on days when the clocks change.
+  const days = [...grouped(starts, (start) => start.slice(0, 10))];
+  const doubtful = days.flatMap(([day, ofDay]) =>
+    clocksMove(day, zone) || clocksMove(addDays(day, -1), zone) ? ofDay : [],
+  );
+  return doubtful.filter((start) => wallOf(momentOf(start, zone), zone) !== start);
 }

@@ -12,9 +12,9 @@ export function quotasLeft({ prices }: Pick<Showtime, 'prices'>): Map<string | u
   );
 }
 
-/** A seat that is only clicked gets the first type, which must not be a hidden one or use up a quota. */
+/** A seat that is only clicked gets the first type, which must not be a hidden one, be for companions or use up a quota. */
 export function withDefaultFirst(offer: Offer, { price_tiers }: Pick<Showtime, 'price_tiers'>): Offer {
   const types = price_tiers.find(({ id }) => id === offer.tier)?.ticket_types;
-  const usual = types?.find(({ hidden, quota }) => !hidden && typeof quota !== 'number')?.id;
+  const usual = types?.find(({ hidden, quota, companion }) => !hidden && !companion && typeof quota !== 'number')?.id;
   return { ...offer, types: offer.types.toSorted((a, b) => Number(b.id === usual) - Number(a.id === usual)) };
 }

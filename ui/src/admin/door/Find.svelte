@@ -6,6 +6,7 @@
   import type { OfflineDoor } from '../offline-door.svelte';
   import { american, readings } from '../scanned';
   import { tell } from '../words';
+  import { accessName } from './access';
   import { searchIn } from './search';
   import SeatLabel from './SeatLabel.svelte';
 
@@ -61,6 +62,7 @@
         <span id="found-{one.ticket}">
           <strong><Exact text={[one.name, one.ticket_type_name].filter(Boolean).join(' · ')} /></strong><br />
           {#if startsAt}<Exact text="{time(startsAt, zone)} · " />{/if}<SeatLabel label={one.label} />
+          {#if accessName(one.attributes)}<strong class="tag">{accessName(one.attributes)}</strong>{/if}
           <span class="small dim"><SeatLabel label={one.number} /></span>
         </span>
         {#if inside === (way === 'in')}<span class="tag" class:ok={inside}>

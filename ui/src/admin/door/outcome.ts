@@ -7,6 +7,7 @@ export type Outcome = {
   word: StaffKey;
   ok: boolean;
   seat?: string;
+  attributes?: string[];
   type?: string;
   name?: string | null;
   /** When the ticket's entry slot starts. */
@@ -16,10 +17,10 @@ export type Outcome = {
 };
 
 export function outcomeOf(verdict: string, scan: Schemas['ScanBody'], known: ReturnType<DoorList['about']>): Outcome {
-  const { ticket, generation, label: seat, ticket_type_name: type, name, startsAt } = known;
+  const { ticket, generation, label: seat, ticket_type_name: type, name, attributes, startsAt } = known;
   const ok = verdict === 'admitted' || verdict === 'left';
   const slot = verdict === 'wrong_showtime' ? undefined : startsAt;
-  const outcome = { word: `verdict.${verdict}` as StaffKey, ok, seat, type, name, slot };
+  const outcome = { word: `verdict.${verdict}` as StaffKey, ok, seat, attributes, type, name, slot };
   const again = { ticket, generation, way: scan.way };
   if (verdict === 'too_early' || verdict === 'too_late') {
     return { ...outcome, offer: { label: 'door.let.anyway', scan: { ...again, slots: 'day' } } };

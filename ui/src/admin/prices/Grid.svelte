@@ -89,12 +89,14 @@
           {#each sheet.columns as column, nth (column.id)}<td class="n"><input class="input amount" id="column/{nth}/quota" inputmode="numeric" autocomplete="off" placeholder="–" aria-label="{word('prices.quota')}: {column.name}" aria-invalid={bad(`column/${nth}/quota`)} value={column.quota ?? ''} oninput={(e) => (column.quota = e.currentTarget.value.trim() || undefined)} /></td>{/each}<td></td></tr>
         <tr><td></td><th scope="row">{word('prices.hidden')}</th>
           {#each sheet.columns as column (column.id)}<td class="n"><input type="checkbox" aria-label="{word('prices.hidden')}: {column.name}" checked={!!column.hidden} indeterminate={column.hidden === undefined && sheet.groups.some(({ was }) => was?.ticket_types?.some(({ id, hidden }) => hidden && id === column.id))} onchange={(e) => (column.hidden = e.currentTarget.checked)} /></td>{/each}<td></td></tr>
+        <tr><td></td><th scope="row">{word('prices.companion')}</th>
+          {#each sheet.columns as column (column.id)}<td class="n"><input type="checkbox" aria-label="{word('prices.companion')}: {column.name}" checked={!!column.companion} indeterminate={column.companion === undefined && sheet.groups.some(({ was }) => was?.ticket_types?.some(({ id, companion }) => companion && id === column.id))} onchange={(e) => (column.companion = e.currentTarget.checked)} /></td>{/each}<td></td></tr>
       {/if}
     </tbody>
     <tfoot><tr><td></td><th scope="row">{word('prices.full-house')}</th>{#each sheet.columns as column (column.id)}<td class="n" data-full={column.id}><Exact text={sum(fullHouse(sheet, column.id, seats, phase))} /></td>{/each}<td class="n">{number(sheet.groups.reduce((all, group) => all + seats(group), 0))}</td></tr></tfoot>
   </table>
 </div>
-<p class="in row">{#if seated}<button class="button quiet" type="button" disabled={sheet.groups.length >= 50} onclick={grow}>{word('prices.group.add')}</button>{/if}<button class="button quiet" type="button" disabled={sheet.columns.length >= 20} onclick={widen}>{word('prices.type.add')}</button><span class="small dim">{word('prices.total.hint')} {sheet.columns[0]?.id === ONLY ? '' : word('prices.types.hint')}</span></p>
+<p class="in row">{#if seated}<button class="button quiet" type="button" disabled={sheet.groups.length >= 50} onclick={grow}>{word('prices.group.add')}</button>{/if}<button class="button quiet" type="button" disabled={sheet.columns.length >= 20} onclick={widen}>{word('prices.type.add')}</button><span class="small dim">{word('prices.total.hint')} {sheet.columns[0]?.id === ONLY ? '' : word('prices.types.hint')} {sheet.columns.some(({ companion }) => companion) ? word('prices.companion.hint') : ''}</span></p>
 
 <style>
   .phases { padding: var(--s2) var(--s4) 0; }

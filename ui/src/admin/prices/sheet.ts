@@ -9,8 +9,8 @@ type Type = Schemas['TicketType'];
 type Showtime = Schemas['Showtime'];
 export type Priced = Pick<Showtime, 'price_tiers' | 'fees' | 'taxes'>;
 
-/** Without `hidden`, each price group keeps what it has: an import may hide a type in only some. */
-export type Column = { id: string; name: string; quota?: string; hidden?: boolean };
+/** Without `hidden` or `companion`, each price group keeps what it has: an import may hide a type in only some. */
+export type Column = { id: string; name: string; quota?: string; hidden?: boolean; companion?: boolean };
 /** `cells[column][phase]`; phase 0 is the usual price. `tint` is its colour on the plan. */
 export type Group = { id: string; name: string; categories: string[]; fee: string; tint: number; cells: Record<string, string[]>; was?: Tier };
 export type FeeRow = { name: string; value: string; share: boolean; per: Schemas['Per'] };
@@ -58,6 +58,7 @@ export function sheetOf(of: Priced, categories: string[]): Sheet {
     const types = tiers.flatMap((tier) => (tier.categories.length && tier.ticket_types) || []).filter(({ id }) => id === column.id);
     if (typeof types[0]?.quota === 'number') column.quota = String(types[0].quota);
     if (types.length && types.every(({ hidden }) => hidden)) column.hidden = true;
+    if (types.length && types.every(({ companion }) => companion)) column.companion = true;
   }
   const first = columns[0] as Column;
   const groups: Group[] = [];
@@ -114,7 +115,7 @@ export function faults(sheet: Sheet): Fault[] {
   sheet.columns.forEach(({ quota, name }, nth) => quota && !/^(\d{1,5}|100000)$/.test(quota) && found.push({ at: `column/${nth}/quota`, what: 'quota', name }));
   for (const { id, name, ticket_types: types } of pricesOf(sheet).price_tiers) {
     const open = (types ?? []).filter(({ hidden }) => !hidden);
-    if (open.length && open.every(({ quota }) => quota !== undefined)) found.push({ at: `${id}/name`, what: 'unlimited', name });
+    if (open.length && open.every(({ quota, companion }) => quota !== undefined || companion)) found.push({ at: `${id}/name`, what: 'unlimited', name });
   }
   if (sheet.early.includes('')) found.push({ at: 'early', what: 'end', name: '' });
   else if (new Set(sheet.early).size < sheet.early.length) found.push({ at: 'early', what: 'until', name: '' });
@@ -177,8 +178,9 @@ export function pricesOf(sheet: Sheet): Required<Priced> {
         const less = money(group.cells[column.id]?.[phase]);
         return less ? [{ until, price: less }] : [];
       });
-      const { early_prices: _, quota: _quota, ...kept } = before ?? { min_per_order: 1, max_per_order: 100, hidden: false };
-      return [{ ...kept, ...(column.hidden === undefined ? {} : { hidden: column.hidden }), ...(column.quota ? { quota: Number(column.quota) } : {}), id: column.id, name: column.name.trim(), price, ...(earlier.length ? { early_prices: earlier } : {}) }];
+      const { early_prices: _, quota: _quota, companion: _companion, ...kept } = before ?? { min_per_order: 1, max_per_order: 100, hidden: false };
+      const companion = column.companion ?? before?.companion;
+      return [{ ...kept, ...(companion ? { companion } : {}), ...(column.hidden === undefined ? {} : { hidden: column.hidden }), ...(column.quota ? { quota: Number(column.quota) } : {}), id: column.id, name: column.name.trim(), price, ...(earlier.length ? { early_prices: earlier } : {}) }];
     });
     if (!types.length) return [];
     const { early_prices: earlier, price } = types[0] as Type;
@@ -192,7 +194,7 @@ export function pricesOf(sheet: Sheet): Required<Priced> {
 function retired(tier: Tier, next: Tier[]): Tier {
   const quotaOf = (id: string) => next.flatMap((one) => one.ticket_types ?? []).find((type) => type.id === id)?.quota;
   const types = tier.ticket_types?.map((type) => ({ ...type, quota: quotaOf(type.id) }));
-  const hasDefault = types?.some(({ hidden, quota }) => !hidden && quota === undefined);
+  const hasDefault = types?.some(({ hidden, quota, companion }) => !hidden && !companion && quota === undefined);
   return { ...tier, categories: [], ...(types && { ticket_types: hasDefault ? types : types.map((type) => ({ ...type, hidden: true })) }) };
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withDefaults } from './defaults';
-import { faults, fitted, pricesOf, sheetOf, type Tier } from './sheet';
+import { faults, fitted, pricesOf, type Sheet, sheetOf, takenOver, type Tier } from './sheet';
 
 const price = { amount: 900, currency: 'EUR' };
 const band = (id: string, hidden: boolean): Tier => ({
@@ -40,4 +40,15 @@ test('defaults are only filled in where there are no prices', () => {
     currency: 'GBP',
     fees: [{ value: '1.50' }],
   });
+});
+
+test('a type for companions stays one when prices are edited or taken over, and is never a band’s only type', () => {
+  const sheet = sheetOf({ price_tiers: tiers }, ['A', 'B']);
+  Object.assign(sheet.columns[1] ?? {}, { companion: true });
+  expect(faults(sheet)).toMatchObject([{ what: 'unlimited', name: 'A' }]);
+  const flags = (of: Sheet) => pricesOf(of).price_tiers.map((tier) => tier.ticket_types?.[1]?.companion);
+  const copy = takenOver(pricesOf(sheet), ['a', 'b']);
+  expect(flags(copy)).toEqual([true, true]);
+  Object.assign(copy.columns[1] ?? {}, { companion: false });
+  expect(flags(copy)).toEqual([undefined, undefined]);
 });

@@ -4,6 +4,7 @@ import { asAddress, codeOf } from '../../api/pictures';
 import { day, money, time } from '../../i18n/format';
 import { say } from '../../i18n/words.svelte';
 import { seatNamed } from '../../show/rows';
+import { accessName } from '../door/access';
 import { lineOf } from '../orders/groups';
 import { credentials, houses, organization } from '../session.svelte';
 import type { Field } from './layout';
@@ -37,7 +38,7 @@ async function printed(order: Schemas['Order'], ticket: Schemas['Ticket'], showt
     when: `${day(ticket.starts_at, zone)}, ${time(ticket.starts_at, zone)}`,
     // The section comes last, because narrow stock cuts off the end.
     seat: section ? `${seat} · ${section}` : seat,
-    price: [type, priceOf(order, ticket), ticket.entrance && say('entrance', { name: ticket.entrance })].filter(Boolean).join(' · '),
+    price: [accessName(ticket.seat?.attributes), type, priceOf(order, ticket), ticket.entrance && say('entrance', { name: ticket.entrance })].filter(Boolean).join(' · '),
     number: ticket.number,
     code: asAddress(await codeOf(ticket.id, credentials())),
   };
