@@ -3,7 +3,7 @@
 //! and also at a desk where the layout matters.
 import assert from 'node:assert/strict';
 import { api, letters, linkTo, until } from './demo.mjs';
-import { addToBasket, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, reachPaymentPage, setParty, state, takeBest, visitor } from './visitor.mjs';
+import { addToBasket, barriers, chooseFromList, DESK, fillIn, live, openList, pay, PHONE, reachPaymentPage, setParty, showPlan, state, takeBest, visitor } from './visitor.mjs';
 
 const both = (name, run) => Object.fromEntries(Object.entries({ 'on a phone': PHONE, 'at a desk': DESK }).map(([where, options]) => [`${name}, ${where}`, () => run(options)]));
 let made = 0;
@@ -129,12 +129,12 @@ export const oddBrowsers = (demo) => ({
     await page.goto(`${demo.url}/s/${showtimes[0]}`);
     await live(page);
     await setParty(page, 1);
-    await openList(page);
-    // The filter is still on.
+    await showPlan(page);
+    // The list and the filter are still on.
     await grid.getByRole('gridcell', { name: /available, wheelchair space/ }).click();
     await take('B1-8');
     await page.getByRole('button', { name: 'Find a similar seat' }).click();
-    await page.getByRole('heading', { name: 'No wheelchair spaces like these are left' }).waitFor();
+    await page.getByRole('heading', { name: 'No wheelchair spaces left on this date' }).waitFor();
     assert.deepEqual(page.complaints, []);
   }),
 

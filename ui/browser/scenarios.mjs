@@ -11,6 +11,8 @@ const FILES = {
   'basket.mjs': 'basket',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',
+  'wheelchair.mjs': 'wheelchair',
+  'time-slots.mjs': 'timeSlots',
   'paying.mjs': 'paying',
   'stripe.mjs': 'stripeAccounts',
   'transfer.mjs': 'transfer',

@@ -213,6 +213,7 @@ export const seats = (demo) => ({
     await said(page, '1 wheelchair space available: Stalls');
     // The space is in the far corner, outside the view of the gallery. At first, a seat had a sixteenth of `whole`.
     await until('the space is in view and enlarged', async () => (await pixelsOf(page, 0)) > (whole / 16) * 3);
+    await button(page, /^Wheelchair spaces/).tap();
 
     await button(page, /^€10/).tap();
     await said(page, '500 places available: Floor');

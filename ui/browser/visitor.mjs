@@ -117,7 +117,8 @@ export async function takeBest(page, words = {}) {
 /** Shows the house as a list. */
 export async function openList(page, name = 'List') {
   await showPlan(page);
-  await page.getByRole('button', { name, exact: true }).click();
+  // The page remembers the list through Back and a reload.
+  if (!(await page.locator('.pick.listed').count())) await page.getByRole('button', { name, exact: true }).click();
 }
 
 /** Chooses so many more seats from the list by their names alone, for as many people. */

@@ -85,7 +85,7 @@
     <div class="slip"><Receipt {places} {receipt} total={receipt.total} /></div>
     <p>Kept for you <span class="timer soon">0:42</span></p>
   </div>
-  <Month {showtimes} buyable={(s) => s.id !== 's3'} lowest={() => euro(2_300)} />
+  <Month {showtimes} onmonth={() => undefined} buyable={(s) => s.id !== 's3'} lowest={() => euro(2_300)} />
 
   <h2 class="rule" id="waitlist">The waitlist</h2>
   <div class="on"><Options showtime={show.showtime} bind:form={wishes} /></div>

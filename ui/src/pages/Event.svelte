@@ -9,7 +9,7 @@
   import { date, day, dayKey, languageName, money, time, yourTime } from '../i18n/format';
   import { language, say } from '../i18n/words.svelte';
   import { addressLine } from '../parts/address';
-  import { wear } from '../parts/brand.svelte';
+  import { inLanguage, wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import Month from '../parts/Month.svelte';
@@ -27,8 +27,9 @@
   import { letters } from '../show/letters';
   import { PaymentMethod } from '../show/payment-method.svelte';
   import * as sale from '../show/sale';
-  import { readDates, type Week } from '../show/slots';
+  import { asDay, type Days, readDates } from '../show/slots';
   import { reminder } from './calendar';
+  import { inAddress, keepInAddress } from './event/address';
   import { runningTime } from './event/length';
   import NextDate from './event/NextDate.svelte';
   import Similar from './event/Similar.svelte';
@@ -43,10 +44,10 @@
 
   let event: Schemas['Event'] | undefined = $state();
   let showtimes: Showtime[] = $state([]);
-  let week: Week | undefined = $state.raw();
+  let week: Days | undefined = $state.raw();
   let venues: Record<string, Schemas['Venue']> = $state({});
   let problem: Problem | undefined = $state();
-  let asMonth = $state(false);
+  const asMonth = $derived(inAddress('view') === 'month');
   let copied = $state(false);
   /** Staff look how it will be. */
   let preview: typeof import('../show/preview') | undefined = $state.raw();
@@ -55,7 +56,8 @@
   const opensIn = (s: Showtime) => sale.opensIn(s, now());
   const buyable = (s: Showtime) => sale.buyable(s, now());
   const hasTickets = (s: Showtime) => buyable(s) && !sale.isSoldOut(s);
-  const wantedDay = $derived(new URLSearchParams(here.query).get('date')?.match(/^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/)?.[0]);
+  /** The day that the page was opened with: the booking box does not change while a day is chosen below it. */
+  const wantedDay = asDay(inAddress('date'));
   const coming = $derived(sale.upcoming(showtimes, now()));
 
   async function load(): Promise<void> {
@@ -65,10 +67,8 @@
       if (house !== null) preview ??= await import('../show/preview');
       preview?.readFor(house ?? '');
       const path = { event: id };
-      const [of, { dates: list, week: first }] = await Promise.all([
-        given(client.GET('/api/v1/events/{event}', { params: { path } })),
-        readDates(id),
-      ]);
+      const of = await given(client.GET('/api/v1/events/{event}', { params: { path } }));
+      const { dates: list, slots: first } = await readDates(of, wantedDay);
       week = first;
       showtimes = preview ? preview.shown(list) : list;
       // The venues come first, so that the page appears whole. It also works without them.
@@ -81,6 +81,7 @@
       void wear(of.organization);
       void payment.load(of.organization);
       if (!preview && of.path && here.path !== of.path) rename(of.path + here.query + here.hash);
+      keepInAddress(id, {});
     } catch (error) {
       problem = problemOf(error);
     }
@@ -105,8 +106,9 @@
   /** The minutes until sales begin, shortly before. */
   const countdown = (s: Showtime) => (s.state !== 'cancelled' && s.state !== 'postponed' && opensIn(s) > 0 && opensIn(s) < COUNTED_DOWN_MS ? minutes(opensIn(s)) : '');
   /** What everything costs, by the names of tiers and their kinds of ticket. */
-  const pricesOf = (s: Showtime) => listed(s).flatMap((tier) => tier.types.map((type) => [type.id ? `${tier.name}, ${type.name}` : tier.name, type.total] as const));
+  const pricesOf = (s: Showtime) => listed(s).flatMap((tier) => tier.types.map((type) => [type.id ? `${inLanguage(tier.name)}, ${inLanguage(type.name)}` : inLanguage(tier.name), type.total] as const));
   const description = $derived(event?.descriptions?.[language()]?.trim() || event?.description || '');
+  const summary = $derived(event?.summaries?.[language()]?.trim() || event?.summary || '');
   const image = $derived(event?.images?.[0]);
   printOn('whole', () => image);
   const place = (s: Showtime | undefined) => (s?.venue ? venues[s.venue] : undefined);
@@ -133,7 +135,7 @@
       {#if image?.files?.length}<Poster {image} sizes="(min-width: 44rem) 50vw, 100vw" eager />{/if}
       <div class="hero-text">
         <h1 class="show-title" style:--letters={letters(event.title)}>{event.title}</h1>
-        {#if event.summary}<p class="say" class:long={event.summary.length > SHORT_SUMMARY_MAX}>{event.summary}</p>{/if}
+        {#if summary}<p class="say" class:long={summary.length > SHORT_SUMMARY_MAX}>{summary}</p>{/if}
         <NextDate {coming} {wantedDay} />
         <p class="small hero-facts"><strong>{houses.map(({ name, city }) => (city ? `${name}, ${city}` : name)).join(' · ')}</strong><br />{facts.join(' · ')}</p>
       </div>
@@ -145,17 +147,17 @@
       {#if payment.isMissing && coming.some(sale.costsMoney)}<p class="note warn" role="status">{say('no.payment')}</p>{/if}
       {#if coming.length > 3 && !week}
         <div class="chips" role="group" aria-label={say('view')}>
-          <button class="chip" type="button" aria-pressed={!asMonth} onclick={() => (asMonth = false)}>{say('view.list')}</button>
-          <button class="chip" type="button" aria-pressed={asMonth} onclick={() => (asMonth = true)}>{say('view.month')}</button>
+          <button class="chip" type="button" aria-pressed={!asMonth} onclick={() => keepInAddress(id, { view: '', month: '' })}>{say('view.list')}</button>
+          <button class="chip" type="button" aria-pressed={asMonth} onclick={() => keepInAddress(id, { view: 'month' })}>{say('view.month')}</button>
         </div>
       {/if}
       {#if coming.length === 0}
         <h2>{say('showtimes')}</h2>
         <p>{say('showtimes.none')}</p>
       {:else if week}
-        <Slots event={id} {week} {wantedDay} />
-      {:else if asMonth}
-        <Month showtimes={coming} buyable={hasTickets} {lowest} />
+        <Slots event={id} loaded={week} />
+      {:else if asMonth && coming.length > 3}
+        <Month showtimes={coming} buyable={hasTickets} {lowest} wanted={inAddress('month') || wantedDay?.slice(0, 7)} onmonth={(month) => keepInAddress(id, { month })} />
       {:else}
         {#each months as [month, dates] (month)}
           <h2>{date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', ...(month.startsWith(thisYear) ? {} : { year: 'numeric' }) })}</h2>

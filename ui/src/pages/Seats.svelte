@@ -7,7 +7,7 @@
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
   import { askWhetherItSells } from '../api/sells.svelte';
-  import { basketItems, itemFor } from '../basket/store.svelte';
+  import { itemFor } from '../basket/store.svelte';
   import { day, dayShort, time, yourTime } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { wear } from '../parts/brand.svelte';
@@ -20,12 +20,13 @@
   import { House } from '../seats/house';
   import type SeatMap from '../seats/SeatMap.svelte';
   import { tiersOf } from '../seats/tiers';
+  import { eventLink } from './event/address';
   import type List from './seats/List.svelte';
   import { LiveSeats } from './seats/live-seats.svelte';
-  import { loadOwnHolds } from './seats/own-holds';
+  import { learnNeedFromBasket, loadOwnHolds } from './seats/own-holds';
   import Picker from './seats/Picker.svelte';
   import { savedSelection, Selection } from './seats/selection.svelte';
-  import { loadSeatWords, tell } from './seats/words';
+  import { loadSeatWords } from './seats/words';
 
   let { id }: { id: string } = $props();
 
@@ -64,6 +65,7 @@
       const [showtime, own] = await Promise.all([
         given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } })),
         loadOwnHolds(id),
+        learnNeedFromBasket(id),
       ]);
       // Whoever holds seats has had their turn, and may still see and change them after it.
       if (showtime.queue && (queued(id).until ?? 0) <= Date.now() && !own.hold && !own.unpaid.length)
@@ -144,11 +146,12 @@
 {:else if event && selection}
   {@const { starts_at: start, queue } = selection.showtime}
   {@const zone = selection.showtime.zone ?? 'UTC'}
+  {@const back = eventLink(selection.showtime)}
   {@const local = yourTime(start, zone)}
   {@const turnLeft = queue ? (queued(id).until ?? 0) - Date.now() : 0}
   <Picker {selection} {event} bind:paused bind:map bind:list>
     {#snippet heading()}
-      <a class="round" href="/e/{event?.id}" aria-label={say('back.event')}>{@render icon('M19 12H5m6-7-7 7 7 7')}</a>
+      <a class="round" href={back} aria-label={say('back.event')}>{@render icon('M19 12H5m6-7-7 7 7 7')}</a>
       <div>
         <h1>{event?.title}</h1>
         <p>
@@ -162,11 +165,6 @@
           </p>
         {/if}
       </div>
-      {#if basketItems().some((item) => item.showtime !== id)}
-        <a class="round" href="/basket" aria-label={tell('pick.basket')}>
-          {@render icon('M3 9h18l-2 11H5zM8 9l4-6 4 6')}
-        </a>
-      {/if}
     {/snippet}
   </Picker>
 {:else}

@@ -7,11 +7,11 @@
   import { weeksBegin, weeksOf } from './weeks';
 
   type Showtime = Schemas['Showtime'];
-  let { showtimes, buyable, lowest }: { showtimes: Showtime[]; buyable: (s: Showtime) => boolean; lowest: (s: Showtime) => Schemas['Money'] | undefined } = $props();
+  let { showtimes, buyable, lowest, wanted = '', onmonth }: { wanted?: string; onmonth: (month: string) => void; showtimes: Showtime[]; buyable: (s: Showtime) => boolean; lowest: (s: Showtime) => Schemas['Money'] | undefined } = $props();
 
   const months = $derived([...new Set(showtimes.map((s) => dayKey(s.starts_at, s.zone ?? 'UTC').slice(0, 7)))].sort());
-  let chosen = $state(0);
-  const month = $derived(months[Math.min(chosen, months.length - 1)] ?? '2000-01');
+  const chosen = $derived(Math.max(0, months.indexOf(wanted)));
+  const month = $derived(months[chosen] ?? '2000-01');
   const begins = $derived(weeksBegin());
   const weeks = $derived(weeksOf(month, begins));
   const names = $derived(Array.from({ length: 7 }, (_, i) => date(`2026-11-${String(1 + ((i + begins) % 7)).padStart(2, '0')}T12:00:00Z`, 'UTC', { weekday: 'short' })));
@@ -19,9 +19,9 @@
 </script>
 
 <div class="row">
-  <button class="button small" type="button" disabled={chosen === 0} onclick={() => (chosen -= 1)} aria-label={say('month.before')}>←</button>
+  <button class="button small" type="button" disabled={chosen === 0} onclick={() => onmonth(months[chosen - 1] ?? '')} aria-label={say('month.before')}>←</button>
   <h2 aria-live="polite">{date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', year: 'numeric' })}</h2>
-  <button class="button small" type="button" disabled={chosen >= months.length - 1} onclick={() => (chosen += 1)} aria-label={say('month.after')}>→</button>
+  <button class="button small" type="button" disabled={chosen >= months.length - 1} onclick={() => onmonth(months[chosen + 1] ?? '')} aria-label={say('month.after')}>→</button>
 </div>
 <table class="calendar">
   <thead><tr>{#each names as name (name)}<th scope="col">{name}</th>{/each}</tr></thead>

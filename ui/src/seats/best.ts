@@ -14,7 +14,9 @@ export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spr
   const [left, top, right, bottom] = house.bounds;
   const slack = Math.hypot(right - left, bottom - top) * EQUAL;
   const taken = new Set<number>();
-  const isGood = (i: number) => house.isFree(i) && !taken.has(i) && (tiers.size === 0 || tiers.has(house.tier[i] as number));
+  /** The seat beside a wheelchair space may be in another tier. */
+  const isCompanion = (i: number) => chairs > 0 && ((house.attributes[i] as number) & COMPANION) !== 0;
+  const isGood = (i: number) => house.isFree(i) && !taken.has(i) && (tiers.size === 0 || tiers.has(house.tier[i] as number) || isCompanion(i));
   const isKept = (i: number) => ((house.attributes[i] as number) & (WHEELCHAIR | COMPANION)) !== 0;
 
   /** All places for so many side by side, without those that leave a single seat over if there are others. */

@@ -1,9 +1,16 @@
 //! "Who's coming?": the ticket types of a performance across its price tiers, and which chosen place gets which type.
 import { areaLine, type Line, seatLine } from './cart';
-import type { House, Money, TicketType, Tier } from './house';
+import { COMPANION, type House, type Money, type TicketType, type Tier, WHEELCHAIR } from './house';
 
 /** One stepper. The name is empty if the performance has no choice of types. */
-export type PartyType = { name: string; description: string; from: Money; to: Money; left?: number };
+export type PartyType = {
+  name: string;
+  description: string;
+  from: Money;
+  to: Money;
+  left?: number;
+  companion?: boolean;
+};
 /** How many people are coming, by the name of their ticket type. */
 export type Party = Readonly<Record<string, number>>;
 /** The place of one person: the index of a seat or of a standing area. */
@@ -18,10 +25,13 @@ export function partyTypes(tiers: Tier[], priced = tiers): PartyType[] {
   const named = tiers.flatMap(({ types }) => (types.length > 1 ? types : []));
   const names = named.length ? [...new Set(named.map(({ name }) => name))] : [''];
   return names.flatMap((name) => {
-    const prices = priced.flatMap((tier) => typeIn(tier, name)?.total ?? []).sort((a, b) => a.amount - b.amount);
+    const { description = '', left, companion } = named.find((type) => type.name === name) ?? {};
+    // A companion sits by the space, so the default price of tiers without the type would only mislead.
+    const offering = priced.filter(({ types }) => companion && types.some((type) => type.name === name));
+    const prices = (offering.length ? offering : priced).flatMap((tier) => typeIn(tier, name)?.total ?? []);
+    prices.sort((a, b) => a.amount - b.amount);
     const [from, to] = [prices[0], prices.at(-1)];
-    const { description = '', left } = named.find((type) => type.name === name) ?? {};
-    return from && to ? { name, description, from, to, left } : [];
+    return from && to ? { name, description, from, to, left, companion } : [];
   });
 }
 
@@ -44,11 +54,63 @@ export const withinQuotas = (types: PartyType[], names: string[]): string[] =>
 export const peopleOf = (types: PartyType[], party: Party): string[] =>
   types.flatMap(({ name }) => Array<string>(party[name] ?? 0).fill(name));
 
+/** How many of a party are companions. */
+export const companionsIn = (types: PartyType[], party: Party): number =>
+  types.reduce((count, { name, companion }) => count + (companion ? (party[name] ?? 0) : 0), 0);
+
+/** Each companion needs a wheelchair space, and somebody else to use it. */
+export const isAccompanied = (types: PartyType[], party: Party, spaces: number): boolean =>
+  companionsIn(types, party) <= Math.min(spaces, partySize(party) / 2);
+
+const moved = (party: Party, from: string, to: string): Party => ({
+  ...party,
+  [from]: (party[from] ?? 0) - 1,
+  [to]: (party[to] ?? 0) + 1,
+});
+
+/** Gives the default type to companions for whom there is no wheelchair space. */
+export function withinSpaces(types: PartyType[], party: Party, spaces: number): Party {
+  const [usual, extra] = [types[0], types.find(({ name, companion }) => companion && party[name])];
+  if (!usual || !extra || usual.companion || isAccompanied(types, party, spaces)) return party;
+  return withinSpaces(types, moved(party, extra.name, usual.name), spaces);
+}
+
+/** Makes one of the party the companion, if it has none yet and that costs less. */
+export function withCompanion(types: PartyType[], party: Party): Party {
+  const offer = types.find(({ companion, left }) => companion && left !== 0);
+  if (!offer || companionsIn(types, party) || partySize(party) < 2) return party;
+  const dearer = types.find(({ name, to }) => party[name] && to.amount > offer.to.amount);
+  return dearer ? moved(party, dearer.name, offer.name) : party;
+}
+
 /** One place for each ticket of these lines. */
 export const placesOf = (lines: Line[]): Place[] =>
   lines.flatMap(({ seat, area = 0, quantity }) =>
     Array<Place>(quantity).fill(seat === undefined ? { area } : { seat }),
   );
+
+/** Gives each companion the seat nearest to a wheelchair space, and takes it out of `open`. Returns everybody else. */
+function seatCompanions(house: House, people: string[], open: Set<Line>): string[] {
+  const spaces = [...open].filter(({ attributes }) => attributes & WHEELCHAIR);
+  const typeOf = ({ types }: Tier, name: string) => types.find((type) => type.companion && type.name === name);
+  const isCompanion = (name: string) => house.tiers.some((tier) => typeOf(tier, name));
+  const others = people.filter((name) => !isCompanion(name));
+  for (const name of people.filter(isCompanion)) {
+    const space = spaces.shift()?.seat;
+    const away = (of: Float32Array, seat = 0) => (of[seat] ?? 0) - (of[space ?? 0] ?? 0);
+    // Of the two neighbours of a space, the one that is meant for a companion wins.
+    const distance = ({ seat, attributes }: Line) =>
+      Math.hypot(away(house.x, seat), away(house.y, seat)) / (attributes & COMPANION ? 2 : 1);
+    const [line] = [...open]
+      .filter(({ seat, attributes, tier }) => seat !== undefined && !(attributes & WHEELCHAIR) && typeOf(tier, name))
+      .sort((a, b) => distance(a) - distance(b));
+    if (line && space !== undefined) {
+      line.type = typeOf(line.tier, name) ?? line.type;
+      open.delete(line);
+    } else others.push('');
+  }
+  return others;
+}
 
 /**
  * Gives each place the ticket type of one of `people`. A reduced type goes to the place where it saves most, so nobody
@@ -59,10 +121,11 @@ export function assignTypes(house: House, people: string[], places: Place[]): Li
     ({ seat, area }) => (seat === undefined ? areaLine(house, area, 1) : seatLine(house, seat)) ?? [],
   );
   const open = new Set(lines);
+  const others = seatCompanions(house, people, open);
   const saving = (line: Line, name: string) => line.type.total.amount - (typeIn(line.tier, name)?.total.amount ?? 0);
-  const largest = (name: string) => Math.max(...lines.map((line) => Math.abs(saving(line, name))));
+  const largest = (name: string) => Math.max(...[...open].map((line) => Math.abs(saving(line, name))));
   // Whoever's type makes the largest difference chooses first.
-  for (const name of people.slice(0, lines.length).sort((a, b) => largest(b) - largest(a))) {
+  for (const name of others.slice(0, open.size).sort((a, b) => largest(b) - largest(a))) {
     const line = [...open].reduce((best, one) => (saving(one, name) >= saving(best, name) ? one : best));
     open.delete(line);
     line.type = typeIn(line.tier, name) ?? line.type;

@@ -3,7 +3,7 @@ import type { Schemas } from '../api/client';
 
 export type Money = { amount: number; currency: string };
 /** `left` is how many the visitor can have of a type with a quota. */
-export type TicketType = { left?: number | undefined; id: string | undefined; name: string; description: string; total: Money; further: Money };
+export type TicketType = { left?: number | undefined; companion?: boolean; id: string | undefined; name: string; description: string; total: Money; further: Money };
 export type Tier = { id: string; name: string; from: Money | undefined; types: TicketType[] };
 
 /** As staff listed them. A tier with one kind of ticket names it after itself. */
@@ -12,10 +12,10 @@ export function listed(showtime: Schemas['Showtime']): Tier[] {
     const now = showtime.prices.find((prices) => prices.tier === tier.id);
     const types = (now?.ticket_types ?? []).map((price) => {
       const type = tier.ticket_types?.find((one) => one.id === price.ticket_type);
-      return { id: price.ticket_type ?? undefined, name: type?.name ?? tier.name, description: type?.description ?? '', total: price.total, further: price.further, left: price.left ?? undefined };
+      return { id: price.ticket_type ?? undefined, name: type?.name ?? tier.name, description: type?.description ?? '', total: price.total, further: price.further, left: price.left ?? undefined, ...(type?.companion ? { companion: true } : {}) };
     });
-    // The first type is the default one, which has no quota.
-    types.unshift(...types.splice(Math.max(0, types.findIndex(({ left }) => left === undefined)), 1));
+    // The first type is the default one, which has no quota and is not for companions.
+    types.unshift(...types.splice(Math.max(0, types.findIndex(({ left, companion }) => left === undefined && !companion)), 1));
     return { id: tier.id, name: tier.name, from: now?.from ?? undefined, types };
   });
 }

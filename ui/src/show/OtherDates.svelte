@@ -17,7 +17,7 @@
   const isAhead = (at: string | null | undefined) => Date.parse(at ?? '') > now();
   const sells = (s: Showtime) => s.state === 'on_sale' && !isAhead(s.on_sale_from) && isAhead(s.starts_at) && isAhead(s.on_sale_until ?? s.starts_at);
   async function load(): Promise<void> {
-    const { dates: items } = await readDates(showtime.event, dayOf(showtime));
+    const { dates: items } = await readDates({ id: showtime.event, timed_entry: showtime.timed_entry }, dayOf(showtime));
     others = items.filter((s) => s.id !== showtime.id && sells(s) && !isSoldOut(s)).sort((a, b) => a.starts_at.localeCompare(b.starts_at)).slice(0, SHOWN);
   }
   onMount(() => void load().catch(() => undefined));

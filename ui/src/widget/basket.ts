@@ -16,6 +16,7 @@ import { basketFor, canShareOrder, ended, extendHold, type Held, loadHold, relea
 import { notesOf } from './list';
 import { leaveFor } from './nodes';
 import { link, note, problemNote, whenSoldOut } from './parts';
+import { noSpaceNote, otherTimes, replaceQuestion, spaceQuestion } from './questions';
 import { leftText } from '../seats/quotas';
 import { word } from './words';
 
@@ -35,6 +36,7 @@ function refusalView(choice: Choice): Child {
   const { refusal, showtime, house } = choice;
   const { id, event } = showtime;
   if (!refusal) return false;
+  if (refusal.code === 'no-wheelchair') return noSpaceNote(choice);
   if (refusal.code === 'queue-required') return problemNote(refusal, link(event, `/q/${id}`, say('queue.join')));
   if (refusal.code === 'proof-required') return problemNote(refusal, link(event, `/s/${id}`, word('shop')));
   if (refusal.code === 'not-enough-places')
@@ -56,7 +58,8 @@ function refusalView(choice: Choice): Child {
 
 function endedView(held: Held): Child {
   const { order } = held.hold;
-  if (!order) return note('warn', word('basket.expired'), nameOf(held));
+  if (!order)
+    return note('warn', word(held.showtime.timed_entry ? 'basket.expired.slot' : 'basket.expired'), nameOf(held));
   const onclick = () => leaveFor(`/o/${order}#${held.token}`);
   return note('good', word('basket.ordered'), '', h('button.button.small', { onclick }, word('basket.order')));
 }
@@ -95,11 +98,33 @@ export class Basket {
     if (isRead && !ended.length && pairs.length) leaveFor(`/basket#${pairs.join('&')}`);
   }
 
+  /** Asks the question if there is reason to, and otherwise holds the places. */
+  private ask(choice: Choice, question: Choice['asking']): void {
+    if (question === 'replace' && !otherTimes(choice).length) return void choice.hold();
+    choice.asking = question;
+    this.changed();
+    this.frame.querySelector<HTMLElement>(question ? '[data-question] button' : '.next .main')?.focus();
+  }
+
+  private questionView(choice: Choice): Child {
+    const goOn = () => this.ask(choice, 'replace');
+    if (choice.asking === 'space') return spaceQuestion(choice, goOn, () => this.ask(choice, undefined));
+    const hold = async (replaced: Held[]) => {
+      await choice.hold();
+      if (choice.isHeld) this.thenFocus(replaced, releaseHold)();
+    };
+    return choice.asking === 'replace' && replaceQuestion(choice, (replaced) => void hold(replaced));
+  }
+
   private lineView(choice: Choice, line: Line): Child {
     const { seat, section } = seatNamed(line.label);
-    const types = line.seat === undefined ? [] : line.tier.types;
-    const onchange = ({ target }: Event) => choice.setType(line, (target as HTMLSelectElement).selectedIndex);
-    const more = new Set([section, types.length > 1 ? '' : line.type.name, ...notesOf(line.attributes & ~AISLE)]);
+    const types = line.seat === undefined ? [] : line.tier.types.filter((type) => choice.allows(line, type));
+    const onchange = ({ target }: Event) => choice.setType(line, types[(target as HTMLSelectElement).selectedIndex]);
+    const more = new Set([
+      section,
+      types.length > 1 ? '' : choice.inLanguage(line.type.name),
+      ...notesOf(line.attributes & ~AISLE),
+    ]);
     return h(
       'li',
       { key: line.key },
@@ -111,7 +136,7 @@ export class Basket {
       ),
       h('span.num', {}, exact(money(cost(line)))),
       removeButton(seat, () => {
-        choice.choose(choice.lines.filter((one) => one.key !== line.key));
+        choice.choose(choice.seated(choice.lines.filter((one) => one.key !== line.key)));
         this.focus();
       }),
       types.length > 1 &&
@@ -122,7 +147,7 @@ export class Basket {
             h(
               'option',
               { value: type.id, disabled: type.id !== line.type.id && choice.roomFor(type) < 1 },
-              [type.name, money(type.further), leftText(type.left)].filter(Boolean).join(' · '),
+              [choice.inLanguage(type.name), money(type.further), leftText(type.left)].filter(Boolean).join(' · '),
             ),
           ),
         ),
@@ -175,7 +200,7 @@ export class Basket {
       if (!ready) return;
       if (!isPending) void this.checkOut(showtime);
       else if (held && !lines.length) this.thenFocus([held], releaseHold)();
-      else void choice.hold();
+      else this.ask(choice, choice.lacksSpace ? 'space' : 'replace');
     };
     const label = isPending && held ? 'basket.update' : !isPending && all.length ? 'basket.checkout' : 'basket.add';
     const holdTime = lasting(showtime.hold_ttl_seconds ?? 300);
@@ -211,9 +236,18 @@ export class Basket {
           'div.row',
           {},
           back && h('button.button.quiet.small', { onclick: back }, word('basket.another')),
-          h('button.button.quiet.small', { onclick: this.thenFocus([held], releaseHold) }, word('basket.release')),
+          h(
+            'button.button.quiet.small',
+            { onclick: this.thenFocus([held], releaseHold) },
+            word(showtime.timed_entry ? 'basket.release.slot' : 'basket.release'),
+          ),
         ),
-      choice && h('p.small.dim', {}, `${held ? '' : word('basket.more', { time: holdTime })} ${say('prices.whole')}`),
+      choice &&
+        h(
+          'p.small.dim',
+          {},
+          `${held ? '' : word(showtime.timed_entry ? 'basket.more.slot' : 'basket.more', { time: holdTime })} ${say('prices.whole')}`,
+        ),
     );
     const bar = h(
       currency || choice?.refusal || choice?.notice || notes.length ? 'div.next.stuck' : 'div.next',
@@ -221,10 +255,11 @@ export class Basket {
       h('div', {}, ...notes),
       !!choice?.notice && note('warn', choice.notice),
       this.problem ? problemNote(this.problem) : choice && refusalView(choice),
+      h('div', { 'data-question': '' }, choice && this.questionView(choice)),
       left < SOON_MS &&
         note(
           'warn',
-          word('basket.soon'),
+          word(showtime.timed_entry ? 'basket.soon.slot' : 'basket.soon'),
           '',
           extendable.some((one) => timeLeft(one) < SOON_MS) &&
             h('button.button.small', { onclick: this.thenFocus(extendable, extendHold) }, word('basket.extend')),

@@ -2,13 +2,14 @@
 import { client, drawn, given, type Schemas, socketNode } from '../api/client';
 import { type Problem, problemOf } from '../api/problem';
 import { peopleIn } from '../basket/tickets';
-import { say } from '../i18n/words.svelte';
+import { language, say } from '../i18n/words.svelte';
 import { Feed, type Socket, type Status } from '../live/feed';
 import { withProof } from '../pages/queue/proof';
 import { areTogether, bestSeats } from '../seats/best';
 import { areaLine, isSame, type Line, linesOf, places, seatLine, wanted } from '../seats/cart';
 import { type Area, BLOCKED, COMPANION, FREE, HELD, House, type Shows, type TicketType, WHEELCHAIR } from '../seats/house';
-import { assignTypes, type Party, partyOf, partySize, partyTypes, type PartyType, peopleOf, type Place, placesOf, typeIn, withinQuotas } from '../seats/party';
+import { assignTypes, type Party, partyOf, partySize, partyTypes, type PartyType, peopleOf, type Place, placesOf, typeIn, withCompanion, withinQuotas, withinSpaces } from '../seats/party';
+import { freeSpaces, hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '../seats/need';
 import { allowHeld, countOf, readQuotas } from '../seats/quotas';
 import { readSeats } from '../seats/read';
 import { tiersOf } from '../seats/tiers';
@@ -25,6 +26,8 @@ export type Watcher = {
   /** The showtime is gone. */
   gone(): void;
 };
+
+type EventFacts = Pick<Schemas['Widget'], 'title' | 'translations'>;
 
 /** Counts follow the map at most so often. */
 const COUNT_EVERY_MS = 300;
@@ -50,7 +53,14 @@ export class Choice {
   party: Party;
   /** The prices that are shown; all if empty. */
   tiers = new Set<number>();
+  /** Whether only wheelchair spaces are shown. */
   wheelchair = false;
+  /** Whether the party needs a wheelchair space, whatever is shown. */
+  needsSpace = false;
+  /** Whether the need is only known from a tap on the filter, which a second tap takes back. */
+  private isNeedGuessed = false;
+  /** What the visitor is being asked before the places are held. */
+  asking: 'space' | 'replace' | undefined;
   readonly most: number;
 
   /** The states as the cluster tells them. In the house, seats that the visitor holds are free. */
@@ -61,7 +71,7 @@ export class Choice {
   private looking: Promise<undefined> | undefined;
   private counting: ReturnType<typeof setTimeout> | undefined;
 
-  private constructor(readonly showtime: Schemas['Showtime'], readonly house: House, private readonly title: string, private readonly watcher: Watcher) {
+  private constructor(readonly showtime: Schemas['Showtime'], readonly house: House, private readonly event: EventFacts, private readonly watcher: Watcher) {
     this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
     this.types = partyTypes(house.tiers);
     this.party = partyOf(this.types, Array<string>(Math.min(2, this.most)).fill(''));
@@ -90,16 +100,19 @@ export class Choice {
   }
 
   /** Reads a date, its plan and the basket that was kept for it. */
-  static async read(id: string, title: string, watcher: Watcher): Promise<Choice> {
+  static async read(id: string, event: EventFacts, watcher: Watcher): Promise<Choice> {
     const showtime = await given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } }));
     const geometry = await given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } }));
-    const choice = new Choice(showtime, new House(geometry, tiersOf(showtime), showtime), title, watcher);
+    const choice = new Choice(showtime, new House(geometry, tiersOf(showtime), showtime), event, watcher);
     const unread = storedDates().filter((other) => other !== id && isHolding(other) && !heldFor(other));
     await Promise.all([loadHold(id), Promise.allSettled(unread.map(loadHold))]);
     // The same people usually come to the next show. Ids sort by time.
     const [last] = basketFor(showtime).sort((a, b) => (a.hold.id < b.hold.id ? 1 : -1));
     if (last) choice.party = partyOf(choice.types, withinQuotas(choice.types, peopleIn(last.hold).slice(0, choice.most)));
+    choice.needsSpace = savedNeed() ?? basketFor(showtime).some(({ hold }) => hold.places.some(isSpace));
+    choice.party = withinSpaces(choice.types, choice.needsSpace ? withCompanion(choice.types, choice.party) : choice.party, Number(choice.needsSpace));
     choice.follow();
+    choice.wheelchair = choice.needsSpace && !choice.lines.length && hasSpaces(choice.house);
     allowHeld(choice.house.tiers, choice.held?.lines ?? []);
     choice.countParty();
     return choice;
@@ -119,9 +132,45 @@ export class Choice {
   readonly shows: Shows = (tier, attributes, counts = false) =>
     (!this.tiers.size || this.tiers.has(tier)) && (!this.wheelchair || (attributes & (counts ? WHEELCHAIR : WHEELCHAIR | COMPANION)) !== 0);
 
+  /** The name or description of a ticket type or a band, in the visitor's language if the organisation has translated it. */
+  inLanguage(text: string): string {
+    const known = this.event.translations?.[language()] ?? {};
+    return (Object.hasOwn(known, text) && known[text]) || text;
+  }
+
   /** Whether exactly what is selected is held. */
   get isHeld(): boolean {
     return !!this.held && isSame(this.lines, this.held.lines);
+  }
+
+  /** Where nothing is numbered there are no spaces to choose. */
+  get lacksSpace(): boolean {
+    return this.needsSpace && this.house.count > 0 && !spacesIn(this.lines);
+  }
+
+  /** Notes the need for the rest of the visit, and gives the companion's price to one of the party or takes it back. */
+  setNeed(isNeeded: boolean): void {
+    saveNeed(isNeeded);
+    [this.needsSpace, this.isNeedGuessed, this.wheelchair] = [isNeeded, false, isNeeded && freeSpaces(this.house).length > 0];
+    if (places(this.lines) > partySize(this.party)) this.countParty();
+    this.party = isNeeded ? withCompanion(this.types, this.party) : withinSpaces(this.types, this.party, 0);
+    this.choose(assignTypes(this.house, peopleOf(this.types, this.party), placesOf(this.lines)));
+  }
+
+  toggleSpaces(): void {
+    const [isShown, isNew] = [!this.wheelchair, !this.needsSpace];
+    if (isNew || (this.isNeedGuessed && !spacesIn(this.lines))) this.setNeed(isShown);
+    this.wheelchair = isShown;
+    this.isNeedGuessed ||= isNew && isShown;
+  }
+
+  /** Gives up places that lack a wheelchair space, and shows where the spaces are. */
+  showSpaces(): void {
+    this.tiers.clear();
+    this.wheelchair = true;
+    this.choose([]);
+    for (let seat = 0; seat < this.house.count; seat++) this.watcher.touched(seat);
+    this.recount();
   }
 
   /** How many seats and standing places of those that are shown can be had. */
@@ -218,6 +267,7 @@ export class Choice {
   /** A change by the visitor. */
   choose(lines: Line[], said = ''): void {
     if (this.busy) return;
+    this.asking = undefined;
     const tooMany = places(lines) > this.most && places(lines) > places(this.lines);
     [this.refusal, this.notice, this.said, ended.length] = [undefined, tooMany ? say('max.reached', { n: this.most }) : '', said, 0];
     this.select(tooMany ? this.lines : lines);
@@ -225,17 +275,30 @@ export class Choice {
 
   toggle(seat: number): void {
     const line = seatLine(this.house, seat);
-    if (this.mine.has(seat)) this.choose(this.lines.filter((one) => one.seat !== seat));
+    if (this.mine.has(seat)) this.choose(this.seated(this.lines.filter((one) => one.seat !== seat)));
     else if (line && this.house.isFree(seat)) {
       // The seat goes to the first person who has none yet.
       const seated = partyOf(this.types, typeNames(this.lines));
       const next = this.types.find(({ name }) => (seated[name] ?? 0) < (this.party[name] ?? 0));
-      this.choose([...this.lines, { ...line, type: typeIn(line.tier, next?.name ?? '') ?? line.type }]);
+      this.choose(this.seated([...this.lines, { ...line, type: typeIn(line.tier, next?.name ?? '') ?? line.type }]));
     }
   }
 
-  setType(line: Line, index: number): void {
-    this.choose(this.lines.map((one) => (one.key === line.key ? { ...one, type: line.tier.types[index] ?? one.type } : one)));
+  /** A companion's ticket depends on the other seats, so with one in the party all types are given anew. */
+  seated(lines: Line[]): Line[] {
+    const people = peopleOf(this.types, this.party);
+    if (!this.types.some(({ name, companion }) => companion && people.includes(name))) return lines;
+    return assignTypes(this.house, people, placesOf(lines));
+  }
+
+  /** Whether a place may have a type. Each wheelchair space allows one companion, on another seat. */
+  allows(line: Line, type: TicketType): boolean {
+    if (!type.companion || type.id === line.type.id) return true;
+    return !(line.attributes & WHEELCHAIR) && this.lines.filter((one) => one.type.companion).length < spacesIn(this.lines);
+  }
+
+  setType(line: Line, type: TicketType | undefined): void {
+    this.choose(this.lines.map((one) => (one.key === line.key ? { ...one, type: type ?? one.type } : one)));
     if (places(this.lines) >= partySize(this.party)) this.countParty();
   }
 
@@ -259,16 +322,17 @@ export class Choice {
   }
 
   /** Selects the best seats of the prices that are shown or, if there are none, standing places. Returns the seats. */
-  chooseBest(): number[] {
+  chooseBest(chairs = Number(this.needsSpace)): number[] {
     const { house } = this;
+    if (!chairs) this.wheelchair = false;
     const quantity = partySize(this.party);
-    const seats = bestSeats(house, { quantity, chairs: this.wheelchair ? 1 : 0, tiers: this.tiers });
-    const area = house.areas.find((one) => house.tiers[one.tier]?.types.length && this.shows(one.tier, 0) && this.freeIn(one) >= quantity);
+    const seats = bestSeats(house, { quantity, chairs, tiers: this.tiers });
+    const area = !chairs && house.areas.find((one) => house.tiers[one.tier]?.types.length && this.shows(one.tier, 0) && this.freeIn(one) >= quantity);
     const choose = (found: Place[], said: string) => this.choose(assignTypes(house, peopleOf(this.types, this.party), found), said);
     const names = inWords(seats.map((seat) => house.labels[seat] as string)).join('; ');
     if (seats.length) choose(seats.map((seat) => ({ seat })), areTogether(house, seats) ? names : `${say('apart', { n: quantity })} ${names}`);
     else if (area) choose(Array<Place>(quantity).fill({ area: area.index }), `${quantity} × ${area.name}`);
-    else this.refusal = { code: 'not-enough-places', status: 409 };
+    else this.refusal = { code: chairs ? 'no-wheelchair' : 'not-enough-places', status: 409 };
     this.watcher.changed();
     return seats;
   }
@@ -277,7 +341,8 @@ export class Choice {
   async hold(): Promise<void> {
     if (this.busy) return;
     [this.busy, this.refusal, this.notice, this.said, ended.length] = [true, undefined, '', '', 0];
-    const { held, showtime, title } = this;
+    const { held, showtime, event: { title } } = this;
+    this.asking = undefined;
     const body = wanted(this.house, this.lines);
     const text = JSON.stringify(body);
     const { key } = (this.unanswered = this.unanswered?.body === text ? this.unanswered : { body: text, key: drawn() });
@@ -294,6 +359,7 @@ export class Choice {
       });
       saveChange({ hold, token: held?.token ?? hold.token ?? '', showtime, title });
       this.said = word('basket.in');
+      if (this.needsSpace || hold.places.some(isSpace)) saveNeed(true);
     } catch (error) {
       const problem = problemOf(error);
       this.said = '';

@@ -26,3 +26,7 @@ export function forgetOldBaskets(): void {
 /** The date that is open in this tab: empty for the list of dates, nothing on a first visit. */
 export const openDate = (event: string): string | undefined => visit.get(`usher.widget.date.${event}`);
 export const keepOpenDate = (event: string, showtime: string): void => void visit.set(`usher.widget.date.${event}`, showtime);
+
+/** Timed entry: the day whose times are shown in this tab. */
+export const openDay = (event: string): string | undefined => visit.get(`usher.widget.day.${event}`);
+export const keepOpenDay = (event: string, day: string): void => void visit.set(`usher.widget.day.${event}`, day);

@@ -3,7 +3,8 @@ import { money } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 import { places } from '../seats/cart';
 import { type Area, WHEELCHAIR } from '../seats/house';
-import { partySize, partyTypes } from '../seats/party';
+import { freeSpaces, shortage, spacesIn } from '../seats/need';
+import { isAccompanied, partySize, partyTypes } from '../seats/party';
 import { leftText } from '../seats/quotas';
 import type { Choice } from './choice';
 import { type Child, exact, h } from './dom';
@@ -34,35 +35,47 @@ export class Seats {
     this.frame.querySelector<HTMLElement>(selector)?.focus();
   }
 
+  private refilter(): void {
+    this.list.seek();
+    this.plan.redraw();
+    this.plan.showAll();
+    this.choice.recount();
+  }
+
   private filters(): Child {
     const { choice } = this;
     const chip = (pressed: boolean, flip: () => unknown, ...content: Child[]) => {
       const onclick = () => {
         flip();
-        this.list.seek();
-        this.plan.redraw();
-        this.plan.showAll();
-        choice.recount();
+        this.refilter();
       };
       return h('button.chip', { 'aria-pressed': pressed, onclick }, ...content);
     };
     return h('div.chips', { role: 'group', 'aria-label': say('legend') },
       ...choice.house.tiers.map(({ name, types: [type] }, tier) => type && chip(choice.tiers.has(tier), () => choice.tiers.delete(tier) || choice.tiers.add(tier),
-        h('span.swatch', { 'data-tier': Math.min(tier, 4) }), exact(money(type.total, true)), h(choice.house.areas.some((area) => area.tier === tier) ? 'span' : 'span.vh', {}, ` ${name}`))).reverse(),
-      this.hasWheelchairs && chip(choice.wheelchair, () => (choice.wheelchair = !choice.wheelchair), say('only.wheelchair')));
+        h('span.swatch', { 'data-tier': Math.min(tier, 4) }), exact(money(type.total, true)), h(choice.house.areas.some((area) => area.tier === tier) ? 'span' : 'span.vh', {}, ` ${choice.inLanguage(name)}`))).reverse(),
+      this.hasWheelchairs && chip(choice.wheelchair, () => choice.toggleSpaces(), say('only.wheelchair')));
   }
 
   private party(): Child {
     const { choice } = this;
     const { house: { tiers }, party } = choice;
     const size = partySize(party);
+    const spaces = Math.max(Number(choice.needsSpace), spacesIn(choice.lines));
+    const fits = (name: string, count: number) => !isAccompanied(choice.types, party, spaces) || isAccompanied(choice.types, { ...party, [name]: count }, spaces);
+    const onchange = () => {
+      choice.setNeed(!choice.needsSpace);
+      this.refilter();
+    };
     const shown = tiers.filter((tier, at) => tier.types.length && choice.shows(at, WHEELCHAIR));
-    return h('div', {}, h('h3', {}, word('party.who')), h('div.party', {}, ...partyTypes(tiers, shown).map(({ name, description, from, to, left }) => {
-      const [count, label, price] = [party[name] ?? 0, name || word('party.tickets'), money(from, true)];
+    return h('div', {}, h('h3', {}, word('party.who')), h('div.party', {}, ...partyTypes(tiers, shown).filter(({ name, companion }) => !companion || choice.needsSpace || party[name]).map(({ name, description: own, from, to, left, companion }) => {
+      const description = choice.inLanguage(own) || (companion ? word('pick.companion') : '');
+      const [count, label, price] = [party[name] ?? 0, choice.inLanguage(name) || word('party.tickets'), money(from, true)];
       return h('div.kind', {},
         h('span.words', {}, h('strong', {}, label), h('span.small.dim', {}, exact(from.amount < to.amount ? `${price}–${money(to, true)}` : price), description && ` · ${description}`), left !== undefined && h('span.small', {}, leftText(left))),
-        stepper(label, count, size > 1 ? 0 : count, Math.min(count + choice.most - size, left ?? Infinity), (n) => choice.setParty(name, n)));
-    })));
+        stepper(label, count, size > 1 && fits(name, count - 1) ? 0 : count, fits(name, count + 1) ? Math.min(count + choice.most - size, left ?? Infinity) : count, (n) => choice.setParty(name, n)));
+    })),
+    (this.hasWheelchairs || choice.needsSpace) && h('label.check', {}, h('input', { type: 'checkbox', checked: choice.needsSpace, onchange }), word('pick.wheelchair')));
   }
 
   private tools(): Child {
@@ -85,7 +98,7 @@ export class Seats {
 
   private area(area: Area): Child {
     const { choice } = this;
-    const types = choice.house.tiers[area.tier]?.types ?? [];
+    const types = choice.house.tiers[area.tier]?.types.filter((type) => !type.companion) ?? [];
     const here = choice.lines.filter((line) => line.area === area.index);
     const room = Math.min(choice.most - places(choice.lines), choice.freeIn(area) - places(here));
     return types.length > 0 && h('div.area', {},
@@ -94,8 +107,8 @@ export class Seats {
       ...types.map((type) => {
         const quantity = here.find((line) => line.type.id === type.id)?.quantity ?? 0;
         return h('div.kind', {},
-          h('span.words', {}, h('span', {}, type.name), h('strong.num', {}, exact(money(type.total))), h('span.small.dim', {}, [leftText(type.left), type.description].filter(Boolean).join(' · '))),
-          stepper(`${area.name}, ${type.name}`, quantity, 0, quantity + Math.min(room, choice.roomFor(type)), (to) => choice.setArea(area.index, type, to)));
+          h('span.words', {}, h('span', {}, choice.inLanguage(type.name)), h('strong.num', {}, exact(money(type.total))), h('span.small.dim', {}, [leftText(type.left), choice.inLanguage(type.description)].filter(Boolean).join(' · '))),
+          stepper(`${area.name}, ${choice.inLanguage(type.name)}`, quantity, 0, quantity + Math.min(room, choice.roomFor(type)), (to) => choice.setArea(area.index, type, to)));
       }));
   }
 
@@ -103,7 +116,8 @@ export class Seats {
     const { choice } = this;
     const { house } = choice;
     const isFiltered = house.known && (choice.tiers.size > 0 || choice.wheelchair);
-    const available = h(isFiltered ? 'p.small' : 'p.vh', { role: 'status' }, isFiltered && word('list.available', { n: choice.available }));
+    const noSpace = house.known && choice.lacksSpace && !freeSpaces(house, [...choice.tiers]).length && word(`pick.space.none.${shortage(house, [...choice.tiers])}`);
+    const available = h(isFiltered || noSpace ? 'p.small' : 'p.vh', { role: 'status' }, noSpace || (isFiltered && word('list.available', { n: choice.available })));
     const seated = house.count > 0 ? [this.party(), this.filters(), available, this.tools(), this.plan.view(this.asList), this.asList && this.list.view()] : [];
     return h('div.hall', { key: this }, ...seated, ...house.areas.map((area) => this.area(area)));
   }

@@ -4,7 +4,7 @@ import { cluster } from '../api/clock';
 import { day, time } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 import { zone } from '../show/sale';
-import { dayLines, type SlotPicker } from '../show/slot-picker';
+import { dayLines, hasEarlier, type SlotPicker } from '../show/slot-picker';
 import { leftIn, pathOf, type Slot } from '../show/slots';
 import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
@@ -12,9 +12,7 @@ import { problemNote } from './parts';
 import { word } from './words';
 
 export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, open: (id: string) => void): Child {
-  const { days, day: chosen, next, problem } = picker.state;
-  const slots = days.find(([one]) => one === chosen)?.[1] ?? [];
-  const earlier = picker.before(picker.state);
+  const { days, day: chosen, slots, next, firstDay, problem } = picker.state;
   const tile = (slot: Slot) => {
     const path = pathOf(slot, cluster.now());
     const content = [
@@ -32,8 +30,8 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
     h(
       'div.slot-days',
       { role: 'group', 'aria-label': say('showtimes') },
-      earlier && h('button.chip', { onclick: () => picker.choose(earlier) }, say('slots.earlier')),
-      ...days.map(([one]) =>
+      hasEarlier(picker.state) && h('button.chip', { onclick: () => picker.showEarlier() }, say('slots.earlier')),
+      ...days.map((one) =>
         h(
           'button.chip',
           { 'aria-pressed': one === chosen, onclick: () => picker.choose(one) },
@@ -42,14 +40,11 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
       ),
       next && h('button.chip', { onclick: () => picker.choose(next) }, say('slots.later')),
     ),
-    h(
-      'label.field',
-      {},
-      h('span', {}, say('slots.date')),
-      h('input', { type: 'date', min: picker.firstDay, onchange }),
-    ),
+    h('label.field', {}, h('span', {}, say('slots.date')), h('input', { type: 'date', min: firstDay, onchange })),
     problem && problemNote(problem),
     h('h3', { 'aria-live': 'polite' }, day(chosen, 'UTC')),
-    slots.length ? h('div.slots', {}, ...slots.map(tile)) : h('p', { role: 'status' }, say('slots.none')),
+    slots?.length
+      ? h('div.slots', {}, ...slots.map(tile))
+      : h('p', { role: 'status' }, slots ? say('slots.none') : word('loading')),
   );
 }

@@ -12,7 +12,7 @@ import { Choice } from './choice';
 import { Dates } from './dates';
 import { type Child, exact, h, icon, patch } from './dom';
 import { basketFor, listeners, refreshHolds, timeLeft } from './holds';
-import { isHolding, keepOpenDate, openDate } from './kept';
+import { isHolding, keepOpenDate, keepOpenDay, openDate, openDay } from './kept';
 import { readEvent } from './nodes';
 import { link, note, problemNote } from './parts';
 import { Seats } from './seats';
@@ -70,10 +70,13 @@ export class Widget {
     const step = ++this.step;
     try {
       const event = await readEvent(this.id);
-      const { dates: all, week } = await readDates(this.id);
-      const picker = week && new SlotPicker(this.id, week, this.render);
-      // Going back from a time slot leads to its day.
-      if (this.seats) await picker?.choose(dayOf(this.seats.choice.showtime));
+      // Going back from a time slot leads to its day, and a reload to the day that was chosen.
+      const wanted = this.seats ? dayOf(this.seats.choice.showtime) : openDay(this.id);
+      const { dates: all, slots: week } = await readDates({ ...event, id: this.id }, wanted);
+      const picker = week && new SlotPicker(this.id, week, (picked) => {
+        keepOpenDay(this.id, picked.day);
+        this.render();
+      });
       const dates = new Dates(all, (showtime) => void this.show(showtime, true), this.render, picker);
       if (step !== this.step) return;
       [this.event, this.dates] = [event, dates];
@@ -81,7 +84,7 @@ export class Widget {
       const { coming } = dates;
       [this.anyDate] = coming;
       const was = openDate(this.id);
-      const first = coming.find((s) => dates.opens(s) && (coming.length === 1 || (was === undefined ? isHolding(s.id) : s.id === was)));
+      const first = coming.find((s) => dates.opens(s) && ((coming.length === 1 && !week) || (was === undefined ? isHolding(s.id) : s.id === was)));
       await this.show(first?.id ?? (week && was && isHolding(was) ? was : ''), focus);
     } catch (error) {
       // The event was withdrawn, or the site taken off the list: nothing that is shown works any more.
@@ -103,7 +106,7 @@ export class Widget {
     this.frame.setAttribute('aria-busy', 'true');
     if (focus || showtime) keepOpenDate(this.id, showtime);
     try {
-      const choice = showtime ? await Choice.read(showtime, this.event?.title ?? '', { changed, touched: (seat) => this.seats?.plan.touch(seat), gone: () => void this.load() }) : undefined;
+      const choice = showtime ? await Choice.read(showtime, this.event ?? { title: '' }, { changed, touched: (seat) => this.seats?.plan.touch(seat), gone: () => void this.load() }) : undefined;
       if (step !== this.step) return;
       this.seats?.stop();
       [this.seats, this.problem] = [choice && new Seats(choice, this.frame, this.render), undefined];
@@ -137,7 +140,7 @@ export class Widget {
       void this.load(true);
     };
     const showtime = open ?? this.anyDate;
-    const hasOthers = !!dates && dates.coming.length > 1;
+    const hasOthers = !!dates && (dates.coming.length > 1 || !!open?.timed_entry);
     const { payment } = event ?? {};
     const cannotPay = !!payment && !payment.method && !payment.transfer && !!dates?.coming.some(costsMoney);
     this.frame.lang = language();

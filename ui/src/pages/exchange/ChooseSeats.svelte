@@ -1,5 +1,6 @@
 <!-- Choosing as many new places as there are old tickets, on the plan or from the list. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { problemOf } from '../../api/problem';
   import { dayAndTime } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
@@ -7,13 +8,16 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { go } from '../../router.svelte';
   import { places, wanted } from '../../seats/cart';
+  import { freeSpaces } from '../../seats/need';
   import SeatMap from '../../seats/SeatMap.svelte';
   import type { Show } from '../../show/show';
   import Areas from '../seats/Areas.svelte';
-  import { chooseArea, findBest, setFilter, toggleSeat } from '../seats/finding';
+  import { chooseArea, findBest, frame, setFilter, toggleSeat } from '../seats/finding';
   import List from '../seats/List.svelte';
+  import NoSpace from '../seats/NoSpace.svelte';
   import Prices from '../seats/Prices.svelte';
   import type { Selection } from '../seats/selection.svelte';
+  import { spacesLine } from '../seats/status';
   import { placesLine } from '../seats/summary';
   import { tell as tellSeats } from '../seats/words';
   import Back from './Back.svelte';
@@ -31,11 +35,11 @@
     list: ReturnType<typeof List> | undefined;
   };
   let { booking, show, selection, map = $bindable(), list = $bindable() }: Props = $props();
-  const { house, showtime, live, lines, mine, shows, size, missing, lost, refusal } = $derived(selection);
+  const { house, showtime, live, lines, mine, shows, size, missing, lost, refusal, asList } = $derived(selection);
   const change = $derived(booking.showtime.id);
   const review = $derived(stepLink({ change, to: showtime.id }));
-  let asList = $state(false);
   let section = $state(0);
+  onMount(() => void live.known.then(() => selection.filter !== undefined && frame(selection)));
 
   async function hold(): Promise<void> {
     if (selection.busy) return;
@@ -60,7 +64,9 @@
     const same = house.tiers.flatMap(({ id, name }, n) =>
       old.some((one) => one.id === id || one.name === name) ? n : [],
     );
-    if (selection.filter === undefined && house.tiers.length > 1) setFilter(selection, same.at(-1), false);
+    // A wheelchair space counts for more than the price band.
+    const band = same.filter((tier) => !selection.spaces || freeSpaces(house, [tier]).length).at(-1);
+    if (selection.filter === undefined && house.tiers.length > 1) setFilter(selection, band, false);
     findBest(selection);
   }
   function pickArea(index: number): void {
@@ -83,9 +89,10 @@
   <div class="wrap body">
     {#if house.count}
       <Prices {selection} onfilter={(filter) => setFilter(selection, filter, true)} />
+      {#if selection.lacksSpace}<p class="small spaces" role="status" data-said>{spacesLine(selection)}</p>{/if}
       <div class="row">
         <p class="small dim">{tell('change.current')} <Exact text={describe(booking.tickets)} /></p>
-        <button class="button quiet small" type="button" onclick={() => (asList = !asList)}>
+        <button class="button quiet small" type="button" onclick={() => (selection.asList = !asList)}>
           {say(asList ? 'view.plan' : 'view.list')}
         </button>
       </div>
@@ -107,7 +114,8 @@
       {/if}
     {:else}<Areas {selection} canChoose />{/if}
     {#if lost.length}<p class="note warn" role="alert">{say('lost.title', { n: lost.length })}</p>{/if}
-    {#if refusal}<ProblemBox problem={explained(refusal)} />{/if}
+    {#if refusal?.code === 'no-wheelchair'}<NoSpace {selection} />
+    {:else if refusal}<ProblemBox problem={explained(refusal, !!showtime.timed_entry)} />{/if}
     <div class="row bar">
       <p class="small" role="status">
         <Exact text={placesLine(selection)} />
@@ -133,6 +141,10 @@
   p:not(.note) {
     flex: 1 1 8rem;
     margin: 0;
+  }
+  p.spaces {
+    margin-block-start: var(--s2);
+    font-weight: 650;
   }
   .head {
     padding-block-end: var(--s3);

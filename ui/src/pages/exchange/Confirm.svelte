@@ -24,9 +24,11 @@
     showtime: Schemas['Showtime'];
     body: Schemas['ExchangeBody'];
     isChanging?: boolean;
+    /** Asks whatever must be asked before the exchange is made. */
+    mayGoOn?: () => boolean | Promise<boolean>;
     children?: Snippet;
   };
-  let { booking, event, showtime, body, isChanging = false, children }: Props = $props();
+  let { booking, event, showtime, body, isChanging = false, mayGoOn = () => true, children }: Props = $props();
   const { draft, finish } = untrack(() => booking);
   const params = { path: { order: draft.order } };
   const provider = new PaymentMethod();
@@ -88,6 +90,7 @@
     // The second click of a double click must not accept a figure that the first one brought up.
     if (!preview || clicked.detail > 1 || giftCode?.finish()) return;
     const { amount } = preview.difference;
+    if (!(await mayGoOn())) return;
     await work.do(() => exchange(amount));
     if (work.problem?.reason === 'difference-changed') await refresh();
   }
@@ -106,7 +109,7 @@
       {difference}
     />{/if}
   <Consequences {booking} {event} {showtime} />
-  {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  {#if work.problem}<ProblemBox problem={explained(work.problem, !!showtime.timed_entry)} />{/if}
   {#if due && provider.test}<p class="note warn small">{say('pay.test')}</p>{/if}
   {#if due && !provider.name}<p class="note warn">{tell('change.no_payment')}</p>
   {:else}
@@ -119,7 +122,7 @@
       </span>
     </button>
   {/if}
-{:else if problem}<ProblemBox problem={explained(problem)} retry={refresh} />
+{:else if problem}<ProblemBox problem={explained(problem, !!showtime.timed_entry)} retry={refresh} />
 {:else}<p class="dim" role="status">{say('holding')}</p>{/if}
 {@render children?.()}
 <p class="small dim">

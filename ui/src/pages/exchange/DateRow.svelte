@@ -7,8 +7,14 @@
   import { unsigned } from './places';
   import { tell } from './words';
 
-  type Props = { proposal: Schemas['ExchangeProposal']; isCredit: boolean; isBusy: boolean; onchoose: () => void };
-  let { proposal, isCredit, isBusy, onchoose }: Props = $props();
+  type Props = {
+    proposal: Schemas['ExchangeProposal'];
+    isCredit: boolean;
+    isBusy: boolean;
+    needsSpace: boolean;
+    onchoose: () => void;
+  };
+  let { proposal, isCredit, isBusy, needsSpace, onchoose }: Props = $props();
   const { starts_at: start, zone, availability, labels, difference, hold } = $derived(proposal);
 </script>
 
@@ -23,6 +29,8 @@
           {hold?.places?.length ? tell('change.same', { n: hold.places.length }) : say('state.free')}
         </span>
       {:else if availability === 'other_seats'}<Exact text={inWords(labels ?? []).join('; ')} />
+      {:else if availability === 'choose' && needsSpace}
+        {tell(proposal.wheelchair_spaces === 0 ? 'change.no_space.date' : 'change.no_space')}
       {:else if availability === 'choose'}{say('choose.seats')}
       {:else}{say(availability === 'sold_out' ? 'state.soldout' : 'notselling')}{/if}
     </span>

@@ -10,9 +10,11 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
+  import { asDay } from '../../show/slots';
   import type { Booking } from './booking';
   import DateRow from './DateRow.svelte';
-  import { queryValue, queueLink, stepLink } from './links';
+  import { keepDay, queryValue, queueLink, stepLink } from './links';
+  import Times from './Times.svelte';
   import { explained, tell } from './words';
 
   type Proposal = Schemas['ExchangeProposal'];
@@ -23,7 +25,9 @@
   const ids = $derived(tickets.map(({ id }) => id).join());
 
   let otherEvents: Schemas['FoundEvent'][] = $state.raw([]);
-  let firstDay = $state('');
+  const firstDay = $derived(asDay(queryValue('date')) ?? '');
+  /** The event whose dates are time slots, once that is known. */
+  let timed = $state('');
   let proposals: Proposal[] | undefined = $state.raw();
   let cursor: string | undefined = $state();
   let hasManyDates = $state(false);
@@ -38,12 +42,19 @@
     return midnight > 0 ? new Date(midnight - ahead(midnight, zone)).toISOString() : undefined;
   });
 
+  const hasTimedEntry = async (event: string) =>
+    (await given(client.GET('/api/v1/events/{event}', { params: { path: { event } } }))).timed_entry;
+
   async function load(after?: string): Promise<void> {
     const request = ++requests;
     const params = { path: { order: draft.order }, query: { tickets: ids, event, from, cursor: after } };
     const { headers, released } = draft;
     problem = undefined;
     try {
+      const isTimed = event === showtime.event ? showtime.timed_entry : await hasTimedEntry(event);
+      if (request !== requests) return;
+      timed = isTimed ? event : '';
+      if (isTimed) return;
       await released;
       const page = await given(client.GET('/api/v1/orders/{order}/exchanges/proposals', { params, headers }));
       if (request !== requests) return;
@@ -70,16 +81,20 @@
     otherEvents = found.filter(({ id }) => id !== own);
   });
 
-  async function choose({ showtime: to, hold }: Proposal): Promise<void> {
+  async function choose(to: string, find: () => Promise<Proposal['hold']>): Promise<void> {
     if (holding.busy) return;
-    const [current, change] = [draft, showtime.id];
+    const [current, change, old] = [draft, showtime.id, tickets];
     const link = stepLink({ change, to });
     chosen = to;
-    await holding.do(async () => hold && current.holdPlaces(to, hold, booking.tickets));
+    await holding.do(async () => {
+      const hold = await find();
+      if (hold) await current.holdPlaces(to, hold, old);
+    });
     if (current.isClosed) return;
     if (!holding.problem) go(link);
     else if (holding.problem.code === 'queue-required') go(queueLink(change, to));
   }
+  const reveal = (alert: HTMLElement) => alert.scrollIntoView({ block: 'nearest' });
 </script>
 
 <div class="stack">
@@ -97,8 +112,14 @@
       </select>
     </div>
   {/if}
-  {#if hasManyDates}
-    <label class="field"><span>{tell('change.from')}</span><input type="date" bind:value={firstDay} /></label>
+  {#if timed === event}
+    {#key event}<Times {booking} {event} busy={holding.busy ? chosen : undefined} onchoose={choose} />{/key}
+    {#if holding.problem}<div use:reveal><ProblemBox problem={explained(holding.problem, true)} /></div>{/if}
+  {:else if hasManyDates || firstDay}
+    <label class="field">
+      <span>{tell('change.from')}</span>
+      <input type="date" value={untrack(() => firstDay)} onchange={(e) => keepDay(e.currentTarget.value)} />
+    </label>
   {/if}
   {#each months as month (month)}
     <h2>{month}</h2>
@@ -110,7 +131,8 @@
             {proposal}
             isCredit={terms.lower_price === 'credit'}
             isBusy={isChosen && holding.busy}
-            onchoose={() => choose(proposal)}
+            needsSpace={booking.spaces > 0}
+            onchoose={() => choose(proposal.showtime, () => Promise.resolve(proposal.hold))}
           />
           {#if isChosen && holding.problem}
             <ProblemBox problem={explained(holding.problem)} />
@@ -122,12 +144,14 @@
       {/each}
     </ol>
   {:else}
-    {#if !problem && !cursor}<p role="status">{proposals ? tell('change.no_dates') : say('holding')}</p>{/if}
+    {#if !problem && !cursor && timed !== event}<p role="status">
+        {proposals ? tell('change.no_dates') : say('holding')}
+      </p>{/if}
   {/each}
   {#if problem}<ProblemBox problem={explained(problem)} retry={() => load(cursor)} />
   {:else if cursor}<button class="button" type="button" onclick={() => load(cursor)}>{tell('change.more')}</button>{/if}
   <p class="small dim" data-exchange-terms>
-    {#if tickets.length > 1}{tell('change.amounts', { n: tickets.length })}{/if}
+    {#if tickets.length > 1 && timed !== event}{tell('change.amounts', { n: tickets.length })}{/if}
     <Filled text={tell(terms.fee.amount ? 'change.fee' : 'change.free')} fee={money(terms.fee)} />
     {#if terms.lower_price === 'keep'}{tell('change.how.kept')}{/if}
     {#if terms.until}<Filled text={tell('change.until')} when={dayAndTime(terms.until, zone)} />{/if}

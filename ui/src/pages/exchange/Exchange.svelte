@@ -4,6 +4,7 @@
   import type { Schemas } from '../../api/client';
   import { dayAndTime } from '../../i18n/format';
   import { say, sayIf } from '../../i18n/words.svelte';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import Back from './Back.svelte';
@@ -15,6 +16,7 @@
   import { orderLink, queryValue, stepLink } from './links';
   import { describe } from './places';
   import Retype from './Retype.svelte';
+  import { spacesAmong } from './spaces';
   import Target from './Target.svelte';
   import { tell } from './words';
 
@@ -37,7 +39,18 @@
   const exchangesMax = $derived(valid.some(({ id }) => options[id]?.choice) ? Infinity : (event.exchanges?.max ?? 1));
   const booking = $derived(
     terms && tickets.length
-      ? { order, showtime, event, tickets, options, terms, exchangesMax, draft, finish }
+      ? {
+          order,
+          showtime,
+          event,
+          tickets,
+          spaces: spacesAmong(order, tickets),
+          options,
+          terms,
+          exchangesMax,
+          draft,
+          finish,
+        }
       : undefined,
   );
   const hasTypes = $derived(
@@ -109,7 +122,7 @@
                     />
                     <span>
                       <Exact text={describe([ticket])} /><br />
-                      <span class="dim">{isRefused ? refusalOf(ticket.id) : typeOf(ticket)}</span>
+                      <span class="dim">{isRefused ? refusalOf(ticket.id) : inLanguage(typeOf(ticket) ?? '')}</span>
                     </span>
                   </label>
                 {/each}
@@ -119,7 +132,9 @@
           {#if booking && showtime.state === 'on_sale'}
             <div class="chips">
               {#if tickets.some(({ seat }) => seat) || showtime.prices.length > 1}
-                <a class="chip" href={stepLink({ change: showtime.id, to: showtime.id })}>{tell('change.seats')}</a>
+                <a class="chip" href={stepLink({ change: showtime.id, to: showtime.id })}>
+                  {tell(showtime.timed_entry ? 'change.seats.slot' : 'change.seats')}
+                </a>
               {/if}
               {#if hasTypes}
                 <a class="chip" href={stepLink({ change: showtime.id, view: 'types' })}>{tell('change.types')}</a>

@@ -8,9 +8,12 @@
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { go } from '../../router.svelte';
+  import { isSpace } from '../../seats/need';
   import SeatMap from '../../seats/SeatMap.svelte';
-  import { seatNotes } from '../../show/rows';
+  import { seatNamed, seatNotes } from '../../show/rows';
   import type { Show } from '../../show/show';
+  import AskSpace from '../seats/AskSpace.svelte';
   import type { Selection } from '../seats/selection.svelte';
   import { tell as tellSeats } from '../seats/words';
   import type { Booking } from './booking';
@@ -19,6 +22,7 @@
   import { stepLink } from './links';
   import { describe, holdBody, type Place, placesIn } from './places';
   import Review from './Review.svelte';
+  import { keepsSpace } from './spaces';
   import Types from './Types.svelte';
   import { explained, tell } from './words';
 
@@ -37,7 +41,14 @@
     show.showtime.venue === booking.showtime.venue &&
       places.every(({ label }) => booking.tickets.some((ticket) => ticket.label === label)),
   );
-  const notes = $derived(seatNotes({ attributes: hold.places.flatMap(({ attributes }) => attributes ?? []) }));
+  const noted = $derived(hold.places.filter(seatNotes));
+  const isTimed = $derived(!!show.showtime.timed_entry);
+  const lacksSpace = $derived(selection.chosenSpaces < booking.spaces);
+  const seatsLink = $derived(stepLink({ change: booking.showtime.id, to: hold.showtime, view: 'seats' }));
+  /** Set while the buyer is asked about the wheelchair space. It takes whether they go on. */
+  let answer: ((goesOn: boolean) => void) | undefined = $state.raw();
+  const mayGoOn = () =>
+    lacksSpace ? new Promise<boolean>((resolve) => (answer = resolve)).finally(() => (answer = undefined)) : true;
   const ids = $derived(booking.tickets.map(({ id }) => id).join());
   const body = $derived({ tickets: ids.split(','), holds: [hold.id] });
   const hidden = $derived(hiddenTickets(booking));
@@ -70,23 +81,36 @@
   <p class="note small" class:good={isSame} data-new-seats>
     {#if hold.places.length}<strong>{tell(isSame ? 'change.same' : 'change.new', { n: places.length })}:</strong>{/if}
     <Exact text={describe(places)} />
-    {#if notes}<strong>({notes})</strong>{/if}
+    {#each noted as seat (seat.id)}
+      <br /><Exact text={seatNamed(seat.label).seat} />: <strong>{seatNotes(seat)}</strong>
+    {/each}
   </p>
+  {#if lacksSpace}
+    <p class="note warn small" data-no-space>
+      <strong>{tell(selection.chosenSpaces ? 'change.space.fewer' : 'change.space.lost')}</strong>
+    </p>
+  {/if}
   {#if house.count || house.areas.length > 1}
-    <a class="button quiet small" href={stepLink({ change: booking.showtime.id, to: hold.showtime, view: 'seats' })}>
-      {tell('change.other')}
+    <a class="button quiet small" href={seatsLink}>
+      {tell(house.count ? 'change.other' : 'change.other.tickets')}
     </a>
   {/if}
   {#if selection.types.length > 1 || hidden.length}
     <details>
       <summary class="small">{tell('change.types')}</summary>
-      <Types showtime={show.showtime} {places} {hidden} onchange={holdAgain} />
+      <Types
+        showtime={show.showtime}
+        {places}
+        hasSpace={hold.places.some(isSpace) || keepsSpace(booking, hold.showtime)}
+        {hidden}
+        onchange={holdAgain}
+      />
     </details>
   {/if}
-  {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  {#if work.problem}<ProblemBox problem={explained(work.problem, isTimed)} />{/if}
 
   {#snippet stub()}
-    <Confirm {booking} event={show.event} showtime={show.showtime} {body} isChanging={work.busy}>
+    <Confirm {booking} event={show.event} showtime={show.showtime} {body} isChanging={work.busy} {mayGoOn}>
       {#if Date.parse(hold.expires_at) > now()}
         <p class="small dim">
           <Filled
@@ -96,7 +120,7 @@
         </p>
       {:else}
         <div class="note warn" role="alert">
-          <p>{tell('problem.change.hold-expired')}</p>
+          <p>{tell(isTimed ? 'problem.slot.hold-expired' : 'problem.change.hold-expired')}</p>
           <button class="button small" type="button" disabled={work.busy} onclick={() => holdAgain(places)}>
             {say('retry')}
           </button>
@@ -105,6 +129,14 @@
     </Confirm>
   {/snippet}
 </Review>
+{#if answer}
+  <AskSpace
+    {selection}
+    onspaces={() => go(seatsLink)}
+    onwithout={() => answer?.(true)}
+    oncancel={() => answer?.(false)}
+  />
+{/if}
 
 <style>
   .plan {

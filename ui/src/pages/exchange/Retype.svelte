@@ -1,17 +1,27 @@
 <!-- Other ticket types for the same seats. Nothing has to be held. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { store, stored, visit } from '../../api/storage';
   import type { Booking } from './booking';
   import Confirm from './Confirm.svelte';
   import { hiddenTickets } from './hidden-types';
   import type { Place } from './places';
   import Review from './Review.svelte';
+  import { attributesOf, keepsSpace } from './spaces';
   import Types from './Types.svelte';
   import { tell } from './words';
 
   let { booking }: { booking: Booking } = $props();
   const { showtime, event, tickets } = $derived(booking);
-  let chosen: Record<string, Place['ticket_type']> = $state.raw({});
-  const places = $derived(tickets.map((one) => ({ ...one, ticket_type: chosen[one.id] ?? one.ticket_type })));
+  const key = untrack(() => `usher.exchange.types.${booking.order.id}.${booking.order.exchanges?.length ?? 0}`);
+  let chosen: Record<string, Place['ticket_type']> = $state.raw(stored(key, {}, visit));
+  const places = $derived(
+    tickets.map((one) => ({
+      ...one,
+      attributes: attributesOf(booking.order, one),
+      ticket_type: chosen[one.id] ?? one.ticket_type,
+    })),
+  );
   const changes = $derived(
     places.flatMap(({ id, ticket_type }, n) =>
       ticket_type && ticket_type !== tickets[n]?.ticket_type ? { ticket: id, ticket_type } : [],
@@ -19,11 +29,18 @@
   );
   function choose(changed: Place[]): void {
     chosen = Object.fromEntries(tickets.map(({ id }, n) => [id, changed[n]?.ticket_type]));
+    store(key, chosen, visit);
   }
 </script>
 
 <Review {booking} show={{ showtime, event, venue: undefined }}>
-  <Types {showtime} {places} hidden={hiddenTickets(booking)} onchange={choose} />
+  <Types
+    {showtime}
+    {places}
+    hasSpace={booking.spaces > 0 || keepsSpace(booking, showtime.id)}
+    hidden={hiddenTickets(booking)}
+    onchange={choose}
+  />
   {#snippet stub()}
     {#if changes.length}<Confirm
         {booking}

@@ -17,7 +17,10 @@
 
 <section class="paper">
   <div class="wrap">
-    <Back href={stepLink({ change: old.id, event: event.id })} text={tell(isMoving ? 'change.dates' : 'change.back')} />
+    <Back
+      href={stepLink({ change: old.id, event: event.id })}
+      text={tell(!isMoving ? 'change.back' : showtime.timed_entry ? 'change.times' : 'change.dates')}
+    />
     <div class="torn across">
       <div class="new">
         <p class="small dim">

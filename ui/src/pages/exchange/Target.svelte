@@ -9,13 +9,14 @@
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
   import { House } from '../../seats/house';
+  import { hasSpaces, isSpace } from '../../seats/need';
   import { partyOf } from '../../seats/party';
   import type SeatMap from '../../seats/SeatMap.svelte';
   import { listed, tiersOf } from '../../seats/tiers';
   import { readShow, type Show } from '../../show/show';
   import type List from '../seats/List.svelte';
   import { LiveSeats } from '../seats/live-seats.svelte';
-  import { Selection } from '../seats/selection.svelte';
+  import { savedSelection, Selection } from '../seats/selection.svelte';
   import { loadSeatWords } from '../seats/words';
   import Back from './Back.svelte';
   import { announce, type Booking } from './booking';
@@ -33,6 +34,9 @@
   let map: ReturnType<typeof SeatMap> | undefined = $state();
   let list: ReturnType<typeof List> | undefined = $state();
   const loading = new Work();
+  const key = untrack(() => `${id}.${booking.tickets.map((ticket) => ticket.id).join()}`);
+  /** Whether the selection is still the one from before a reload. */
+  let isRestored = false;
 
   const live = new LiveSeats(
     untrack(() => id),
@@ -74,27 +78,38 @@
       ({ tier, ticket_type }) =>
         oldTiers.find((one) => one.id === tier)?.types.find((one) => one.id === ticket_type)?.name ?? '',
     );
-    selection = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas));
-    selection.party = partyOf(selection.types, people);
+    const made = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas));
+    if (hold) made.setHold(hold);
+    made.restore({ ...savedSelection(key), people }, booking.spaces);
+    // Whoever gives up the tickets comes, whatever the limits: a refusal says more than a party that has shrunk.
+    made.party = partyOf(made.types, people);
+    [selection, isRestored] = [made, isChoosing];
     live.attach(house);
+    void live.known.then(dropTaken);
   }
   onMount(() => {
     void loading.do(load);
     return live.follow();
   });
 
+  const wantsSpaces = () =>
+    !!hold && !!selection && hasSpaces(selection.house) && hold.places.filter(isSpace).length < booking.spaces;
+
   // Each step starts from what is held, so seats that were only clicked are forgotten.
   $effect.pre(() => {
     void [selection, hold, isChoosing];
     untrack(() => {
-      if (!selection || !hold) return;
+      const keeps = isRestored;
+      isRestored = false;
+      if (!selection || !hold || keeps) return;
       selection.choose([]);
-      selection.filter = undefined;
+      selection.filter = isChoosing && wantsSpaces() ? 'wheelchair' : undefined;
       selection.setHold(hold);
       selection.adopt(hold);
       live.refresh();
     });
   });
+  $effect(() => selection?.save(key));
   $effect(() => {
     void selection?.lines;
     untrack(() => map?.recounted());

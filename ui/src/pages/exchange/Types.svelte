@@ -2,31 +2,37 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
-  import { listed } from '../../seats/tiers';
+  import { isSpace } from '../../seats/need';
+  import { listed, type TicketType } from '../../seats/tiers';
   import { describe, type Place } from './places';
   import { tell } from './words';
 
   type Props = {
     showtime: Schemas['Showtime'];
     places: Place[];
+    /** Whether the buyer will have a wheelchair space, which allows a companion's ticket. */
+    hasSpace: boolean;
     /** The old tickets whose types are not listed. */
     hidden: Place[];
     onchange: (places: Place[]) => void;
   };
-  let { showtime, places, hidden, onchange }: Props = $props();
+  let { showtime, places, hasSpace, hidden, onchange }: Props = $props();
   const tiers = $derived(listed(showtime));
   const count = (all: Place[], type: Place['ticket_type']) => all.filter((one) => one.ticket_type === type).length;
   const unused = $derived(
     hidden.find(({ ticket_type: type }) => count(places, type) < count(hidden, type))?.ticket_type,
   );
+  const suits = ({ id, companion }: TicketType, place: Place) =>
+    !companion || id === place.ticket_type || (hasSpace && !place.area && !isSpace(place));
   const setType = (at: number, type: string) =>
     onchange(places.map((place, n) => (n === at ? { ...place, ticket_type: type || undefined } : place)));
 </script>
 
 <div class="stack">
   {#each places as place, n (n)}
-    {@const types = tiers.find(({ id }) => id === place.tier)?.types ?? []}
+    {@const types = tiers.find(({ id }) => id === place.tier)?.types.filter((type) => suits(type, place)) ?? []}
     {@const current = types.find(({ id }) => id === (place.ticket_type ?? undefined))}
     <label class="field small">
       <span><Exact text={describe([place])} /></span>
@@ -35,9 +41,11 @@
         {:else if unused && !types.some(({ id }) => id === unused)}<option value={unused}>
             {tell('change.types.same')}
           </option>{/if}
-        {#each types as { id = '', name, further } (id)}<option value={id}>{name}, {money(further)}</option>{/each}
+        {#each types as { id = '', name, further } (id)}<option value={id}>
+            {inLanguage(name)}, {money(further)}
+          </option>{/each}
       </select>
-      {#if current?.description}<span class="hint">{current.description}</span>{/if}
+      {#if current?.description}<span class="hint">{inLanguage(current.description)}</span>{/if}
     </label>
   {/each}
 </div>

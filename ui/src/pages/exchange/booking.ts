@@ -7,6 +7,8 @@ export type Booking = {
   showtime: Schemas['Showtime'];
   event: Schemas['Event'];
   tickets: Schemas['Ticket'][];
+  /** How many of them are for wheelchair spaces. */
+  spaces: number;
   options: Record<string, Schemas['TicketOptions']>;
   terms: Schemas['ExchangeOption'];
   /** How often the order may be exchanged in all. Infinite during a choice, whose exchanges do not count. */

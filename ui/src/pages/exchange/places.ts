@@ -2,7 +2,9 @@
 import type { Schemas } from '../../api/client';
 import { inWords } from '../../show/rows';
 
-export type Place = Pick<Schemas['Ticket'], 'label' | 'tier' | 'ticket_type' | 'place' | 'area'>;
+export type Place = Pick<Schemas['Ticket'], 'label' | 'tier' | 'ticket_type' | 'place' | 'area'> & {
+  attributes?: string[];
+};
 
 export const placesIn = ({ places, areas = [] }: Pick<Schemas['Hold'], 'places' | 'areas'>): Place[] => [
   ...places.map((seat) => ({ ...seat, place: seat.id })),

@@ -12,8 +12,9 @@ export const tell = (key: keyof typeof english, values: Record<string, string | 
   say(key as unknown as Key, values);
 
 /** Gives a refusal the code under which these pages have a more precise text for it. */
-export function explained(problem: Problem): Problem {
-  const code = [`change.${problem.reason}`, `change.${problem.code}`, problem.reason].find((one) =>
+export function explained(problem: Problem, isTimed = false): Problem {
+  const own = [`change.${problem.reason}`, `change.${problem.code}`, problem.reason];
+  const code = [...(isTimed ? [`slot.${problem.reason}`, `slot.${problem.code}`] : []), ...own].find((one) =>
     sayIf(`problem.${one}`),
   );
   return code ? { ...problem, code } : problem;

@@ -3,9 +3,10 @@
   import { onMount } from 'svelte';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { cost, type Line } from '../../seats/cart';
-  import { RESTRICTED, WHEELCHAIR } from '../../seats/house';
+  import { COMPANION, RESTRICTED, WHEELCHAIR } from '../../seats/house';
   import { placesOf } from '../../seats/party';
   import { inWords } from '../../show/rows';
   import type { Selection } from './selection.svelte';
@@ -26,13 +27,14 @@
     {@const name = line.area === undefined ? inWords([line.label]).join() : `${line.quantity} × ${line.label}`}
     {@const notes = [
       line.attributes & WHEELCHAIR && say('seat.wheelchair'),
+      line.attributes & COMPANION && say('seat.companion'),
       line.attributes & RESTRICTED && say('seat.restricted'),
     ]}
     <li>
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="m6 12.500 4 4L18 8" /></svg>
       <div>
         <strong><Exact text={name} /></strong><br />
-        <span class="dim">{[line.type.name, ...notes].filter(Boolean).join(', ')}</span>
+        <span class="dim">{[inLanguage(line.type.name), ...notes].filter(Boolean).join(', ')}</span>
       </div>
       <Exact text={money(cost(line), true)} />
       <button class="round" type="button" aria-label="{say('remove')}: {name}" onclick={() => remove(line)}>

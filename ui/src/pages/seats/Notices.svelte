@@ -16,10 +16,18 @@
   import { inWords } from '../../show/rows';
   import { costsMoney } from '../../show/sale';
   import { findBest } from './finding';
+  import NextTime from './NextTime.svelte';
+  import NoSpace from './NoSpace.svelte';
   import type { Selection } from './selection.svelte';
   import { tell } from './words';
 
-  type Props = { selection: Selection; payment: PaymentMethod; selling: boolean; soldOut: boolean; onadd: () => void };
+  type Props = {
+    selection: Selection;
+    payment: PaymentMethod;
+    selling: boolean;
+    soldOut: boolean;
+    onadd: () => void;
+  };
   let { selection, payment, selling, soldOut, onadd }: Props = $props();
   const { showtime, hold, unpaid, lost, refusal, most } = $derived(selection);
   const zone = $derived(showtime.zone ?? 'UTC');
@@ -31,6 +39,16 @@
     if (state === 'cancelled' || state === 'postponed') return `state.${state}` as const;
     if (payment.isClosed) return 'paused';
     return state === 'draft' ? 'notselling' : 'state.over';
+  });
+
+  /** How many people a time of entry still has room for, if that is too few for the party. */
+  const tooLittleRoom = $derived.by(() => {
+    const { house, live, size } = selection;
+    if (!showtime.timed_entry || !live.version || !house.known || selection.busy || selection.isInBasket)
+      return undefined;
+    const seats = house.states.filter((_, seat) => house.isFree(seat)).length;
+    const room = house.areas.reduce((sum, area) => sum + live.availableIn(area), seats);
+    return room < size && !unpaid.length ? room : undefined;
   });
 
   /** Takes the neighbouring seats that leave no single seat empty. */
@@ -56,6 +74,8 @@
     </h2>
     {#if selection.house.count}<p>{say('look.only')}</p>{/if}
   </div>
+{:else if tooLittleRoom !== undefined}
+  <NextTime {selection} room={tooLittleRoom} />
 {:else if soldOut && !unpaid.length}
   <div class="note warn" data-sold-out>
     <h2>{say('state.soldout')}</h2>
@@ -92,7 +112,7 @@
     {/if}
   </div>
 {/if}
-{#if refusal}
+{#if refusal && !(refusal.code === 'not-enough-places' && tooLittleRoom !== undefined)}
   <div use:reveal>
     {#if refusal.code === 'orphan-seat'}
       <div class="note warn" role="alert">
@@ -105,6 +125,8 @@
           <button class="button small" type="button" onclick={takeSuggestion}>{say('orphan.repair')}</button>
         {:else}<p>{say('orphan.more')}</p>{/if}
       </div>
+    {:else if refusal.code === 'no-wheelchair'}
+      <NoSpace {selection}><WaitlistLink {showtime} /></NoSpace>
     {:else if refusal.code === 'too-many-places' && hold && isOffer(hold.id) && selection.size > ticketCount(hold)}
       <div class="note warn" role="alert"><h2>{tell('pick.offer.limit')}</h2></div>
     {:else if refusal.code === 'too-many-places'}

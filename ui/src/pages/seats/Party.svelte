@@ -3,8 +3,9 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
-  import { partyTypes } from '../../seats/party';
+  import { isAccompanied, partyTypes } from '../../seats/party';
   import { leftText } from '../../seats/quotas';
   import type { Selection } from './selection.svelte';
   import { tell } from './words';
@@ -14,7 +15,10 @@
   const types = $derived.by(() => {
     void selection.offers;
     const { house, filter } = selection;
-    return partyTypes(house.tiers, typeof filter === 'number' ? house.tiers.slice(filter, filter + 1) : house.tiers);
+    const priced = typeof filter === 'number' ? house.tiers.slice(filter, filter + 1) : house.tiers;
+    return partyTypes(house.tiers, priced).filter(
+      ({ name, companion }) => !companion || selection.spaces || selection.party[name],
+    );
   });
   const priceRange = (from: Schemas['Money'], to: Schemas['Money']) =>
     from.amount === to.amount
@@ -27,18 +31,26 @@
   const hasMore = (name: string) =>
     (selection.party[name] ?? 0) < (types.find((type) => type.name === name)?.left ?? Infinity);
   const canStep = (name: string, by: number) =>
-    by > 0 ? selection.size < selection.most && hasMore(name) : selection.size > 1 && !!selection.party[name];
+    (by > 0 ? selection.size < selection.most && hasMore(name) : selection.size > 1 && !!selection.party[name]) &&
+    keepsCompanions(name, by);
+  function keepsCompanions(name: string, by: number): boolean {
+    const { types, party, companionsMax: most } = selection;
+    return (
+      !isAccompanied(types, party, most) || isAccompanied(types, { ...party, [name]: (party[name] ?? 0) + by }, most)
+    );
+  }
 </script>
 
 <ul class="plain">
-  {#each types as { name, description, from, to, left } (name)}
-    {@const label = name || tell('pick.tickets')}
+  {#each types as { name, description, from, to, left, companion } (name)}
+    {@const label = inLanguage(name) || tell('pick.tickets')}
     <li>
       <div>
         <b>{label}</b>
         <span class="small"><Exact text={priceRange(from, to)} /></span>
         {#if left !== undefined}<strong class="small">{leftText(left)}</strong>{/if}
-        {#if description}<span class="small dim">{description}</span>{/if}
+        {#if description}<span class="small dim">{inLanguage(description)}</span>
+        {:else if companion}<span class="small dim">{tell('pick.companion')}</span>{/if}
       </div>
       <span class="stepper" role="group" aria-label={label}>
         <button

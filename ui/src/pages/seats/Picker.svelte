@@ -4,18 +4,17 @@
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Schemas } from '../../api/client';
-  import { isOffer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { problemOf } from '../../api/problem';
   import { sells } from '../../api/sells.svelte';
-  import { ticketCount } from '../../basket/store.svelte';
+  import { basketItems } from '../../basket/store.svelte';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Poster from '../../parts/Poster.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { go } from '../../router.svelte';
   import { places } from '../../seats/cart';
-  import { WHEELCHAIR } from '../../seats/house';
+  import { hasSpaces } from '../../seats/need';
   import SeatMap from '../../seats/SeatMap.svelte';
   import { PaymentMethod } from '../../show/payment-method.svelte';
   import type List from './List.svelte';
@@ -23,6 +22,8 @@
   import './picker.css';
   import Prices from './Prices.svelte';
   import type { Filter, Selection } from './selection.svelte';
+  import type Questions from './Questions.svelte';
+  import { currentStep, enterPlan } from './steps';
   import { placesLine, totalLine } from './summary';
   import { tell } from './words';
 
@@ -35,16 +36,16 @@
     list: ReturnType<typeof List> | undefined;
   };
   let { selection, event, heading, paused = $bindable(), map = $bindable(), list = $bindable() }: Props = $props();
-  const { house, showtime, live, lines, mine, shows, size, missing } = $derived(selection);
+  const { house, showtime, live, lines, mine, shows, size, missing, asList } = $derived(selection);
 
   type Later = typeof import('./later');
   let later: Later | undefined = $state.raw();
-  let asList = $state(false);
   let section = $state(0);
   let question: HTMLElement | undefined = $state();
   let prices: HTMLElement | undefined = $state();
   let plan: HTMLElement | undefined = $state();
-  let isAsking = $state(false);
+  let questions: ReturnType<typeof Questions> | undefined = $state();
+  const path = location.pathname;
   /** With very large text or zoom the prices would fill the first screen, so they come after the plan and the bar. */
   const cramped = new MediaQuery('(max-height: 30rem) and (max-width: 33.99rem)');
 
@@ -88,6 +89,8 @@
   }
   // Without numbered seats there is nothing to look for, so the cheapest area is chosen from the start.
   onMount(() => void whenReady(({ findBest }) => !house.count && canChoose && !lines.length && findBest(selection)));
+  onMount(() => void whenReady(({ frame }) => selection.filter !== undefined && !lines.length && frame(selection)));
+  if (currentStep() === 'party') untrack(() => (selection.atPlan = false));
   $effect(() => {
     if (!canChoose) untrack(() => (selection.atPlan = true));
   });
@@ -97,21 +100,16 @@
     untrack(() => map?.recounted());
   });
 
-  function send(): Promise<void> {
-    isAsking = false;
-    return whenReady(({ addToBasket }) => selection.busy || addToBasket(selection, event.title));
-  }
-  async function add(): Promise<void> {
-    const { hold } = selection;
-    if (hold && isOffer(hold.id) && places(lines) < ticketCount(hold)) isAsking = true;
-    else await send();
-  }
-  function keepOffer(): void {
-    isAsking = false;
-    if (selection.hold) selection.adopt(selection.hold);
+  const add = () => whenReady(() => tick().then(() => questions?.add()));
+  /** No link to the basket, not even that of the timer above the page, may drop chosen places without a word. */
+  function checkLeaving(click: MouseEvent): void {
+    if ((click.target as Element).closest?.('a')?.pathname !== '/basket') return;
+    if (!questions || !canChoose || !lines.length || selection.isInBasket) return;
+    click.preventDefault();
+    questions.leave();
   }
   async function switchView(): Promise<void> {
-    asList = !asList;
+    selection.asList = !asList;
     if (!cramped.current) return;
     await tick();
     plan?.focus({ preventScroll: true });
@@ -124,10 +122,17 @@
     if (!missing && !house.count) await add();
   }
   async function showPlan(atPlan: boolean): Promise<void> {
+    if (atPlan) enterPlan();
     selection.atPlan = atPlan;
     await tick();
     scrollTo(0, 0);
     (!atPlan ? question : cramped.current ? plan : prices)?.focus({ preventScroll: true });
+  }
+  function followHistory(): void {
+    const step = location.pathname === path && currentStep();
+    // The question was already open again, or cannot be asked, so Back would seem to do nothing.
+    if (step === 'party' && (!selection.atPlan || !canChoose)) history.back();
+    else if (step) void showPlan(step === 'plan');
   }
   const showOnly = (filter: Filter) => whenReady(({ setFilter }) => setFilter(selection, filter, canChoose));
   function chooseArea(index: number): void {
@@ -135,6 +140,8 @@
     if (area && canChoose && house.tiers[area.tier]?.types.length) later?.chooseArea(selection, area);
   }
 </script>
+
+<svelte:window onpopstate={followHistory} onclickcapture={checkLeaving} />
 
 {#snippet icon(path: string)}<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg>{/snippet}
 
@@ -168,6 +175,11 @@
 >
   <header class="paper">
     {@render heading()}
+    {#if basketItems().some((item) => item.showtime !== showtime.id)}
+      <a class="round" href="/basket" aria-label={tell('pick.basket')}>
+        {@render icon('M3 9h18l-2 11H5zM8 9l4-6 4 6')}
+      </a>
+    {/if}
     {#if selling}
       <button
         class="button small party"
@@ -189,12 +201,12 @@
     {#if canChoose}
       <h2 tabindex="-1" bind:this={question}>{tell('pick.who')}</h2>
       <Party {selection} />
-      {#if house.attributes.some((is) => is & WHEELCHAIR)}
+      {#if hasSpaces(house) || (house.count && selection.spaces)}
         <label class="check small">
           <input
             type="checkbox"
-            checked={selection.filter === 'wheelchair'}
-            onchange={(e) => showOnly(e.currentTarget.checked ? 'wheelchair' : undefined)}
+            checked={selection.spaces > 0}
+            onchange={({ currentTarget: { checked } }) => whenReady(({ setNeed }) => setNeed(selection, checked))}
           />
           {tell('pick.wheelchair')}
         </label>
@@ -266,13 +278,4 @@
   </aside>
 </div>
 {#if cramped.current && house.count && selection.atPlan}<div>{@render filters()}</div>{/if}
-{#if later && isAsking}
-  <later.Ask
-    title={tell('pick.offer.ask')}
-    more={tell('pick.offer.more')}
-    does={tell('pick.update')}
-    not={tell('pick.offer.keep')}
-    onyes={send}
-    onno={keepOffer}
-  />
-{/if}
+{#if later}<later.Questions bind:this={questions} {selection} title={event.title} />{/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { WHEELCHAIR } from '../../seats/house';
   import type { Filter, Selection } from './selection.svelte';
@@ -20,7 +21,8 @@
       spaces += (house.attributes[i] as number) & WHEELCHAIR;
     }
     const inWords = (n: number) => (!house.known ? '…' : n ? tell('pick.left', { n }) : say('state.soldout'));
-    const prices = house.tiers.flatMap(({ name, types: [usual] }, tier) => {
+    const prices = house.tiers.flatMap(({ name: own, types: [usual] }, tier) => {
+      const name = inLanguage(own);
       const areas = house.areas.filter((area) => area.tier === tier);
       const hasSeats = house.tier.includes(tier);
       if (!usual || (!hasSeats && !areas.length)) return [];

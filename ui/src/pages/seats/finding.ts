@@ -3,6 +3,7 @@ import { say } from '../../i18n/words.svelte';
 import { areTogether, bestSeats } from '../../seats/best';
 import type { Line } from '../../seats/cart';
 import { type Area, WHEELCHAIR } from '../../seats/house';
+import { freeSpaces } from '../../seats/need';
 import { type Place, placesOf } from '../../seats/party';
 import type { Filter, Selection } from './selection.svelte';
 import { tell } from './words';
@@ -16,38 +17,77 @@ export function availableSeats({ house, shows, live }: Selection): number[] {
   return found;
 }
 
+/** Moves the plan to what the filter shows. */
+export function frame(selection: Selection): void {
+  const { house, filter, lacksSpace, tiers, areas } = selection;
+  // Wheelchair spaces are few and far apart: a view of all of them would show none.
+  const wanted = { quantity: 1, chairs: 1, tiers: new Set(tiers) };
+  const nearest = filter === 'wheelchair' || lacksSpace ? bestSeats(house, wanted, 0) : [];
+  selection.show(nearest.length ? nearest : availableSeats(selection), areas);
+}
+
 /** Shows one price or the wheelchair spaces, and moves the plan there. Standing places are chosen at once. */
 export function setFilter(selection: Selection, filter: Filter, canChoose: boolean): void {
+  if (filter === 'wheelchair' && !selection.spaces) {
+    selection.setNeed(true);
+    selection.isNeedGuessed = true;
+  } else if (selection.filter === 'wheelchair' && filter === undefined) {
+    if (selection.isNeedGuessed && !selection.chosenSpaces) selection.setNeed(false);
+  }
   [selection.filter, selection.said, selection.refusal] = [filter, '', undefined];
-  const { house, live, lines, shows, areas } = selection;
+  const { live, house, lines, shows, areas } = selection;
   live.count();
   if (filter === undefined) return selection.show([]);
   // Otherwise the button would not offer the best seats at this price.
   if (!selection.missing && !lines.some((line) => shows(house.tiers.indexOf(line.tier), line.attributes)))
     selection.choose([]);
-  const available = availableSeats(selection);
-  // Wheelchair spaces are few and far apart: a view of all of them would show none.
-  const nearest = filter === 'wheelchair' ? bestSeats(house, { quantity: 1, chairs: 1, tiers: new Set() }, 0) : [];
-  selection.show(nearest.length ? nearest : available, areas);
-  if (canChoose && selection.missing && !available.length && areas.length) findBest(selection);
+  frame(selection);
+  if (canChoose && selection.missing && !availableSeats(selection).length && areas.length) findBest(selection);
+}
+
+/** The answer to "We need a wheelchair space". */
+export function setNeed(selection: Selection, isNeeded: boolean): void {
+  selection.setNeed(isNeeded);
+  if (isNeeded && freeSpaces(selection.house).length) setFilter(selection, 'wheelchair', false);
+  else if (selection.filter === 'wheelchair') setFilter(selection, undefined, false);
+}
+
+/** Gives up places that lack a wheelchair space, and shows where the spaces are. */
+export function showSpaces(selection: Selection): void {
+  if (!selection.chosenSpaces) selection.choose([]);
+  setFilter(selection, 'wheelchair', false);
+}
+
+/** Proposes ordinary seats this once. The party keeps its need, so it is asked before they are held. */
+export function findWithoutSpace(selection: Selection): void {
+  if (selection.filter === 'wheelchair') {
+    selection.filter = undefined;
+    selection.live.count();
+  }
+  findBest(selection, undefined, '', 0);
+}
+
+function spacesWanted({ house, spaces, size }: Selection, like: Line[] = []): number {
+  const alike = like.filter((line) => line.attributes & WHEELCHAIR).length;
+  return house.count ? Math.min(size, Math.max(spaces, alike)) : 0;
 }
 
 /** Chooses the best places that the filter shows, or the best like some seats. Nothing is held yet. */
-export function findBest(selection: Selection, like?: Line[], said = ''): void {
-  const { house, live, filter, size: quantity } = selection;
-  const tiers = like?.map(({ tier }) => house.tiers.indexOf(tier)) ?? (typeof filter === 'number' ? [filter] : []);
-  const chairs = like?.filter((line) => line.attributes & WHEELCHAIR).length ?? Number(filter === 'wheelchair');
-  const seats = bestSeats(house, { quantity, chairs, tiers: new Set(chairs ? [] : tiers) });
+export function findBest(selection: Selection, like?: Line[], said = '', chairs = spacesWanted(selection, like)): void {
+  const { house, live, size: quantity } = selection;
+  // A lost wheelchair space is replaced at any price.
+  const tiers = like ? (chairs ? [] : like.map(({ tier }) => house.tiers.indexOf(tier))) : selection.tiers;
+  const seats = bestSeats(house, { quantity, chairs, tiers: new Set(tiers) });
   if (seats.length) {
     const apart = areTogether(house, seats) ? '' : say('apart', { n: quantity });
     selection.choose(
       seats.map((seat) => ({ seat })),
       `${said} ${apart}`.trim(),
     );
-    selection.proposeAgain = (why) => findBest(selection, like, why);
+    selection.proposeAgain = (why) => findBest(selection, like, why, chairs && spacesWanted(selection, like));
     return selection.show(seats);
   }
-  const area = !like && selection.areas.find((one) => live.availableIn(one) >= quantity);
+  const area = !like && !chairs && selection.areas.find((one) => live.availableIn(one) >= quantity);
   if (area) return selection.choose(Array<Place>(quantity).fill({ area: area.index }));
   selection.lost = [];
   selection.refusal = { code: chairs ? 'no-wheelchair' : 'not-enough-places', status: 409 };

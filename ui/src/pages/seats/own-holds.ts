@@ -1,5 +1,6 @@
 //! The buyer's holds for one performance: the one in the basket, and those of unpaid orders.
-import { type Hold, itemFor, loadHold, unpaidItems } from '../../basket/store.svelte';
+import { basketItems, type Hold, itemFor, loadHold, unpaidItems } from '../../basket/store.svelte';
+import { isSpace, savedNeed, saveNeed } from '../../seats/need';
 
 export type OwnHolds = { hold: Hold | undefined; unpaid: Hold[] };
 
@@ -12,4 +13,12 @@ export async function loadOwnHolds(showtime: string): Promise<OwnHolds> {
     hold: holds.find((hold) => hold?.state === 'active'),
     unpaid: holds.flatMap((hold) => (hold?.state === 'confirmed' && isUnpaid(hold.id) ? hold : [])),
   };
+}
+
+/** A new window shares the basket but not the visit, so it learns the need for a wheelchair space from the other shows. */
+export async function learnNeedFromBasket(showtime: string): Promise<void> {
+  if (savedNeed() !== undefined) return;
+  const others = basketItems().filter((item) => item.showtime !== showtime);
+  const holds = await Promise.all(others.map((item) => loadHold(item).catch(() => undefined)));
+  if (holds.some((hold) => hold?.places.some(isSpace))) saveNeed(true);
 }

@@ -3,12 +3,21 @@ import { client, drawn, given, type Schemas } from '../../api/client';
 import { queueTicket } from '../../api/kept';
 import { type Problem, problemOf, sellsNothing } from '../../api/problem';
 import { askWhetherItSells } from '../../api/sells.svelte';
-import { changeHold, type Hold, itemFor, loadHold, saveItem } from '../../basket/store.svelte';
+import {
+  type BasketItem,
+  changeHold,
+  type Hold,
+  itemFor,
+  loadHold,
+  releaseHold,
+  saveItem,
+} from '../../basket/store.svelte';
 import { say } from '../../i18n/words.svelte';
 import { go } from '../../router.svelte';
 import { alike, lacking } from '../../seats/alike';
 import { wanted } from '../../seats/cart';
 import { WHEELCHAIR } from '../../seats/house';
+import { saveNeed } from '../../seats/need';
 import { tiersOf } from '../../seats/tiers';
 import { placesWith } from './live-seats.svelte';
 import type { Selection } from './selection.svelte';
@@ -66,8 +75,16 @@ async function keptAsGift(selection: Selection, problem: Problem): Promise<boole
   return true;
 }
 
-/** Puts the selection into the basket and goes there. With `best`, the cluster chooses seats like the selected ones. */
-export async function addToBasket(selection: Selection, title: string, best?: ReturnType<typeof alike>): Promise<void> {
+/**
+ * Puts the selection into the basket, in place of `replaced`, and goes there. With `best`, the cluster chooses seats like
+ * the selected ones.
+ */
+export async function addToBasket(
+  selection: Selection,
+  title: string,
+  replaced: BasketItem[],
+  best?: ReturnType<typeof alike>,
+): Promise<void> {
   const { house, lines, showtime } = selection;
   [selection.busy, selection.refusal, selection.lost] = [true, undefined, []];
   let problem: Problem;
@@ -77,21 +94,25 @@ export async function addToBasket(selection: Selection, title: string, best?: Re
     selection.setHold(held);
     selection.adopt(held);
     selection.save();
+    if (selection.spaces || selection.chosenSpaces) saveNeed(true);
+    // Only now, so that a refusal costs nothing. One that cannot be released stays in the basket for all to see.
+    await Promise.allSettled(replaced.map(releaseHold));
     return go('/basket');
   } catch (error) {
     problem = problemOf(error);
   }
   if (problem.status >= 400 && problem.status < 500) selection.unanswered = undefined;
-  if (await keptAsGift(selection, problem)) return addToBasket(selection, title, best);
+  if (await keptAsGift(selection, problem)) return addToBasket(selection, title, replaced, best);
   if (problem.reason === 'quota-exceeded') selection.countQuotas(await readQuotas(showtime.id));
   if (problem.code === 'queue-required') return go(`/q/${showtime.id}`);
   const taken = problem.code === 'seats-taken' ? (problem.seats ?? []).map(({ id }) => house.ids.indexOf(id)) : [];
   // In a rush the cluster is quicker than another proposal. It can only keep the ticket types within one tier.
-  if (taken.length && selection.proposeAgain && lines.every(({ tier }) => tier === lines[0]?.tier) && !best) {
+  const isPlain = lines.every(({ tier, type }) => tier === lines[0]?.tier && !type.companion);
+  if (taken.length && selection.proposeAgain && isPlain && !best) {
     const like = lines.map(({ tier, type, attributes }) => {
       return { tier: tier.id, ticket_type: type.id, attributes: attributes & WHEELCHAIR ? ['wheelchair'] : [] };
     });
-    return addToBasket(selection, title, alike(like));
+    return addToBasket(selection, title, replaced, alike(like));
   }
   [selection.busy, selection.proposeAgain] = [false, undefined];
   selection.dropTaken(taken.length ? taken : undefined);

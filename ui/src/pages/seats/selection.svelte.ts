@@ -16,8 +16,11 @@ import {
   peopleOf,
   type Place,
   placesOf,
+  withCompanion,
+  withinSpaces,
   withinQuotas,
 } from '../../seats/party';
+import { hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '../../seats/need';
 import { allowHeld } from '../../seats/quotas';
 import { type LiveSeats, placesWith } from './live-seats.svelte';
 
@@ -33,17 +36,27 @@ type Saved = {
   /** Whether the hold had a code. If it has none now, the buyer has removed it in the basket. */
   hadVoucher?: boolean;
   atPlan?: boolean;
+  asList?: boolean;
+  /** The id of the tier that the filter shows. */
+  tier?: string;
   wheelchair?: boolean;
   unanswered?: Unanswered;
 };
 
-export const savedSelection = (showtime: string): Saved => stored<Saved>(`usher.seats.${showtime}`, {}, visit);
+/** `key` is the id of the performance, unless the selection is for an exchange. */
+export const savedSelection = (key: string): Saved => stored<Saved>(`usher.seats.${key}`, {}, visit);
+const saveSelection = (key: string, saved: Saved) => store(`usher.seats.${key}`, saved, visit);
 const seatsIn = (lines: Line[]): number[] => lines.flatMap(({ seat }) => seat ?? []);
 
 export class Selection {
   party: Party = $state.raw({});
   lines: Line[] = $state.raw([]);
   filter: Filter = $state();
+  /** How many wheelchair spaces the party needs, whatever the filter shows. */
+  spaces = $state(0);
+  /** Whether the need is only known from a tap on the filter, which a second tap takes back. */
+  isNeedGuessed = false;
+  asList = $state(false);
   voucher = $state('');
   /** On a phone: whether "Who's coming?" has been answered. */
   atPlan = $state(false);
@@ -72,6 +85,12 @@ export class Selection {
   readonly size = $derived(partySize(this.party));
   readonly missing = $derived(this.size - places(this.lines));
   readonly seats = $derived(new Set(seatsIn(this.lines)));
+  readonly chosenSpaces = $derived(spacesIn(this.lines));
+  /** Where nothing is numbered there are no spaces to choose. */
+  readonly lacksSpace = $derived.by(() => this.house.count > 0 && this.chosenSpaces < this.spaces);
+  readonly companionsMax = $derived(this.spaces && Math.max(this.spaces, this.chosenSpaces));
+  /** The tiers that the filter is narrowed to, if any. */
+  readonly tiers = $derived(typeof this.filter === 'number' ? [this.filter] : []);
   /** What the plan marks as the buyer's. */
   readonly mine = $derived.by(
     () => new Set([...this.seats, ...this.unpaid.flatMap((hold) => seatsIn(linesOf(this.house, hold)))]),
@@ -104,32 +123,60 @@ export class Selection {
   }
 
   /** Starts from what this tab last showed, or from the basket if that has changed since. */
-  restore({ people = lastParty() ?? ['', ''], chosen, basis, atPlan, wheelchair, unanswered }: Saved): void {
+  restore(saved: Saved, spaces = Number(savedNeed() ?? this.hold?.places.some(isSpace) ?? false)): void {
+    const { chosen, basis, atPlan, asList, tier, wheelchair, unanswered } = saved;
+    const { event, timed_entry: isTimed } = this.showtime;
     if (!this.hold && !basis) this.unanswered = unanswered;
     this.countQuotas();
-    const coming = people.slice(0, this.most);
-    this.party = partyOf(this.types, chosen ? coming : withinQuotas(this.types, coming));
+    const known = saved.people ?? (isTimed ? savedSelection(event).people : undefined);
+    const coming = (known ?? lastParty() ?? ['', '']).slice(0, this.most);
+    const party = partyOf(this.types, chosen ? coming : withinQuotas(this.types, coming));
+    this.spaces = spaces;
+    this.party = withinSpaces(this.types, spaces && !known ? withCompanion(this.types, party) : party, spaces);
     this.atPlan = !!atPlan || !!this.hold || this.unpaid.length > 0;
-    if (wheelchair) this.filter = 'wheelchair';
-    if (chosen && basis === this.basis) this.lines = linesOf(this.house, chosen);
-    else if (this.hold) this.adopt(this.hold);
+    this.asList = !!asList;
+    const at = this.house.tiers.findIndex(({ id }) => id === tier);
+    if (at >= 0) this.filter = at;
+    else if (spaces && (wheelchair ?? !this.hold) && hasSpaces(this.house)) this.filter = 'wheelchair';
+    if (chosen && basis === this.basis) {
+      this.lines = linesOf(this.house, chosen);
+      if (this.chosenSpaces > spaces) this.party = party;
+    } else if (this.hold) this.adopt(this.hold);
   }
 
-  save(): void {
+  save(key = this.showtime.id): void {
     const { places, areas } = wanted(this.house, this.lines);
     const chosen = { places: places.map((place) => (typeof place === 'string' ? { id: place } : place)), areas };
-    const { people, basis, voucher, atPlan, unanswered } = this;
-    const saved: Saved = {
+    const { people, basis, voucher, atPlan, asList, unanswered, filter } = this;
+    saveSelection(key, {
       people,
       chosen,
       basis,
       voucher,
       hadVoucher: !!this.hold?.voucher,
       atPlan,
-      wheelchair: this.filter === 'wheelchair',
+      asList,
+      tier: typeof filter === 'number' ? this.house.tiers[filter]?.id : undefined,
+      // Without a need there was no reason to show the spaces, so one that arises later shows them.
+      wheelchair: this.spaces ? filter === 'wheelchair' : undefined,
       unanswered,
-    };
-    store(`usher.seats.${this.showtime.id}`, saved, visit);
+    });
+    // The same people will come if they try another time.
+    if (this.showtime.timed_entry && key === this.showtime.id) saveSelection(this.showtime.event, { people });
+  }
+
+  /** Replaces whoever was coming when that performance was last looked at. */
+  takePartyTo(showtime: string): void {
+    saveSelection(showtime, { people: this.people });
+  }
+
+  /** Notes the need for the rest of the visit, and gives the companion's price to one of the party or takes it back. */
+  setNeed(isNeeded: boolean): void {
+    const { types, party, proposeAgain, lines } = this;
+    saveNeed(isNeeded);
+    [this.spaces, this.isNeedGuessed] = [Number(isNeeded), false];
+    this.party = isNeeded ? withCompanion(types, party) : withinSpaces(types, party, 0);
+    this.choose(proposeAgain ? [] : placesOf(lines));
   }
 
   /** Works out how many of each ticket type the buyer can have. */

@@ -5,7 +5,7 @@ import type { Hold } from '../../basket/store.svelte';
 import { loadWords } from '../../i18n/words.svelte';
 import { FREE, House, SOLD } from '../../seats/house';
 import { tiersOf } from '../../seats/tiers';
-import { findBest, setFilter, toggleSeat } from './finding';
+import { findBest, findWithoutSpace, setFilter, setNeed, toggleSeat } from './finding';
 import type { LiveSeats } from './live-seats.svelte';
 import { savedSelection, Selection } from './selection.svelte';
 import { statusLine } from './status';
@@ -14,18 +14,22 @@ import { loadSeatWords } from './words';
 
 const euro = (amount: number) => ({ amount: amount * 100, currency: 'EUR' });
 const price = (id: string, amount: number) => ({ ticket_type: id, total: euro(amount), further: euro(amount) });
-const types = ['Adult', 'Child'].map((name) => ({ id: name.toLowerCase(), name }));
+const types = ['Carer', 'Adult', 'Child'].map((name) => ({
+  id: name.toLowerCase(),
+  name,
+  companion: name === 'Carer',
+}));
 const showtime = {
   id: 'sht_1',
   max_places_per_order: 4,
   price_tiers: ['Stalls', 'Gallery', 'Floor'].map((id) => ({ id, name: id, categories: [id], ticket_types: types })),
   prices: [
-    { tier: 'Stalls', ticket_types: [price('adult', 60), price('child', 30)] },
+    { tier: 'Stalls', ticket_types: [price('carer', 0), price('adult', 60), price('child', 30)] },
     { tier: 'Gallery', ticket_types: [price('adult', 15), price('child', 8)] },
     { tier: 'Floor', ticket_types: [price('adult', 10)] },
   ],
 } as unknown as Schemas['Showtime'];
-/** Seats 0 to 5 are the stalls, and 6 to 11 the gallery. */
+/** Seats 0 to 5 are the stalls, and 6 to 11 the gallery. Seat 0 is a wheelchair space. */
 const geometry = {
   focal_point: { x: 25, y: -20 },
   categories: ['Stalls', 'Gallery', 'Floor'].map((name) => ({ name })),
@@ -33,12 +37,21 @@ const geometry = {
   rows: [0, 1].map((section) => ({ section, label: 'A', first: section * 6, len: 6 })),
   places: Array.from({ length: 12 }, (_, i) => {
     const row = Math.floor(i / 6);
-    return { id: `s${i}`, label: `A-${i}`, number: `${i}`, row, category: row, x: (i % 6) * 10, y: row * 50 };
+    return {
+      id: `s${i}`,
+      label: `A-${i}`,
+      number: `${i}`,
+      row,
+      category: row,
+      x: (i % 6) * 10,
+      y: row * 50,
+      attributes: i ? [] : ['wheelchair'],
+    };
   }),
   areas: [{ id: 'floor', name: 'Floor', section: 2, category: 2, capacity: 50 }],
   runs: [0, 6].map((first) => [first, 6]),
 } as unknown as Schemas['Geometry'];
-const [GALLERY, STANDING] = [1, 2];
+const [STALLS, GALLERY, STANDING] = [0, 1, 2];
 
 let shown: number[];
 /** The page as it is after loading. */
@@ -57,7 +70,7 @@ beforeAll(async () => {
   await loadWords('en');
   await loadSeatWords();
 });
-beforeEach(() => void visit.set('usher.seats.sht_1'));
+beforeEach(() => ['usher.seats.sht_1', 'usher.wheelchair'].forEach((key) => visit.set(key)));
 
 test('a price shows its available seats, counts them, and prices the party', () => {
   const selection = open();
@@ -113,4 +126,45 @@ test('a choice survives a reload, unless the basket has changed since', () => {
   expect([...open(['s0', 's1']).seats]).toEqual([1, 4]);
   expect([...open(['s0']).seats]).toEqual([0]);
   expect(open().lines).toEqual([]);
+});
+
+const chosen = ({ lines }: Selection) => lines.map(({ seat, type }) => `${seat} ${type.name}`);
+
+test('the need for a wheelchair space survives a price and a reload, and ordinary seats are only proposed on request', () => {
+  const first = open();
+  setNeed(first, true);
+  setFilter(first, GALLERY, true);
+  first.save();
+  const selection = open();
+  expect(statusLine(selection)).toBe('No wheelchair spaces at this price');
+  for (const filter of [STANDING, GALLERY]) {
+    setFilter(selection, filter, true);
+    findBest(selection);
+    expect([selection.lines, selection.refusal?.code]).toEqual([[], 'no-wheelchair']);
+  }
+  findWithoutSpace(selection);
+  expect([selection.missing, selection.lacksSpace]).toEqual([0, true]);
+  setFilter(selection, STALLS, true);
+  findBest(selection);
+  expect(chosen(selection)).toEqual(['0 Adult', '1 Carer']);
+});
+
+test('a look at the wheelchair spaces can be taken back, but a need that was stated stays', () => {
+  const selection = open();
+  const look = () => [setFilter(selection, 'wheelchair', true), setFilter(selection, undefined, true)];
+  look();
+  expect([selection.spaces, selection.people]).toEqual([0, ['Adult', 'Adult']]);
+  setNeed(selection, true);
+  look();
+  expect([selection.spaces, selection.people]).toEqual([1, ['Adult', 'Carer']]);
+});
+
+test('the companion sits nearest to the space, and pays in full without one', () => {
+  const selection = open();
+  selection.setCount('Child', 1);
+  setNeed(selection, true);
+  for (const seat of [3, 0, 1]) toggleSeat(selection, seat);
+  expect(chosen(selection)).toContain('1 Carer');
+  for (const seat of [0, 2]) toggleSeat(selection, seat);
+  expect(totalLine(selection)).toBe('€150.00');
 });

@@ -1,8 +1,10 @@
 //! The status line above the plan: how many places the filter shows, and what each person pays.
 import { list, money } from '../../i18n/format';
 import { say } from '../../i18n/words.svelte';
+import { inLanguage } from '../../parts/brand.svelte';
 import { once } from '../../seats/cart';
 import { RESTRICTED, WHEELCHAIR } from '../../seats/house';
+import { freeSpaces, shortage } from '../../seats/need';
 import { availableSeats } from './finding';
 import type { Selection } from './selection.svelte';
 import { tell } from './words';
@@ -12,21 +14,32 @@ const NAMED_MAX = 2;
 
 /** How many places the filter shows, and where. */
 function availability(selection: Selection): string {
-  const { areas, house, filter, live } = selection;
-  const available = availableSeats(selection);
+  const { house, filter, live, tiers } = selection;
+  void live.version;
+  const isForSpaces = filter === 'wheelchair' || selection.lacksSpace;
+  const available = isForSpaces ? freeSpaces(house, tiers) : availableSeats(selection);
+  if (isForSpaces && !available.length) return tell(`pick.space.none.${shortage(house, tiers)}`);
+  const areas = isForSpaces ? [] : selection.areas;
   const n = areas.reduce((sum, area) => sum + live.availableIn(area), available.length);
   const sections = available.map((seat) => house.sections[house.section[seat] ?? 0]?.name ?? '');
   const names = [...new Set([...sections, ...areas.filter((area) => live.availableIn(area)).map(({ name }) => name)])];
-  const count = tell(filter === 'wheelchair' ? 'pick.spaces' : areas.length ? 'pick.places' : 'pick.seats', { n });
+  const count = tell(isForSpaces ? 'pick.spaces' : areas.length ? 'pick.places' : 'pick.seats', { n });
   return names.length && names.length <= NAMED_MAX ? `${count}: ${list(names)}` : count;
 }
 
+export const spacesLine = (selection: Selection): string =>
+  selection.live.version && selection.house.known ? availability(selection) : '';
+
 /** What each person pays, and what the buyer should know before adding the places to the basket. */
-function prices({ lines, people, types }: Selection): string {
+function prices({ lines, people, types, lacksSpace, chosenSpaces }: Selection): string {
   const counts = new Map<string, { n: number; type: string; price: string }>();
   for (const { type, quantity } of lines) {
     const key = `${type.name} ${type.further.amount}`;
-    counts.set(key, { n: quantity + (counts.get(key)?.n ?? 0), type: type.name, price: money(type.further, true) });
+    counts.set(key, {
+      n: quantity + (counts.get(key)?.n ?? 0),
+      type: inLanguage(type.name),
+      price: money(type.further, true),
+    });
   }
   const got = (name: string) => lines.reduce((n, line) => n + (line.type.name === name ? line.quantity : 0), 0);
   const lacking = types.slice(1).filter(({ name }) => got(name) < people.filter((one) => one === name).length);
@@ -37,7 +50,10 @@ function prices({ lines, people, types }: Selection): string {
     fees.amount && tell('pick.fee', { price: money(fees, true) }),
     has(RESTRICTED) && say('seat.restricted'),
     has(WHEELCHAIR) && say('seat.wheelchair'),
-    ...lacking.map(({ name }) => tell('pick.no.type', { type: name })),
+    lacksSpace && !chosenSpaces && tell('pick.space.lacking'),
+    ...lacking.map(
+      ({ name, companion }) => (!companion || chosenSpaces) && tell('pick.no.type', { type: inLanguage(name) }),
+    ),
   ]
     .filter(Boolean)
     .join(', ');
@@ -48,7 +64,7 @@ export function statusLine(selection: Selection): string {
   const { said, filter, lines, missing, seats, house } = selection;
   const isComplete = lines.length > 0 && !missing;
   if (said) return said;
-  if (filter === undefined || !house.known) return isComplete ? prices(selection) : '';
+  if (!house.known || (filter === undefined && !selection.lacksSpace)) return isComplete ? prices(selection) : '';
   if (!isComplete) return availability(selection);
   return seats.size ? prices(selection) : `${availability(selection)}. ${prices(selection)}`;
 }

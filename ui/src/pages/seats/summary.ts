@@ -1,15 +1,18 @@
 //! The selection in words: the two lines of the bar.
 import { money } from '../../i18n/format';
 import { say } from '../../i18n/words.svelte';
+import { inLanguage } from '../../parts/brand.svelte';
 import { total } from '../../seats/cart';
+import { freeSpaces } from '../../seats/need';
 import { typeIn } from '../../seats/party';
+import type { Tier } from '../../seats/tiers';
 import { inWords } from '../../show/rows';
 import type { Selection } from './selection.svelte';
 import { tell } from './words';
 
 /** The chosen places, or else who is coming. */
 export function placesLine({ lines, types, party, size }: Selection): string {
-  const times = (n: number, name: string) => `${n} × ${name}`;
+  const times = (n: number, name: string) => `${n} × ${inLanguage(name)}`;
   if (!lines.length) {
     const coming = types.filter(({ name }) => name && party[name]).map(({ name }) => times(party[name] ?? 0, name));
     return coming.join(', ') || say('places.n', { n: size });
@@ -26,9 +29,12 @@ export function totalLine({ lines, missing, size, filter, house, people, hold, i
   const sum = hold && isInBasket ? hold.total : total(lines);
   if (sum) return missing ? tell('pick.more', { n: missing }) : money(sum);
   const tier = typeof filter === 'number' && house.tiers[filter];
-  const types = tier ? people.flatMap((name) => typeIn(tier, name) ?? []) : [];
+  const hasSpace = typeof filter === 'number' && freeSpaces(house, [filter]).length > 0;
+  const paidBy = (of: Tier, name: string) =>
+    typeIn(of, name)?.companion && !hasSpace ? of.types[0] : typeIn(of, name);
+  const types = tier ? people.flatMap((name) => paidBy(tier, name) ?? []) : [];
   const [first] = types;
-  if (!first) return tell('pick.choose', { n: size });
+  if (!first) return house.count ? tell('pick.choose', { n: size }) : say('choose.tickets');
   const amount = types.reduce((all, { further }) => all + further.amount, first.total.amount - first.further.amount);
   return tell('pick.for', { price: money({ ...first.total, amount }, true), n: size });
 }

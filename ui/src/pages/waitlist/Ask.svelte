@@ -1,6 +1,6 @@
 <!-- Asks before something is lost that nobody can bring back. -->
 <script lang="ts">
-  let { title, more, does, not, onyes, onno }: { title: string; more: string; does: string; not: string; onyes: () => void; onno: () => void } = $props();
+  let { title, more, does, not, onyes, onno, oncancel }: { title: string; more: string; does: string; not: string; onyes: () => void; onno: () => void; oncancel?: () => void } = $props();
   function open(dialog: HTMLDialogElement): { destroy: () => void } {
     const opener = document.activeElement as HTMLElement | null;
     dialog.showModal();
@@ -9,7 +9,7 @@
   }
 </script>
 
-<dialog class="sheet" aria-labelledby="ask" use:open oncancel={onno}>
+<dialog class="sheet" aria-labelledby="ask" use:open oncancel={oncancel ?? onno}>
   <h2 id="ask">{title}</h2>
   <p>{more}</p>
   <p class="row"><button class="button main" type="button" onclick={onno}>{not}</button><button class="button" type="button" onclick={onyes}>{does}</button></p>

@@ -16,6 +16,8 @@
   import Title from '../../parts/Title.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
+  import { savedNeed } from '../../seats/need';
+  import { eventLink } from '../event/address';
   import Options from './Options.svelte';
   import { empty, wishesOf } from './wishes';
   import { tell, type WaitlistKey } from './words';
@@ -46,8 +48,14 @@
   async function load(): Promise<void> {
     problem = undefined;
     try {
-      show = await readShow(id);
-      const { dates: items } = await readDates(show.event.id, localDay(show.showtime));
+      const found = await readShow(id);
+      if (savedNeed() && found.showtime.plan) {
+        const { places } = await given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: found.showtime.plan } } }));
+        // Where nothing is numbered there are no spaces, so nothing could ever be offered.
+        if (places.length) form.accessible = 1;
+      }
+      show = found;
+      const { dates: items } = await readDates(show.event, localDay(show.showtime));
       dates = items.filter((s) => waitingFor(s).open && (waitingFor(s).sold_out || s.id === id) && Date.parse(s.starts_at) > now()).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
     } catch (error) {
       problem = problemOf(error);
@@ -93,7 +101,7 @@
   <Halves {show} label={tell('ticket.about')}>
     {#snippet stub()}
       {#if waitingFor(show!.showtime).open}<strong>{stateOf(show!.showtime, now()).word}</strong><br /><span class="small dim">{waiting ? tell('waiting', { n: waiting }) : tell('waiting.none')}</span>
-      {:else}<a href="/e/{show!.event.id}">{say('back.event')}</a>{/if}
+      {:else}<a href={eventLink(show!.showtime)}>{say('back.event')}</a>{/if}
     {/snippet}
     {#if !waitingFor(show.showtime).open}
       <h1>{tell('closed')}</h1>

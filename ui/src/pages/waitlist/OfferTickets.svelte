@@ -4,6 +4,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { seatNamed } from '../../show/rows';
   import Ask from './Ask.svelte';
@@ -67,7 +68,7 @@
             onchange={(event) => setType(at, event.currentTarget)}
           >
             {#each ticket.ticket_types as type (type.id)}
-              <option value={type.id}>{type.name} · {money(type.price)}</option>
+              <option value={type.id}>{inLanguage(type.name)} · {money(type.price)}</option>
             {/each}
           </select>
         {/if}

@@ -13,7 +13,9 @@
   const ends = $derived([...new Set([...ENDS, form.ends])].sort((a, b) => a - b).filter((hours) => hours === form.ends || Date.parse(showtime.starts_at) - hours * 3_600_000 > now()));
   const endOf = (hours: number) => (hours === 0 ? tell('until.start') : hours % DAY_H ? tell('until.hours', { n: hours }) : tell('until.days', { n: hours / DAY_H }));
 
-  let opened = $state(false);
+  // A wheelchair space that was asked for on an earlier page must be in view.
+  // svelte-ignore state_referenced_locally
+  let opened = $state(form.accessible > 0);
   /** A plan may be large: it is asked for once somebody looks at more options. */
   const sections = $derived.by(async () => {
     if (!opened || !showtime.plan) return [];

@@ -1,0 +1,24 @@
+// What a visitor chooses on an event's page is in its address, so that Back, a reload and a shared link show the same.
+import type { Schemas } from '../../api/client';
+import { visit } from '../../api/storage';
+import { here, rename, routeOf } from '../../router.svelte';
+
+type Choices = { date?: string; view?: 'month' | ''; month?: string };
+
+export const inAddress = (name: keyof Choices): string => new URLSearchParams(here.query).get(name) ?? '';
+
+/** An empty value takes the choice out of the address. */
+export function keepInAddress(event: string, choices: Choices): void {
+  const query = new URLSearchParams(here.query);
+  for (const [name, value] of Object.entries(choices)) {
+    if (value) query.set(name, value);
+    else query.delete(name);
+  }
+  const search = String(query) && `?${query}`;
+  visit.set(`usher.event.${event}`, search);
+  if (search !== here.query && routeOf(here.path).id === event) rename(here.path + search + here.hash);
+}
+
+/** Leads from one of its dates back to the event, as its page was left. */
+export const eventLink = ({ event, timed_entry, local_starts_at }: Schemas['Showtime']): string =>
+  `/e/${event}${timed_entry ? `?date=${local_starts_at.slice(0, 10)}` : (visit.get(`usher.event.${event}`) ?? '')}`;

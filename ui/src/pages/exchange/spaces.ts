@@ -1,0 +1,23 @@
+// The wheelchair spaces among the tickets that are given up, which the new tickets need too.
+import type { Schemas } from '../../api/client';
+import { isSpace } from '../../seats/need';
+import type { Booking } from './booking';
+
+export function attributesOf({ items }: Schemas['Order'], ticket: Schemas['Ticket']): string[] {
+  const places = items.flatMap((item) => (item.showtime === ticket.showtime ? item.places : []));
+  return ticket.seat?.attributes ?? places.find(({ id }) => id === ticket.place)?.attributes ?? [];
+}
+
+export const spacesAmong = (order: Schemas['Order'], tickets: Schemas['Ticket'][]): number =>
+  tickets.filter((ticket) => isSpace({ attributes: attributesOf(order, ticket) })).length;
+
+/** Whether the order has a space at that performance which is not given up. */
+export function keepsSpace({ order, tickets }: Booking, showtime: string): boolean {
+  const stays = (one: Schemas['Ticket']) => one.state === 'valid' && !tickets.some(({ id }) => id === one.id);
+  return (
+    spacesAmong(
+      order,
+      order.tickets.filter((one) => one.showtime === showtime && stays(one)),
+    ) > 0
+  );
+}

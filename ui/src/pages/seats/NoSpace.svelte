@@ -1,0 +1,33 @@
+<!-- Says why no wheelchair space could be proposed, and offers the ways on. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { shortage } from '../../seats/need';
+  import { findWithoutSpace, showSpaces } from './finding';
+  import type { Selection } from './selection.svelte';
+  import { tell } from './words';
+
+  /** `children` is offered when the performance has no space left. */
+  let { selection, children }: { selection: Selection; children?: Snippet } = $props();
+  const why = $derived((void selection.live.version, shortage(selection.house, selection.tiers)));
+</script>
+
+<div class="note warn" role="alert" data-no-space>
+  <h2>{tell(`pick.space.none.${why}`)}</h2>
+  <div class="row">
+    {#if why === 'price' || why === 'party'}
+      <button class="button small" type="button" onclick={() => showSpaces(selection)}>
+        {tell('pick.space.show')}
+      </button>
+    {:else if why === 'date'}{@render children?.()}{/if}
+    <button class="button small" type="button" onclick={() => findWithoutSpace(selection)}>
+      {tell('pick.space.without')}
+    </button>
+  </div>
+</div>
+
+<style>
+  .row {
+    gap: var(--s2);
+    margin-block-start: var(--s2);
+  }
+</style>

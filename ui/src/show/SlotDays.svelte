@@ -1,0 +1,55 @@
+<!-- Timed entry: first the day, then the time. -->
+<script lang="ts">
+  import { onDestroy, type Snippet, untrack } from 'svelte';
+  import { day } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import { dayLines, hasEarlier, type Picked, SlotPicker } from './slot-picker';
+  import { type Days, type Slot, WEEK } from './slots';
+  import './slots.css';
+
+  type Props = { event: string; loaded: Days; onday: (day: string) => void; tile: Snippet<[Slot]> };
+  let { event, loaded, onday, tile }: Props = $props();
+  let isShown = true;
+  const picker = untrack(() => new SlotPicker(event, loaded, show));
+  let picked: Picked = $state.raw(picker.state);
+  onDestroy(() => (isShown = false));
+
+  function show(state: Picked): void {
+    if (!isShown) return;
+    if (state.day !== picked.day) onday(state.day);
+    picked = state;
+  }
+</script>
+
+<h2>{say('slots.title')}</h2>
+<div class="slot-picker">
+  <div class="slot-days" role="group" aria-label={say('showtimes')}>
+    {#if hasEarlier(picked)}
+      <button class="chip" type="button" onclick={() => picker.showEarlier()}>{say('slots.earlier')}</button>
+    {/if}
+    {#each picked.days as one (one)}
+      <button class="chip" type="button" aria-pressed={one === picked.day} onclick={() => picker.choose(one)}>
+        {#each dayLines(one) as line (line)}<span>{line}</span>{/each}
+      </button>
+    {/each}
+    {#if picked.next}
+      <button class="chip" type="button" onclick={() => picker.choose(picked.next ?? '')}>{say('slots.later')}</button>
+    {:else if picked.isListing}
+      <!-- These keep the times from moving under a finger while the days arrive. -->
+      {#each { length: WEEK + 1 - picked.days.length }, n (n)}<span class="chip"></span>{/each}
+    {/if}
+  </div>
+  {#if picked.next || picked.isListing || hasEarlier(picked)}
+    <label class="field">
+      <span>{say('slots.date')}</span>
+      <input type="date" min={picked.firstDay} onchange={(e) => picker.choose(e.currentTarget.value)} />
+    </label>
+  {/if}
+  {#if picked.problem}<ProblemBox problem={picked.problem} retry={() => picker.choose(picked.day)} />{/if}
+  <h3 aria-live="polite">{day(picked.day, 'UTC')}</h3>
+  {#if picked.slots && !picked.slots.length}<p role="status">{say('slots.none')}</p>{/if}
+  <div class="slots" aria-busy={!picked.slots && !picked.problem}>
+    {#each picked.slots ?? [] as slot (slot.id)}{@render tile(slot)}{/each}
+  </div>
+</div>

@@ -1,0 +1,56 @@
+// What the widget asks before it holds places. The questions stand in its bar, because a dialog would cover the website.
+import type { Schemas } from '../api/client';
+import { freeSpaces, shortage } from '../seats/need';
+import { timesBeside } from '../show/times';
+import type { Choice } from './choice';
+import { type Child, h } from './dom';
+import { basketFor, type Held } from './holds';
+import { note } from './parts';
+import { word } from './words';
+
+const answer = (text: string, onclick: () => void) => h('button.button.small', { onclick }, text);
+const timeOf = ({ starts_at, zone }: Schemas['Showtime']) => ({ startsAt: starts_at, zone: zone ?? 'UTC' });
+
+/** Timed entry: the event's other times that are in the basket. */
+export const otherTimes = ({ showtime, held }: Choice): Held[] =>
+  showtime.timed_entry && !held ? basketFor(showtime).filter((one) => one.showtime.event === showtime.event) : [];
+
+const showSpaces = (choice: Choice) => answer(word('pick.space.show'), () => choice.showSpaces());
+
+export function noSpaceNote(choice: Choice): Child {
+  const why = shortage(choice.house, [...choice.tiers]);
+  return note(
+    'warn',
+    word(`pick.space.none.${why}`),
+    '',
+    (why === 'price' || why === 'party') && showSpaces(choice),
+    answer(word('pick.space.without'), () => choice.chooseBest(0)),
+  );
+}
+
+export const spaceQuestion = (choice: Choice, goOn: () => void, cancel: () => void): Child =>
+  note(
+    'warn',
+    word('pick.space.ask'),
+    word('pick.space.ask.more'),
+    freeSpaces(choice.house).length ? showSpaces(choice) : answer(word('pick.space.back'), cancel),
+    answer(word('pick.space.anyway'), goOn),
+  );
+
+export function replaceQuestion(choice: Choice, hold: (replaced: Held[]) => void): Child {
+  const others = otherTimes(choice);
+  const [first] = others;
+  if (!first) return false;
+  const old = timesBeside(
+    choice.showtime.starts_at,
+    others.map(({ showtime }) => timeOf(showtime)),
+  );
+  const time = timesBeside(first.showtime.starts_at, [timeOf(choice.showtime)]);
+  return note(
+    'warn',
+    word('pick.replace.ask', { old }),
+    word('pick.replace.more', { old }),
+    answer(word('pick.replace.do', { time }), () => hold(others)),
+    answer(word('pick.replace.keep', { n: others.length }), () => hold([])),
+  );
+}
