@@ -16,7 +16,8 @@
   let problem: Problem | undefined = $state.raw();
   const active = $derived(basketItems().filter(({ expiresAt = 0 }) => expiresAt > checkedAt));
   const stillLapsed = $derived(lapsed.filter((item) => !active.some(({ showtime }) => showtime === item.showtime)));
-  $effect(() => void (here.path && (problem = undefined)));
+  // A notice is for the page on which it came up. The header still leads to the basket.
+  $effect(() => void (here.path && ([problem, lapsed] = [undefined, []])));
 
   const basket: TimedBasket = {
     get timed() {
@@ -43,24 +44,22 @@
   };
 </script>
 
-{#if active.length}
-  <div class="basket-bar no-print" class:alone={isAlone}>
-    <Timer {basket} isElsewhere />
-  </div>
-{/if}
-{#if problem || stillLapsed.length}
-  <section class="band no-print" aria-label={tell('basket.title')}>
-    <div class="wrap">
-      {#if problem}<ProblemBox {problem} />{/if}
-      {#if stillLapsed.length}
-        <span role="alert">
-          {tell('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
-        </span>
-        <a href="/basket">{tell('lapsed.elsewhere.go')}</a>
-      {/if}
-    </div>
-  </section>
-{/if}
+<div class="basket-bar no-print" class:alone={isAlone} class:timed={active.length}>
+  {#if active.length}<Timer {basket} isElsewhere />{/if}
+  {#if problem || stillLapsed.length}
+    <section class="band" aria-label={tell('basket.title')}>
+      <div class="wrap">
+        {#if problem}<ProblemBox {problem} />{/if}
+        {#if stillLapsed.length}
+          <span role="alert">
+            {tell('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
+          </span>
+          <a href="/basket">{tell('lapsed.elsewhere.go')}</a>
+        {/if}
+      </div>
+    </section>
+  {/if}
+</div>
 
 <style>
   @media (min-height: 30rem) {
@@ -72,7 +71,7 @@
   }
   /* The seating plan is as high as the window, of which the bar takes a part. */
   @media (min-width: 62rem) {
-    .alone ~ :global(main .pick) {
+    .alone.timed ~ :global(main .pick) {
       block-size: calc(100vh - 2.75rem);
     }
   }

@@ -295,6 +295,9 @@
   .panel > :global(* + *) {
     margin-block: var(--s4) 0;
   }
+  .pay {
+    overflow-wrap: anywhere;
+  }
   .summary-bar {
     display: none;
   }

@@ -314,6 +314,11 @@
   .sum {
     margin-inline-start: auto;
   }
+  @media (max-width: 18em) {
+    li strong {
+      flex-basis: 100%;
+    }
+  }
   @media (min-width: 56rem) {
     .torn.across {
       grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);

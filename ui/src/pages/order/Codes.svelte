@@ -89,11 +89,16 @@
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: var(--s2);
+    gap: 4px;
     margin-block-start: calc(-1 * var(--s2));
-    padding-inline: var(--s4);
+    padding-inline: 16px;
     font-weight: 600;
     text-align: center;
+  }
+  /* With very large text, buttons that grew with it would not fit beside it. */
+  .round {
+    inline-size: min(2.75rem, 14vw);
+    block-size: min(2.75rem, 14vw);
   }
   [aria-disabled='true'] {
     opacity: 0.35;

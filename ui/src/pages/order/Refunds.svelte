@@ -62,6 +62,9 @@
 {/if}
 
 <style>
+  li {
+    overflow-wrap: anywhere;
+  }
   li + li {
     margin-block-start: var(--s5);
   }
