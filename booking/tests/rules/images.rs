@@ -59,7 +59,7 @@ impl ImageFixture {
             organization,
             files,
             color: [1, 2, 3],
-            transparent: booking::Added(None),
+            transparent: Added(None),
         }))
     }
 

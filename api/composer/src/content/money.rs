@@ -218,6 +218,8 @@ impl OrderContext<'_> {
     pub(super) fn money_back(&self, message: &Message, id: RefundId) -> Vec<String> {
         let (texts, mut lines) = (&self.texts.refund, Vec::new());
         let parts = || self.order.refund_parts(id).filter(|part| part.requested_at_ms <= written_at_ms(message));
+        // What is only set off does not come back, so it is no part of the sum.
+        let mut returned = Vec::new();
         for tender in
             parts().flat_map(|part| self.state.refund_gift_credits(self.order.id, part.id, written_at_ms(message)))
         {
@@ -225,8 +227,8 @@ impl OrderContext<'_> {
             let code = if is_hidden { code_ending(&tender.reference) } else { tender.reference.into_string() };
             let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&code))];
             lines.push(fill(texts.to_gift_voucher, &values));
+            returned.push(-tender.amount);
         }
-        let mut ways = lines.len();
         let is_withheld = |gift: &GiftId| self.state.withheld_credit(*gift) > 0;
         if !lines.is_empty() && self.state.credit_at_risk(&self.order).keys().any(is_withheld) {
             lines.push(texts.withheld.to_owned());
@@ -252,11 +254,11 @@ impl OrderContext<'_> {
                 (texts.off_invoice, amounts.set_off),
                 (way_back, amounts.in_money),
             ]);
+            returned.extend(Some(amounts.in_money).filter(|amount| *amount > 0));
             (set_off, unpaid) = (set_off + amounts.set_off, amounts.unpaid);
         }
-        ways += sentences.iter().filter(|(_, amount)| *amount > 0).count();
-        if ways > 1 {
-            let total = self.format_money(parts().map(|part| part.amount).sum());
+        if returned.len() > 1 {
+            let total = self.format_money(returned.iter().sum());
             lines.insert(0, fill(texts.total, &[("amount", &total)]));
         }
         for (text, amount) in sentences.into_iter().chain([(texts.still_to_pay, unpaid)]).filter(|(_, sum)| *sum > 0) {

@@ -89,7 +89,7 @@ async fn a_description_keeps_its_lists_and_links_in_the_readers_language() {
     let texts = json!({"description": "In English", "descriptions": {"DE": german, "tr": " "}});
     let event = node.staff("PATCH", &path, &texts).await.expect(200);
     assert_eq!(event["descriptions"], json!({"de": german}));
-    let html = "<li>Nina</li>\n</ul>\n<p><a href=\"https://example.org/f\">Film</a> x &lt;b&gt;fett&lt;/b&gt;<br />";
+    let html = "<li>Nina</li>\n</ul>\n<p><a href=\"https://example.org/f\">Film</a> x (javascript:y) &lt;b&gt;fett&lt;/b&gt;<br />";
     for (language, expected) in [("de", html), ("tr", "<p>In English</p>")] {
         let headers = [("accept", "text/html"), ("accept-language", language)];
         let page = node.request("GET", event["path"].as_str().unwrap(), &headers, &Value::Null).await;

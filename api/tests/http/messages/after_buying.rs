@@ -77,8 +77,8 @@ async fn credit_is_sent_on_request_and_an_order_says_what_is_left_of_it() {
     assert_says(&email, &["Your credit: €139.50", &code]);
 
     let held = node.buyer("POST", &play.holds_path(), &json!({"places": ["2-5"]})).await.expect(201);
-    let body =
-        json!({"holds": [id(&held)], "buyer": {"name": "Ada", "email": "ada@example.org"}, "gift_vouchers": [code]});
+    let body = json!({"holds": [id(&held)], "buyer": {"name": "Ada", "email": "ada@example.org"}, 
+        "payment": {"method": "free", "gift_vouchers": [code]}});
     let order = node.with_token(held["token"].as_str().unwrap(), "POST", "/api/v1/orders", &body).await.expect(201);
     assert_says(&newest_email(&node), &["Paid with credit …", "Left to spend: €93.00"]);
 

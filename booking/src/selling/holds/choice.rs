@@ -1,6 +1,8 @@
 //! Validates the places that a hold requests, assigns their ticket types and prices them. Nothing here changes the
 //! state.
 
+use std::cmp::Reverse;
+
 use crate::catalogue::Showtime;
 use crate::catalogue::blocks::Block;
 use crate::catalogue::plans::attribute;
@@ -147,12 +149,19 @@ impl Chooser<'_> {
 
     /// Puts the wheelchair spaces first and the seats beside them last, where `units` gives out the companions' types.
     fn sort_for_companions(&self, criteria: &BestAvailable, picked: &mut [u32]) {
-        if criteria.types.iter().any(|one| self.showtime.details.prices.is_companion_type(&one.ticket_type)) {
-            let seat = |number: u32| self.inventory.plan().seats.get(number as usize);
-            picked.sort_by_key(|number| {
-                seat(*number).map(|seat| (!seat.is_wheelchair_space(), seat.attributes & attribute::COMPANION != 0))
-            });
+        if !criteria.types.iter().any(|one| self.showtime.details.prices.is_companion_type(&one.ticket_type)) {
+            return;
         }
+        let plan = self.inventory.plan();
+        let spaces: Vec<u32> =
+            picked.iter().copied().filter(|seat| plan.is_wheelchair_space(TicketPlace::Seat(*seat))).collect();
+        picked.sort_by_cached_key(|number| {
+            let seat = plan.seats.get(*number as usize);
+            let is_companion_seat = seat.is_some_and(|seat| seat.attributes & attribute::COMPANION != 0);
+            // Neighbours in a row have consecutive numbers.
+            let distance = spaces.iter().map(|space| space.abs_diff(*number)).min();
+            (distance != Some(0), is_companion_seat, Reverse(distance))
+        });
     }
 
     /// Validates the requested places and prices them.

@@ -6,7 +6,7 @@ use booking::ids::{MessageId, OrderId};
 use booking::limits::DAY_MS;
 use booking::messages::MessageKind;
 use booking::operations::archive::ArchivePolicy;
-use booking::{Payload, Position, Record};
+use booking::{Payload, Position, Record, Rejection};
 
 use super::exchanges::FRIDAY;
 use super::{BoxOffice, SHOW, TICKET_PRICE, all_by};
@@ -63,7 +63,11 @@ fn credit_is_found_by_its_address_after_its_order_was_archived() {
     office.refund_to_gift(&order, "CREDIT").unwrap();
     assert_eq!(office.archive_later(), 0);
     for (email, expected) in [("bea@example.org", 0), ("ada@example.org", 1)] {
-        office.apply(FindOrders { email: email.into() }.into_command()).unwrap();
+        let find = FindOrders { email: email.into() }.into_command();
+        if let Err(Rejection::Archived(keys)) = office.apply(find.clone()) {
+            office.fixture.must(office.fixture.state.next_recall(&keys).unwrap().into_command());
+            office.apply(find).unwrap();
+        }
         let messages = office.fixture.state.messages_from(MessageId(0));
         assert_eq!(messages.filter(|message| message.kind == MessageKind::OrderLinks(order.id)).count(), expected);
     }

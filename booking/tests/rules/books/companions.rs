@@ -7,11 +7,13 @@ use booking::catalogue::plans::attribute::{COMPANION, WHEELCHAIR};
 use booking::catalogue::prices::TicketType;
 use booking::command::rejection::Violation;
 use booking::command::{
-    BestAvailable, ExchangeTickets, Pay, PlaceHold, RefundOrder, Replaced, SeatType, SetResale, TypeQuantity,
-    UpdateShowtime,
+    BestAvailable, ExchangeTickets, OfferChoice, Pay, PlaceHold, RefundOrder, Replaced, SeatType, SetResale,
+    TypeQuantity, UpdateShowtime,
 };
 use booking::finance::refunds::RefundRule;
+use booking::finance::refunds::choice::{BuyerChoice, ChoiceDefault};
 use booking::ids::{HoldId, OrderId, PlanId, RefundId, ShowtimeId, TicketId, VenueId};
+use booking::limits::DAY_MS;
 use booking::selling::exchanges::{ExchangeSearch, ProposedPlaces};
 use booking::selling::orders::{Order, TicketPlace};
 use booking::{Actor, Added, Payload, Rejection};
@@ -131,7 +133,7 @@ fn best_available_gives_the_companion_the_seat_beside_the_space() {
     let places = &office.fixture.state.hold(hold.id).unwrap().places;
     let is_companion = |line| places.line(line).unwrap().ticket_type == 0;
     let seats: Vec<u32> = places.seats.iter().filter(|seat| is_companion(seat.line)).map(|seat| seat.seat).collect();
-    assert!(seats == [0] || seats == [6], "{places:?}");
+    assert!([[0], [2], [6]].iter().any(|beside| seats == beside), "{places:?}");
 }
 
 #[test]
@@ -162,7 +164,9 @@ fn the_pair_is_returned_for_resale_and_taken_back_together() {
     assert_eq!(office.set_resale(companion, false), refused());
     let mut postponed = office.clone();
     postponed.update_showtime(MONDAY, |details| details.state = ShowtimeState::Postponed);
-    assert_eq!(valid(&postponed.latest(order)).len(), 2, "calling the date off gives both back");
+    let choice = BuyerChoice { until_ms: postponed.fixture.now_ms + DAY_MS, default: ChoiceDefault::Keep, secret: 7 };
+    postponed.apply(OfferChoice { organization: SHOP, showtime: MONDAY, choice }.into_command()).unwrap();
+    assert_eq!(valid(&postponed.latest(order)).len(), 2, "a choice gives both back, one after the other");
     office.set_resale(space, false).unwrap();
     assert_eq!(valid(&office.set_resale(companion, false).unwrap()).len(), 2);
 }

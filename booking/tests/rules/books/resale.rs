@@ -15,11 +15,11 @@ use booking::messages::MessageKind;
 use booking::selling::orders::TicketPlace;
 use booking::selling::orders::{Order, OrderState};
 use booking::selling::waitlist::EntryState;
-use booking::{Payload, Rejection};
+use booking::{Payload, Position, Rejection};
 
 use super::exchanges::{FRIDAY, valid};
 use super::{BoxOffice, PLAN, SHOW, TICKET_PRICE};
-use crate::fixture::{self, AreaSpec, EXCHANGE_RULE, SHOP, empty_hold, place_hold, plan, staff_terms};
+use crate::fixture::{self, AreaSpec, EXCHANGE_RULE, SHOP, archived_twin, empty_hold, place_hold, plan, staff_terms};
 use crate::waitlist;
 
 impl BoxOffice {
@@ -124,7 +124,12 @@ fn a_ticket_comes_back_at_once_or_when_the_offer_ends() {
     for ticket in tickets {
         office.set_resale(ticket, true).expect("a returned seat does not end the sell-out");
     }
+    let at = Position { index: office.fixture.index + 1, offset: 0 };
+    office.fixture.index = at.index;
+    archived_twin::send_messages(&mut office.fixture.state, at);
     assert!(office.set_resale(tickets[1], false).unwrap().tickets[1].is_valid());
+    let waiting = office.fixture.state.messages_of_order(order.id).filter(|message| message.is_waiting());
+    assert_eq!(waiting.map(|message| message.kind.clone()).collect::<Vec<_>>(), [MessageKind::Tickets(order.id)]);
     office.set_resale(tickets[0], false).unwrap();
     for id in [1, 2] {
         waitlist::join(&mut office.fixture, id, SHOW, waitlist::preferences(1));

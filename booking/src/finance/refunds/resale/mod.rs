@@ -235,6 +235,12 @@ fn take_back(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, t
         set_resale(order, ticket.id, None);
         add_step(order, now_ms, actor, OrderStep::TakenBack(ticket.id));
     });
+    // The buyer's last e-mail says that the ticket admits nobody. If the showtime is called off, another says more.
+    if state.follows(rules_version::NET_RESALE)
+        && state.showtime_of(order, ticket).is_ok_and(|one| !one.is_called_off())
+    {
+        notify_once(state, cx, order.id, MessageKind::Tickets(order.id));
+    }
     true
 }
 
