@@ -101,7 +101,7 @@ export const access = (demo) => ({
     const get = (path, headers = {}) => fetch(demo.url + path, { headers: { accept: 'text/html', ...headers } });
     const html = await (await get(`/e/${event}`)).text();
     const { title, summary } = await api(demo, 'GET', `/api/v1/events/${event}`);
-    for (const part of [`<title>${title}`, `content="${summary}"`, 'og:image', 'application/ld+json', `"/api/v1/events/${event}"`]) assert.ok(html.includes(part), part);
+    for (const part of [`<title>${title}`, `content="${summary}"`, 'og:image', 'application/ld+json', `"/api/v1/events/${event}?html=true"`]) assert.ok(html.includes(part), part);
     assert.equal((await get('/e/evt_00000000000000000000000000')).status, 404);
     assert.equal((await get('/nothing')).status, 404);
     assert.equal((await get('/assets/old-1234.js', { accept: '*/*' })).status, 404);

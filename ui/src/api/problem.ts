@@ -45,6 +45,7 @@ const ofMember = ({ code, pointer }: Problem): Key | undefined => (code === 'rul
 /** What it is called. */
 export function told(problem: Problem): string {
   if (problem.reason === 'quota-exceeded') return say('quota.exceeded');
+  if (problem.reason === 'companion-without-space') return say('companion.alone');
   if (problem.code === 'conflict' && problem.reason === 'resale-price') return say('resale.price');
   const member = ofMember(problem);
   return member ? say(member) : (sayIf(`problem.${problem.code}`, { max: problem.max ?? '', has: problem.has ?? '' }) ?? problem.detail ?? say('problem.internal'));

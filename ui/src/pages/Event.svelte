@@ -67,7 +67,8 @@
       if (house !== null) preview ??= await import('../show/preview');
       preview?.readFor(house ?? '');
       const path = { event: id };
-      const of = await given(client.GET('/api/v1/events/{event}', { params: { path } }));
+      const of = await given(client.GET('/api/v1/events/{event}', { params: { path, query: { html: true } } }));
+      const shown = preview ? await preview.changed(of) : of;
       const { dates: list, slots: first } = await readDates(of, wantedDay);
       week = first;
       showtimes = preview ? preview.shown(list) : list;
@@ -77,7 +78,7 @@
       }));
       // The visitor may have moved on meanwhile.
       if (routeOf(here.path).id !== id) return;
-      event = preview ? preview.changed(of) : of;
+      event = shown;
       void wear(of.organization);
       void payment.load(of.organization);
       if (!preview && of.path && here.path !== of.path) rename(of.path + here.query + here.hash);
@@ -107,7 +108,7 @@
   const countdown = (s: Showtime) => (s.state !== 'cancelled' && s.state !== 'postponed' && opensIn(s) > 0 && opensIn(s) < COUNTED_DOWN_MS ? minutes(opensIn(s)) : '');
   /** What everything costs, by the names of tiers and their kinds of ticket. */
   const pricesOf = (s: Showtime) => listed(s).flatMap((tier) => tier.types.map((type) => [type.id ? `${inLanguage(tier.name)}, ${inLanguage(type.name)}` : inLanguage(tier.name), type.total] as const));
-  const description = $derived(event?.descriptions?.[language()]?.trim() || event?.description || '');
+  const description = $derived(event?.descriptions_html?.[language()] || event?.description_html || '');
   const summary = $derived(event?.summaries?.[language()]?.trim() || event?.summary || '');
   const image = $derived(event?.images?.[0]);
   printOn('whole', () => image);
@@ -168,7 +169,7 @@
     </section>
 
     <div class="prose">
-      {#if description.trim()}<section><h2>{say('about')}</h2><Prose text={description} /></section>{/if}
+      {#if description.trim()}<section><h2>{say('about')}</h2><Prose html={description} /></section>{/if}
       <p class="row small"><button class="button small" type="button" aria-live="polite" onclick={share}>{say(copied ? 'share.copied' : 'share')}</button>{#each event.tags ?? [] as tag (tag)}<a href="/?tag={encodeURIComponent(tag)}">{tag}</a>{/each}</p>
       {#if event.accessibility}<section><h2>{say('access')}</h2><p>{event.accessibility}</p></section>{/if}
       {#each houses as venue (venue.id)}

@@ -1,20 +1,9 @@
-<!-- What staff wrote of an event: paragraphs, line breaks, emphasis, lists and links. HTML stays text.
-     The node renders the same elements (`api/src/site/ui/markdown.rs`). -->
+<!-- An event's description, as the node has rendered it (`api/src/catalogue/events/description.rs`). Never pass other HTML. -->
 <script lang="ts">
-  import { type Piece, piecesOf } from './markdown';
-
-  let { text }: { text: string } = $props();
+  let { html }: { html: string } = $props();
 </script>
 
-{#snippet show(pieces: Piece[])}
-  {#each pieces as piece, index (index)}
-    {#if typeof piece === 'string'}{piece}{:else if piece.tag === 'br'}<br />{:else}
-      <svelte:element this={piece.tag} {...piece.attributes}>{@render show(piece.children)}</svelte:element>
-    {/if}
-  {/each}
-{/snippet}
-
-<div>{@render show(piecesOf(text))}</div>
+<div>{@html html}</div>
 
 <style>
   div { overflow-wrap: break-word; }

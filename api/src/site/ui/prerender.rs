@@ -5,7 +5,6 @@
 //! moves when the scripts replace them. What follows has the class `late`: a browser that runs scripts shows it only if
 //! they take long.
 
-use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use axum::http::HeaderMap;
@@ -328,13 +327,12 @@ impl Renderer {
     }
 
     /// The next date of a hit with the number of dates, and a second line with venue, price and what is left.
-    fn hit_lines(&self, state: &State, hit: &HitJson, names_venue: bool) -> String {
+    fn hit_lines(&self, state: &State, hit: &HitJson, name_of: fn(&Venue) -> Option<String>) -> String {
         let Some(next) = hit.next_showtime.as_ref().and_then(|next| state.showtime(next.id)) else {
             return String::new();
         };
-        let venue = next_venue(state, hit).filter(|_| names_venue);
         let facts = [
-            venue.map(venue_and_city),
+            next_venue(state, hit).and_then(name_of),
             hit.tickets.and_then(|tickets| self.price(tickets, self.texts.price_from)),
             hit.tickets.and_then(|tickets| self.shortage(tickets)).map(str::to_owned),
         ];
@@ -356,8 +354,16 @@ impl Renderer {
         let title = |hit: &HitJson| state.event(hit.id).map(|event| event.details.title.clone()).unwrap_or_default();
         let poster = organization.and_then(|organization| organization.brand.poster.as_ref()).filter(|_| !is_filtered);
         let lead = lead_event(state, hits).filter(|_| !is_filtered && poster.is_none());
-        let venues: BTreeSet<_> = hits.iter().filter_map(|hit| Some(next_venue(state, hit)?.id)).collect();
-        let names_venue = organization.is_none() || venues.len() > 1;
+        let venues = || hits.iter().filter_map(|hit| next_venue(state, hit));
+        // An organization's own programme leaves out what never differs, as `ui/src/pages/Browse.svelte` does.
+        let name_of: fn(&Venue) -> Option<String> =
+            match venues().next().filter(|_| organization.is_some() && !is_filtered) {
+                Some(first) if venues().all(|venue| venue.id == first.id) => |_| None,
+                Some(first) if venues().all(|venue| venue.details.city == first.details.city) => {
+                    |venue| Some(markup(&venue.details.name))
+                }
+                _ => |venue| Some(venue_and_city(venue)),
+            };
         let mut page = self.begin(state, organization);
         page.html.push_str("<main>");
         if let Some(poster) = poster {
@@ -375,7 +381,7 @@ impl Renderer {
                  <a class=\"button main\" href=\"{}\">{}</a></div></article></section>",
                 markup(&title(hit)),
                 markup(&hit.snippet_text(self.texts.language)),
-                self.hit_lines(state, hit, names_venue),
+                self.hit_lines(state, hit, name_of),
                 hit.path,
                 if is_sold_out { self.texts.details } else { self.texts.book_tickets }
             );
@@ -386,7 +392,7 @@ impl Renderer {
             self.texts.title
         );
         for hit in hits {
-            let (title, lines) = (markup(&title(hit)), self.hit_lines(state, hit, names_venue));
+            let (title, lines) = (markup(&title(hit)), self.hit_lines(state, hit, name_of));
             let _ = write!(page.html, "<li><h2><a href=\"{}\">{title}</a></h2>{lines}</li>", hit.path);
         }
         page.html.push_str("</ol></div></main>");

@@ -339,7 +339,7 @@ fn showtime_with_queue(app: &App, path: &str) -> Option<ShowtimeId> {
 
 async fn add_event_page(app: &App, id: EventId, headers: &HeaderMap, content: &mut PageContent) -> bool {
     let renderer = Renderer::new(app, headers);
-    let Some(event) = add_event(app, id, "", renderer.language(), content).await else { return false };
+    let Some(event) = add_event(app, id, "?html=true", renderer.language(), content).await else { return false };
     let venues: BTreeSet<_> = {
         let state = app.cluster.state();
         let public_event = with_coming_showtimes(&state, &event, app.now_ms());

@@ -13,7 +13,7 @@ use super::{Architecture, entries, output};
 use crate::step;
 
 /// The npm packages whose code ships in the web UI. The others only build and test it.
-const UI_PACKAGES: [&str; 7] = ["altcha-lib", "clsx", "esm-env", "marked", "openapi-fetch", "svelte", "zxing-wasm"];
+const UI_PACKAGES: [&str; 6] = ["altcha-lib", "clsx", "esm-env", "openapi-fetch", "svelte", "zxing-wasm"];
 /// The prefixes of licence files' names, in lower case.
 const LICENCE_FILE_PREFIXES: [&str; 6] = ["copying", "copyright", "licence", "license", "notice", "unlicense"];
 

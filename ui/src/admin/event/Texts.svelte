@@ -2,8 +2,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { languageName } from '../../i18n/format';
-  import Prose from '../../parts/Prose.svelte';
   import Both from './Both.svelte';
+  import DescriptionPreview from './DescriptionPreview.svelte';
   import type { Editing } from './editing.svelte';
   import { marked } from './fields';
   import { word } from './words';
@@ -66,7 +66,7 @@
           <p class="name">{editing.fields.title || word('event.title')}</p>
           {#if summary || editing.fields.summary}<p>{summary || editing.fields.summary}</p>{/if}
         </div>
-        <div class="prose">{#if shown}<Prose text={shown} />{:else}<p>{word('event.reads.none')}</p>{/if}</div>
+        <div class="prose">{#if shown}<DescriptionPreview text={shown} />{:else}<p>{word('event.reads.none')}</p>{/if}</div>
       </div>
     </div>
   </div>

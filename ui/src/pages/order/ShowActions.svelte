@@ -80,7 +80,7 @@
   {/if}
   {#if changes && open.allows('exchange', showtime) && !open.allows('choice', showtime)}
     <a class="button small" href="/o/{order.id}?change={showtime.id}{open.token && `#${open.token}`}">
-      {changes.tell('change.open')}
+      {changes.tell(showtime.timed_entry ? 'change.open.slot' : 'change.open')}
     </a>
   {/if}
   {#if changes && open.allows('resale', showtime)}{@render opens('resale', changes.tell('resale.open'))}{/if}
