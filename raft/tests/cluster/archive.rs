@@ -63,7 +63,7 @@ async fn a_backup_has_the_archive_and_a_lost_segment_is_reported() {
     let segment = fill_segment(&h).await;
     let missing_from_backup = async |name| {
         let file = folder.path().join(name);
-        h.node(0).backup(&file).await.unwrap();
+        Box::pin(h.node(0).backup(&file)).await.unwrap();
         raft::count_missing_segments(&storage::snapshots::open_file(&file).unwrap()).unwrap()
     };
     assert_eq!(Box::pin(missing_from_backup("whole")).await, 0);

@@ -284,7 +284,7 @@ async fn node_starts_from_its_cache_and_from_a_backup() {
     }
     let digest = node.digest(None).await.unwrap().unwrap();
     let backup = folder.path().join("backup");
-    assert!(node.backup(&backup).await.unwrap() >= 40);
+    assert!(Box::pin(node.backup(&backup)).await.unwrap() >= 40);
     wait_for("the copy", || (node.metrics().copied == node.applied()).then_some(())).await;
     node.shutdown().await;
     drop(node);

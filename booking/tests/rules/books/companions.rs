@@ -89,8 +89,8 @@ impl BoxOffice {
         hold: PlaceHold,
     ) -> Result<Arc<Order>, Rejection> {
         let replaces = Added(Some(Box::new(Replaced { order, tickets: tickets.to_vec() })));
-        self.apply(PlaceHold { replaces, ..hold.clone() }.into_command())?;
         let request = fixture::exchange(self.next_id(), order, tickets.into(), vec![hold.id]);
+        self.apply(PlaceHold { replaces, ..hold }.into_command())?;
         self.exchange(request)
     }
 }
@@ -127,7 +127,7 @@ fn best_available_gives_the_companion_the_seat_beside_the_space() {
     let types =
         [("companion", 1), ("adult", 2)].map(|(id, quantity)| TypeQuantity { ticket_type: id.into(), quantity });
     let (tier, section, pick, types) = (None, None, Vec::new(), types.into());
-    let best = Some(BestAvailable { quantity: 3, tier, section, accessible: 1, spread: 0, pick, types }.into());
+    let best = Some(BestAvailable { quantity: 3, tier, section, accessible: 1, spread: 0, pick, types });
     let hold = PlaceHold { best, ..office.party(MONDAY, &[], &[]) };
     office.apply(hold.clone().into_command()).unwrap();
     let places = &office.fixture.state.hold(hold.id).unwrap().places;

@@ -257,6 +257,10 @@ fn image_file() -> ImageFile {
     ImageFile { hash: [7; 32], width: 320, height: 200, bytes: 9_000 }
 }
 
+fn add_image() -> AddImage {
+    AddImage { id: IMAGE, organization: ORG, files: vec![image_file()], color: [1, 2, 3], transparent: Added(None) }
+}
+
 fn image() -> Image {
     Image {
         id: IMAGE,
@@ -381,13 +385,7 @@ fn commands() -> Vec<Command> {
         }),
         Command::ExtendHold(ExtendHold { id: HOLD, organization: None }),
         Command::ReleaseHold(ReleaseHold { id: HOLD, organization: Some(ORG) }),
-        Command::AddImage(AddImage {
-            id: IMAGE,
-            organization,
-            files: vec![image_file()],
-            color: [1, 2, 3],
-            transparent: Added(None),
-        }),
+        Command::AddImage(add_image()),
         series(),
     ]
 }

@@ -7,11 +7,10 @@ use booking::command::AddImage;
 use booking::identity::brand::Link;
 use booking::{Added, Command, Record};
 
-use super::{IMAGE, ORG, event, image, image_file, organizations, prices, showtime};
+use super::{IMAGE, add_image, event, image, image_file, organizations, prices, showtime};
 
 pub(super) fn commands_with_added_fields() -> [Command; 1] {
-    let (files, transparent) = (vec![image_file()], Added(Some(image_file())));
-    [Command::AddImage(AddImage { id: IMAGE, organization: ORG, files, color: [1, 2, 3], transparent })]
+    [Command::AddImage(AddImage { transparent: Added(Some(image_file())), ..add_image() })]
 }
 
 pub(super) fn records() -> [Record; 4] {
