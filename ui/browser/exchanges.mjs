@@ -113,8 +113,7 @@ export const exchanges = (demo) => ({
     await page.getByText('You’ve used all the online changes').waitFor();
 
     await link(page, 'My tickets').click();
-    await page.getByText('2 tickets').waitFor();
-    assert.match(await page.locator('[data-group] li').innerText(), /20 March/);
+    await page.locator('[data-group] li', { hasText: /20 Mar 2099.*2 tickets.*Ticket 1 of 2/s }).waitFor();
     assert.deepEqual(page.complaints, []);
   },
 
