@@ -22,6 +22,8 @@ async function openOrder(demo, { call }, holds) {
   return { order, page };
 }
 
+const look = (page, name) =>
+  process.env.USHER_UI_SHOTS && page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/${name}.png` });
 const myTickets = (page) => page.getByRole('banner').getByRole('link', { name: 'My tickets' }).tap();
 const isInView = (part) =>
   until(`${part} is in view`, async () => {
@@ -78,6 +80,71 @@ export const afterBuying = (demo) => ({
     assert.deepEqual([await barriers(page), page.complaints], [[], []]);
   },
 
+  'my tickets: a reload and Back keep the place, and a cancelled show leads to its choice': async () => {
+    const house = await smallHouse(demo, 'Second Stage');
+    const shows = [house.showtime];
+    for (const day of [8, 9]) shows.push(await house.addPerformance({ starts_at: `2099-01-0${day}T19:00:00Z` }));
+    const holds = await Promise.all(shows.map((show) => hold(house, show, ['adult', 'child'])));
+    const { page } = await openOrder(demo, house, holds);
+    const last = page.locator(`[data-show=${shows[2]}]`);
+    const code = last.getByRole('img', { name: /^Code for the door/ }).first();
+    await myTickets(page);
+    await page.locator('[data-group=upcoming] [data-show]').first().waitFor();
+    for (const n of [0, 1, 2]) {
+      const item = page.locator('[data-group=upcoming] li').nth(n);
+      await item.scrollIntoViewIfNeeded();
+      await item.getByText('Transfer a ticket').waitFor();
+    }
+    await code.waitFor();
+    await last.evaluate((card) => card.scrollIntoView());
+    await page.reload();
+    await isInView(code);
+    await look(page, 'reloaded');
+    await last.getByRole('heading').getByRole('link').tap();
+    await state(page, 'paid');
+    await page.goBack();
+    await page.getByRole('heading', { level: 1, name: 'My tickets' }).waitFor();
+    await isInView(code);
+
+    await house.call('PATCH', `/showtimes/${shows[2]}`, { state: 'cancelled', reason: 'Our lead is ill.' });
+    const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString();
+    await house.call('PUT', `/showtimes/${shows[2]}/choice`, { until: nextWeek, default: 'refund' });
+    await page.reload();
+    await page.locator('.booking', { hasText: 'Choose another date, credit or a refund' }).getByRole('link').tap();
+    await last.getByText('Performance cancelled').waitFor();
+    await isInView(button(page, 'Take credit'));
+    await look(page, 'choice');
+  },
+
+  'my tickets: a friend finds the ticket that they were given, until it is passed on or refunded': async () => {
+    const house = await smallHouse(demo, 'Friends’ Forum');
+    const order = await house.sell(['adult', 'child'], 'cash', BEA);
+    const page = await visitor(PHONE);
+    const codes = page.getByRole('img', { name: /^Code for the door/ });
+    const listed = page.getByRole('link', { name: 'Transferred to you' });
+    for (const { id } of order.tickets) {
+      const { token } = await house.call('POST', `/tickets/${id}/transfer`, { name: 'Kim Lee' });
+      await page.goto(`${demo.url}/t/${id}#${token}`);
+      await codes.waitFor();
+    }
+    await myTickets(page);
+    await codes.nth(1).waitFor();
+    assert.deepEqual([await barriers(page), await tooWide(page)], [[], '']);
+    await look(page, 'received');
+
+    await listed.first().tap();
+    await page.getByText('Transfer a ticket').tap();
+    await page.getByLabel('Their name').fill('Sam Reed');
+    await button(page, 'Transfer ticket').tap();
+    await page.getByText('The ticket is now Sam Reed’s.').waitFor();
+    await myTickets(page);
+    await listed.waitFor();
+    assert.equal(await page.locator('[data-group] li').count(), 1);
+    await house.call('POST', `/orders/${order.id}/refunds`, {});
+    await page.reload();
+    await page.getByText('Tickets you book on this device will appear here.').waitFor();
+  },
+
   'my tickets: they open without a network': async () => {
     const house = await smallHouse(demo, 'Cellar Club');
     const { page } = await openOrder(demo, house, [await hold(house, house.showtime, ['adult', 'child'])]);
@@ -98,7 +165,9 @@ export const afterBuying = (demo) => ({
     await page.goto(`${demo.url}/c/${next.id}#${next.token}`);
     await fillIn(page);
     await button(page, 'Use my credit').tap();
-    await button(page, 'Pay €20.00 by gift voucher').tap();
+    await page.locator('[data-gift]', { hasText: 'Your credit' }).waitFor();
+    await look(page, 'credit-used');
+    await button(page, 'Pay €20.00 with credit').tap();
     await state(page, 'paid');
     await page.getByText('Left to spend: €25.00').waitFor();
     await myTickets(page);

@@ -6,12 +6,12 @@ import { smallHouse } from './small-house.mjs';
 import { barriers, PHONE, tooWide, visitor } from './visitor.mjs';
 
 /** Black letters on a transparent ground. */
-async function logo(page) {
-  const data = await page.evaluate(() => {
-    const canvas = Object.assign(document.createElement('canvas'), { width: 480, height: 120 });
+async function logo(page, size = { width: 480, height: 120 }) {
+  const data = await page.evaluate((size) => {
+    const canvas = Object.assign(document.createElement('canvas'), size);
     Object.assign(canvas.getContext('2d'), { font: 'bold 100px serif' }).fillText('Lantern', 10, 100);
     return canvas.toDataURL('image/png').split(',')[1];
-  });
+  }, size);
   return { name: 'logo.png', mimeType: 'image/png', buffer: Buffer.from(data, 'base64') };
 }
 
@@ -27,6 +27,12 @@ export const ownShop = (demo) => ({
     const { organization } = await call('PATCH', `/events/${event}`, texts);
     const staff = await clerk(demo, '/admin/looks', owner);
     await staff.getByLabel('Telephone number for customers').fill('+43 (0)1 234 56 78');
+    const logoPart = staff.getByRole('group', { name: 'Logo', exact: true });
+    await logoPart.getByLabel('Upload a picture').setInputFiles(await logo(staff, { width: 2400, height: 120 }));
+    await logoPart.getByRole('alert').waitFor();
+    await button(staff, 'Save').click();
+    await staff.getByText('Saved, but without the picture').waitFor();
+    await look(staff, 'branding-refused');
     for (const name of ['Logo', 'Icon']) {
       const part = staff.getByRole('group', { name, exact: true });
       await part.getByLabel('Upload a picture').setInputFiles(await logo(staff));
@@ -34,6 +40,10 @@ export const ownShop = (demo) => ({
     }
     await button(staff, 'Add a link').click();
     await staff.getByLabel('Label', { exact: true }).fill('Your visit');
+    await staff.getByLabel('Web address').fill('htps://lantern.example');
+    await staff.keyboard.press('Tab');
+    await staff.getByText('A web address starts with “https://”, not “htps://”.').waitFor();
+    await look(staff, 'branding-link');
     await staff.getByLabel('Web address').fill('lantern.example/visit');
     await staff.keyboard.press('Tab');
     await save(staff);

@@ -134,6 +134,15 @@ async function sellsToCompanions(demo) {
   await pay(page);
   await state(page, 'paid');
 
+  await call('PATCH', `/events/${event}`, { refunds: { until_minutes_before_start: 60 } });
+  await page.reload();
+  await button(page, 'Request a refund').click();
+  await page.getByRole('checkbox', { name: 'companion seat' }).waitFor();
+  await page.getByRole('checkbox', { name: 'wheelchair space' }).check();
+  await button(page, 'Refund 1 ticket').click();
+  await page.getByRole('alert').getByText('Please refund the companion’s ticket too').waitFor();
+  await checkAllViews(page, 'companion-refund');
+
   const door = await clerk(demo, `/admin/door/${dates[0]}`, owner);
   await door.getByLabel('Find by name').fill('Lovelace');
   await door.locator('[data-found]', { hasText: 'Companion seat' }).waitFor();

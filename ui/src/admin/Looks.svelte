@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
+  import type { Problem } from '../api/problem';
   import { say, sayIf } from '../i18n/words.svelte';
   import { readable } from '../parts/colour';
   import { Work } from '../parts/work.svelte';
@@ -36,6 +37,8 @@
   let seller = $state(toDraft());
   let nobody = $state(false);
   const work = new Work();
+  const upload = new Work();
+  let refused: Partial<Record<Part, Problem | undefined>> = $state({});
   let saved = $state(false);
 
   function take(answer: { data?: Schemas['Brand']; response: Response }): void {
@@ -58,14 +61,20 @@
     });
   onMount(() => void load());
 
-  const choose = (part: Part, file: File | undefined) =>
-    work.do(async () => {
-      saved = false;
-      if (!file || !brand) return;
+  async function choose(part: Part, input: HTMLInputElement): Promise<void> {
+    const file = input.files?.[0];
+    if (!file) return;
+    [saved, refused[part]] = [false, undefined];
+    await upload.do(async () => {
+      if (!brand) return;
       const headers = { 'content-type': file.type };
       const made = await given(client.POST('/api/v1/images', { params: { query: part === 'poster' ? {} : { transparent: true } }, headers, body: file as never, bodySerializer: (body) => body as unknown as BodyInit }));
       brand[part] = { image: made.id, alt: brand[part]?.alt || (part === 'poster' ? '' : brand.name), files: made.files, color: made.color, focus: made.focus, colors: made.colors };
     });
+    refused[part] = upload.problem;
+    // Otherwise choosing the same file again, once it has been cropped, would do nothing.
+    input.value = '';
+  }
 
   const save = () =>
     work.do(async () => {
@@ -82,8 +91,8 @@
 </script>
 
 <Head title={tell('looks')}>
-  <span role="status">{saved ? tell('looks.saved') : ''}</span>
-  {#if brand}<button class="button main" form="branding" disabled={work.busy}>{tell('looks.save')}</button>{/if}
+  <span role="status">{!saved ? '' : Object.values(refused).some(Boolean) ? word('branding.saved.without') : tell('looks.saved')}</span>
+  {#if brand}<button class="button main" form="branding" disabled={work.busy || upload.busy}>{tell('looks.save')}</button>{/if}
 </Head>
 <p class="lead">{tell('looks.lead')}</p>
 {#if nobody}<p class="note">{tell('looks.none')}</p>{/if}
@@ -111,6 +120,7 @@
       </fieldset>
       {#each PICTURES as { part, name, hint } (part)}
         {@const image = brand[part]}
+        {@const problem = refused[part]}
         <fieldset class="slip stack">
           <legend><h2>{tell(name)}</h2></legend>
           {#if image?.files?.[0]}
@@ -121,7 +131,8 @@
             {#if part !== 'icon'}<label class="field"><span>{tell('looks.alt')}</span><input bind:value={image.alt} maxlength="400" /></label>{/if}
             {#if part === 'poster' && brand.poster}<FocusOf bind:image={brand.poster} />{/if}
           {/if}
-          <FileField label={tell('looks.file')} accept="image/jpeg,image/png,image/webp" disabled={work.busy} onchange={(e) => choose(part, e.currentTarget.files?.[0])} hint={tell(hint)} />
+          <FileField label={tell('looks.file')} accept="image/jpeg,image/png,image/webp" disabled={work.busy || upload.busy} aria-invalid={!!problem} onchange={(e) => choose(part, e.currentTarget)} hint={tell(hint)} />
+          {#if problem}<div {@attach (note) => note.scrollIntoView({ block: 'nearest' })}><Refusal {problem} /></div>{/if}
         </fieldset>
       {/each}
     </div>
@@ -145,5 +156,5 @@
   .ground { display: inline-flex; flex-wrap: wrap; max-inline-size: 100%; align-items: center; gap: var(--s3); padding: var(--s3) var(--s4); border-radius: 2px; }
   .light { background: #fffdfc; color: #21141a; }
   .dark { background: #150e12; color: #faf0ee; }
-  .mark { background: repeating-conic-gradient(#bbb 0 25%, #999 0 50%) 0 0 / 16px 16px; max-block-size: 80px; inline-size: auto; max-inline-size: 280px; }
+  .mark { background: repeating-conic-gradient(#bbb 0 25%, #999 0 50%) 0 0 / 16px 16px; max-block-size: 80px; inline-size: auto; max-inline-size: min(280px, 100%); }
 </style>

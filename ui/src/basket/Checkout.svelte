@@ -66,7 +66,7 @@
     if (isOrdering) return say('paying');
     if (byCard) return say('pay');
     if (paying && (method === 'transfer' || quote.gifts.length))
-      return paying.tell(method === 'free' ? 'pay.gift' : 'pay.transfer');
+      return paying.tell(method !== 'free' ? 'pay.transfer' : quote.usesOnlyCredit ? 'pay.credit' : 'pay.gift');
     return tell('order.free');
   });
   /** A consent has to name whom it is given to. */

@@ -43,6 +43,7 @@
   });
 
   const fullName = ({ label, seat }: HeldTicket) => (seat ? (inWords([label])[0] ?? label) : label);
+  const withNotes = (ticket: HeldTicket) => fullName(ticket) + (seatNotes(ticket) && ` (${seatNotes(ticket)})`);
   /** `F7`, as long as the section is clear from the ticket's other half. */
   function shortName({ label, seat }: HeldTicket): string {
     const [place] = rowsOf([label]);
@@ -176,7 +177,7 @@
             {/each}
           </ul>
           {#if line.removedTicket}
-            {@render undo(tell('removed.ticket', { seat: fullName(line.removedTicket) }), () =>
+            {@render undo(tell('removed.ticket', { seat: withNotes(line.removedTicket) }), () =>
               contents.restoreTicket(line),
             )}
           {/if}

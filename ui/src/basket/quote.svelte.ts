@@ -27,6 +27,8 @@ export class Quote {
   rows: SummaryRow[] = $state.raw([]);
   promo = $state(stored(PROMO, '', visit));
   gifts: string[] = $state.raw(keptCodes());
+  /** The codes that are known to be the buyer's credit, which pays like a gift voucher but is not called one. */
+  creditCodes: string[] = $state.raw([]);
   /** Why there is no quote for the present basket. */
   problem: Problem | undefined = $state.raw();
   /** Codes that were taken off because they no longer apply. */
@@ -39,6 +41,10 @@ export class Quote {
   /** Changes whenever the price may have. */
   get basis(): string {
     return JSON.stringify(this.lines().map(({ hold }) => [hold.id, hold.total, hold.voucher, hold.places, hold.areas]));
+  }
+
+  get usesOnlyCredit(): boolean {
+    return this.gifts.every((code) => this.creditCodes.includes(code));
   }
 
   get isCurrent(): boolean {

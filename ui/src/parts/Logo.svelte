@@ -28,7 +28,14 @@
   style:--on-light={inkOn(paper[0] || '#fffdfc')}
   style:--on-dark={inkOn(paper[1] || '#150e12')}
 >
-  <img src={file.url} {alt} width={file.width} height={file.height} {onload} />
+  <img
+    src={file.url}
+    {alt}
+    class:wide={file.width > 6 * file.height}
+    width={file.width}
+    height={file.height}
+    {onload}
+  />
 </span>
 
 <style>
@@ -44,6 +51,9 @@
     max-inline-size: min(180px, 36vw);
     object-fit: contain;
     border-radius: var(--r-paper);
+  }
+  .wide {
+    max-inline-size: min(20rem, 42vw);
   }
   .plain::after {
     content: '';

@@ -15,8 +15,12 @@
   let kept: Credit[] = $state.raw([]);
   onMount(() => void loadKeptCredit(organization).then((found) => (kept = found)));
   const work = new Work();
+  const all = $derived([...kept, ...(options.credit ?? [])]);
+  $effect(() => {
+    quote.creditCodes = all.map(({ code }) => code);
+  });
   const unused = $derived(
-    creditOf([{ organization, credit: [...kept, ...(options.credit ?? [])] }]).filter(
+    creditOf([{ organization, credit: all }]).filter(
       ({ code, balance }) => balance.currency === options.due.currency && !quote.gifts.includes(code),
     ),
   );

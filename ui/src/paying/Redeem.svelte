@@ -55,7 +55,7 @@
   async function remove(code: string): Promise<void> {
     const refusal = await use(codes.filter((other) => other !== code));
     if (refusal) wrong = told(refusal);
-    else said = tell('redeem.removed');
+    else said = tell(quote.creditCodes.includes(code) ? 'own_credit.removed' : 'redeem.removed');
     // The button that had the focus is gone.
     open = true;
     requestAnimationFrame(() => field?.focus());
@@ -83,9 +83,10 @@
   <div>
     <ul class="plain">
       {#each options.gifts as gift (gift.code)}
+        {@const isCredit = quote.creditCodes.includes(gift.code)}
         <li data-gift>
-          <div class="line"><span>{say('gift')}<br /><span class="small dim"><Exact text={gift.code} /></span></span><span class="num">−<Exact text={money(gift.amount)} /></span></div>
-          <div class="row small"><span class="dim"><Filled text={tell('redeem.left')} sum={money(gift.left)} /></span><button class="button quiet small" type="button" aria-label={tell('redeem.remove', { code: gift.code })} onclick={() => change(() => remove(gift.code))}>{say('remove')}</button></div>
+          <div class="line"><span>{isCredit ? tell('heading.credit') : say('gift')}<br /><span class="small dim"><Exact text={gift.code} /></span></span><span class="num">−<Exact text={money(gift.amount)} /></span></div>
+          <div class="row small"><span class="dim"><Filled text={tell(isCredit ? 'own_credit.left' : 'redeem.left')} sum={money(gift.left)} /></span><button class="button quiet small" type="button" aria-label={tell(isCredit ? 'own_credit.remove' : 'redeem.remove', { code: gift.code })} onclick={() => change(() => remove(gift.code))}>{say('remove')}</button></div>
           <GiftWithheld {organization} code={gift.code} />
         </li>
       {/each}
@@ -95,7 +96,7 @@
 {/if}
 <div>
   <details class="stack" bind:open>
-    <summary>{tell(codes.length ? 'redeem.another' : 'redeem.have')}</summary>
+    <summary>{tell(quote.usesOnlyCredit ? 'redeem.have' : 'redeem.another')}</summary>
     <div class="field">
       <label for="gift-code">{tell('gift.code')}</label>
       <input id="gift-code" bind:this={field} bind:value={typed} oninput={() => (wrong = '')} onkeydown={(e) => { if (e.key === 'Enter') { e.preventDefault(); void change(() => add(codeIn(typed))); } }} maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" aria-invalid={!!wrong} aria-describedby={wrong ? 'gift-wrong' : undefined} />

@@ -3,6 +3,7 @@
   import { tick } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
+  import { mistakeIn, withScheme } from './web-address';
   import { word } from './words';
 
   let { links = $bindable() }: { links: NonNullable<Schemas['Brand']['links']> } = $props();
@@ -14,14 +15,20 @@
     await tick();
     [...(element?.querySelectorAll<HTMLElement>(focus) ?? [])].at(-1)?.focus();
   }
-  /** People type an address as they say it. */
-  const withScheme = (typed: string) => (!typed || /^[a-z]+:/i.test(typed) ? typed : `https://${typed}`);
+  /** The link whose address is being typed, and is not judged yet. */
+  let typing: (typeof links)[number] | undefined = $state.raw();
+  function wrongIn(address: string): string {
+    const mistake = mistakeIn(withScheme(address.trim()));
+    return mistake ? word(`branding.link.wrong.${mistake.kind}`, mistake) : '';
+  }
 </script>
 
 <fieldset class="slip stack" bind:this={element}>
   <legend><h2>{word('branding.links')}</h2></legend>
   <p class="small dim">{word('branding.links.hint')}</p>
   {#each links as link, n (link)}
+    {@const wrong = wrongIn(link.url)}
+    {@const isMarked = !!wrong && typing !== link}
     <div class="link" role="group" aria-label={word('branding.link', { nth: n + 1 })}>
       <label class="field">
         <span>{word('branding.link.label')}</span>
@@ -31,11 +38,14 @@
         <span>{word('branding.link.url')}</span>
         <input
           type="url"
-          pattern="https?://.+"
           placeholder="https://"
           maxlength="500"
           bind:value={link.url}
-          onchange={() => (link.url = withScheme(link.url.trim()))}
+          oninput={() => (typing = link)}
+          onchange={() => ([link.url, typing] = [withScheme(link.url.trim()), undefined])}
+          aria-invalid={isMarked}
+          aria-describedby={isMarked ? `link-wrong-${n}` : undefined}
+          {@attach (input) => input.setCustomValidity(wrong)}
           required={!!link.label}
         />
       </label>
@@ -50,6 +60,9 @@
       >
         {say('remove')}
       </button>
+      {#if isMarked}<div class="field mistake">
+          <span class="wrong" id="link-wrong-{n}" role="alert">{wrong}</span>
+        </div>{/if}
     </div>
   {/each}
   {#if links.length < LINKS_MAX}
@@ -72,5 +85,8 @@
   }
   .field {
     flex: 1 1 9rem;
+  }
+  .mistake {
+    flex-basis: 100%;
   }
 </style>

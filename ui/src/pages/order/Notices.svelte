@@ -32,7 +32,7 @@
     </div>
   {/if}
   {#if state === 'cancelled' || state === 'postponed'}
-    <div class="note warn">
+    <div class="note warn" data-notice={id}>
       {#if open.hasSeveral}<p>{open.titleOf(showtime)}</p>{/if}
       <h2>{say(`state.${state}`)}</h2>
       {#if reason}<p>{reason}</p>{/if}

@@ -30,6 +30,7 @@
   function showPassed(ticket: string): void {
     isTransferred = true;
     open.dropCode(ticket);
+    open.forgetReceived();
   }
   // The screen stays lit while the ticket is shown to somebody.
   $effect(() => {

@@ -9,6 +9,7 @@
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { seatNotes } from '../../show/rows';
   import { pricesOf } from './items';
   import { tell } from './words';
 
@@ -44,6 +45,11 @@
     if (preset && asGift) return tell('return.credit', { n: chosen.length });
     return invoiced?.tell('unpaid.return.do', { n: chosen.length }) ?? tell('return.do', { n: chosen.length });
   });
+  const problem = $derived.by(() => {
+    const refused = work.problem ?? preview.problem;
+    if (refused?.reason !== 'companion-without-space') return refused;
+    return { code: invoiced || asGift ? 'return.companion' : 'refund.companion', status: refused.status };
+  });
   onMount(() => heading?.focus());
 
   async function refund(): Promise<void> {
@@ -59,10 +65,12 @@
   </h2>
   {#each tickets as ticket (ticket.id)}
     {@const price = prices.get(ticket.id)}
+    {@const notes = seatNotes(ticket.seat ?? {})}
     <label class="check">
-      <input type="checkbox" value={ticket.id} bind:group={chosenIds} />
+      <input type="checkbox" value={ticket.id} bind:group={chosenIds} onchange={() => (work.problem = undefined)} />
       <span>
-        <Exact text={nameOf(ticket)} /><br />
+        <Exact text={nameOf(ticket)} />
+        {#if notes}<strong>({notes})</strong>{/if}<br />
         <span class="small dim">
           <Exact text={[typeOf?.(ticket), price && money(price)].filter(Boolean).join(' · ')} />
         </span>
@@ -95,8 +103,7 @@
         {paying.tell('return.first')}
       </p>{/if}
   {/if}
-  {#if work.problem}<ProblemBox problem={work.problem} />
-  {:else if preview.problem}<ProblemBox problem={preview.problem} />{/if}
+  {#if problem}<ProblemBox {problem} />{/if}
   <p class="row">
     <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(refund)}>
       {action}

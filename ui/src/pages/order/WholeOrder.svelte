@@ -8,6 +8,7 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { here } from '../../router.svelte';
   import { orderLink } from '../tickets/bookings';
+  import { tell } from '../tickets/words';
   import Bill from './Bill.svelte';
   import type { OpenOrder } from './open-order.svelte';
   import Refunds from './Refunds.svelte';
@@ -38,18 +39,19 @@
 
   const wanted = untrack(() => new URLSearchParams(here.query).get('show'));
   let list: HTMLElement | undefined = $state();
-  /** Cards above the wanted one grow as their codes and buttons arrive, so it is followed until the visitor acts. */
+  /** For a show that is cancelled or postponed, its notice matters more than its card: the choice is there. */
+  const findWanted = () =>
+    [...document.querySelectorAll<HTMLElement>('[data-notice], [data-show]')].find(
+      ({ dataset }) => (dataset.notice ?? dataset.show) === wanted,
+    );
+  /** What is above the wanted show grows as codes and buttons arrive, so it is followed until the visitor acts. */
   $effect(() => {
     if (!wanted || !list) return;
     const element = list;
-    const observer = new ResizeObserver(() =>
-      [...element.querySelectorAll<HTMLElement>('[data-show]')]
-        .find(({ dataset }) => dataset.show === wanted)
-        ?.scrollIntoView(),
-    );
+    const observer = new ResizeObserver(() => findWanted()?.scrollIntoView());
     const stop = () => observer.disconnect();
     const inputs = ['wheel', 'pointerdown', 'keydown', 'focusin'];
-    observer.observe(element);
+    observer.observe(element.parentElement ?? element);
     for (const input of inputs) (input === 'focusin' ? element : window).addEventListener(input, stop);
     return () => {
       stop();
@@ -82,7 +84,14 @@
 {#if cards.length}
   <div class="cards" bind:this={list}>
     {#each cards as { showtime, tickets } (showtime.id)}
-      <ShowCard {open} {showtime} {tickets}><ShowActions {open} {order} {showtime} {onrefunded} /></ShowCard>
+      <ShowCard {open} {showtime} {tickets}>
+        {#snippet about()}
+          {#if open.hasSeveral && (showtime.state === 'cancelled' || showtime.state === 'postponed')}
+            <p><span class="tag warn">{tell(`find.show.${showtime.state}`)}</span></p>
+          {/if}
+        {/snippet}
+        <ShowActions {open} {order} {showtime} {onrefunded} />
+      </ShowCard>
     {/each}
   </div>
 {/if}

@@ -9,6 +9,7 @@ import { dayShort, time } from '../../i18n/format';
 import { brandOf, inLanguage } from '../../parts/brand.svelte';
 import { inWords } from '../../show/rows';
 import { dropTicket } from '../keep-offline';
+import { forgetReceived, keepReceived } from '../tickets/received';
 import { currentItems } from './items';
 import { putAside } from './put-aside';
 
@@ -141,6 +142,7 @@ export class OpenOrder {
       // The ticket was transferred to somebody else, maybe while it was shown here.
       if (this.ticketId && refused.status === 409) {
         this.lone = undefined;
+        this.forgetReceived();
         this.dropCode(this.ticketId);
       }
       // Tickets that are on the screen stay there, for the door.
@@ -171,6 +173,11 @@ export class OpenOrder {
     void this.loadInstead(order);
   }
 
+  /** Takes the ticket off "My tickets", unless a newer link to it has been opened since. */
+  forgetReceived(): void {
+    if (this.ticketId) forgetReceived(this.ticketId, this.holderToken);
+  }
+
   /** Forgets a code that lets nobody in any more. */
   dropCode(ticket: string): void {
     delete this.codes[ticket];
@@ -198,9 +205,10 @@ export class OpenOrder {
     this.keptAt = response.headers.get('x-kept') ?? undefined;
     await this.show(data);
     this.problem = undefined;
+    // The page is shown with its first performance, and "My tickets" may be opened from then on.
+    this.remember(data);
     for (const { showtime } of this.ticketId ? [...this.items, ...this.tickets] : this.items)
       await this.loadPerformance(showtime);
-    this.remember(data);
     await Promise.all([this.loadCodes(data.tickets), this.loadOptions(data), this.loadHouse(data.organization)]);
     await this.loadInstead(data);
     if (!this.keptAt && data.tickets.length) void putAside(this, data.tickets);
@@ -216,8 +224,13 @@ export class OpenOrder {
       delete this.codes[current.id];
       current = await readTicket(current.replaced_by, headers);
     }
-    const { organization } = await this.loadPerformance(current.showtime, true);
+    const { organization, title } = await this.loadPerformance(current.showtime, true);
     [this.lone, this.problem] = [current, undefined];
+    const showtime = this.showtimes[current.showtime];
+    if (current.state === 'valid' && showtime) {
+      const show = { showtime: showtime.id, title, startsAt: showtime.starts_at, zone: showtime.zone ?? 'UTC' };
+      keepReceived({ ticket: id, token: this.holderToken, ...show });
+    } else this.forgetReceived();
     await Promise.all([this.loadCodes([current]), this.loadHouse(organization)]);
     // The link names the first ticket, so the whole chain is needed without a network too.
     void putAside(this, [...replaced, current]);

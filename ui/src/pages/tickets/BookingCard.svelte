@@ -11,7 +11,7 @@
   import type { Booking } from './bookings';
   import { tell } from './words';
 
-  let { booking, openOrder }: { booking: Booking; openOrder: (id: string) => OpenOrder } = $props();
+  let { booking, openOrder }: { booking: Booking; openOrder: (booking: Booking) => OpenOrder } = $props();
   let open: OpenOrder | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
   const showtime = $derived(open?.showtimes[booking.showtime ?? '']);
@@ -20,9 +20,10 @@
   onMount(() => {
     const observer = new IntersectionObserver(
       (entries) => {
-        if (entries.some(({ isIntersecting }) => isIntersecting)) open ??= openOrder(booking.order);
+        if (entries.some(({ isIntersecting }) => isIntersecting)) open ??= openOrder(booking);
       },
-      { rootMargin: '200px' },
+      // Cards above the screen load too. After a reload or Back, the position is right only once they have their height.
+      { rootMargin: '1000000px 0px 200px' },
     );
     if (element) observer.observe(element);
     return () => observer.disconnect();
@@ -34,16 +35,21 @@
 </script>
 
 <li bind:this={element} class:card={showtime && tickets.length}>
-  {#if open?.order && showtime && tickets.length}
+  {#if open && showtime && tickets.length}
     <ShowCard {open} {showtime} {tickets} href={booking.href}>
       {#snippet about()}
         {#if booking.change}<p><span class="tag warn">{tell(`find.show.${booking.change}`)}</span></p>{/if}
         <p class="small">
           {tell('find.tickets', { n: tickets.length })} ·
-          <a href={booking.href}>{tell('find.reference')} <strong><Exact text={booking.reference ?? ''} /></strong></a>
+          {#if booking.received}<a href={booking.href}>{tell('find.received')}</a>
+          {:else}
+            <a href={booking.href}>
+              {tell('find.reference')} <strong><Exact text={booking.reference ?? ''} /></strong>
+            </a>
+          {/if}
         </p>
       {/snippet}
-      <ShowActions {open} order={open.order} {showtime} onrefunded={showRefunded} />
+      {#if open.order}<ShowActions {open} order={open.order} {showtime} onrefunded={showRefunded} />{/if}
     </ShowCard>
   {:else}<BookingRow {booking} />{/if}
 </li>

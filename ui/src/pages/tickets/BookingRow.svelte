@@ -30,6 +30,7 @@
         {#if status}{tell(`find.${status}`)} ·{:else if tickets}{tell('find.tickets', { n: tickets })} ·{/if}
         {tell('find.reference')}
         <strong><Exact text={reference} /></strong>
+      {:else if booking.received}{tell('find.received')}
       {:else}&nbsp;{/if}
     </p>
   </div>

@@ -10,8 +10,9 @@
   import { OpenOrder } from '../order/open-order.svelte';
   import BookingCard from './BookingCard.svelte';
   import BookingRow from './BookingRow.svelte';
-  import { groupBookings, type Performance } from './bookings';
+  import { type Booking, groupBookings, type Performance } from './bookings';
   import Credit from './Credit.svelte';
+  import { allReceived } from './received';
   import { tell } from './words';
 
   /** With `showsCodes`, each coming show is a card with its tickets. */
@@ -21,23 +22,31 @@
   const CHECKED_MS = 365 * 86_400_000;
   const work = new Work();
   let kept = $state.raw(allKept().filter((item) => item.order));
+  let received = $state.raw(allReceived());
   let orders: Schemas['Order'][] = $state.raw([]);
   let performances: Performance[] = $state.raw([]);
   let emptyText = $state<'find.none' | 'find.none.account'>();
-  const groups = $derived(groupBookings(orders, kept, cluster.now(), performances));
+  const groups = $derived(groupBookings(orders, kept, cluster.now(), performances, received));
 
   const opened: Record<string, OpenOrder> = {};
   /** The cards of one order share what is loaded for it. */
-  function openOrder(id: string): OpenOrder {
+  function openOrder({ order: id, received: passed }: Pick<Booking, 'order' | 'received'>): OpenOrder {
     if (opened[id]) return opened[id];
-    const open = (opened[id] = new OpenOrder(id));
+    const open = (opened[id] = new OpenOrder(id, passed?.ticket));
     open.token = kept.find(({ order }) => order === id)?.token ?? '';
-    void open.load();
+    void loadOpened(open, passed?.token);
     return open;
+  }
+  async function loadOpened(open: OpenOrder, holderToken?: string): Promise<void> {
+    await open.load(holderToken);
+    if (!open.ticketId) return;
+    // A received ticket may have been refunded, exchanged or passed on since.
+    received = allReceived();
+    performances = [...open.performances, ...performances.filter(({ id }) => !open.showtimes[id])];
   }
   /** A phone that is taken out at the door shows the tickets as they are now. */
   function refresh(): void {
-    if (!document.hidden) for (const open of Object.values(opened)) void open.load();
+    if (!document.hidden) for (const open of Object.values(opened)) void loadOpened(open);
   }
 
   /** Loads all pages, because the order that was placed first may be for the next performance. */
@@ -90,7 +99,11 @@
       emptyText = hasAccount ? 'find.none.account' : 'find.none';
       await loadPerformances();
     });
-  onMount(() => void load());
+  onMount(() => {
+    void load();
+    for (const one of received)
+      if (Date.parse(one.startsAt) > cluster.now() - CHECKED_MS) openOrder({ order: one.ticket, received: one });
+  });
 </script>
 
 <svelte:document onvisibilitychange={refresh} />

@@ -2,13 +2,16 @@
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
 import { currentItems, isOnResale } from '../order/items';
+import type { Received } from './received';
 
 type Order = Schemas['Order'];
 export type Performance = Pick<Schemas['Showtime'], 'id' | 'state' | 'starts_at' | 'moved_from' | 'choice'>;
 
 export type Booking = {
   key: string;
+  /** For a ticket that somebody passed on, the id of that ticket. */
   order: string;
+  received?: Received;
   href: string;
   title: string;
   showtime?: string;
@@ -69,11 +72,17 @@ function fromOrder(order: Order, token?: string): Booking[] {
   });
 }
 
+function fromReceived(received: Received): Booking {
+  const { ticket, token, ...show } = received;
+  return { ...show, key: ticket, order: ticket, href: `/t/${ticket}#${token}`, tickets: 1, received };
+}
+
 function withChange(booking: Booking, performances: Performance[]): Booking {
   const performance = performances.find(({ id }) => id === booking.showtime);
   if (!performance) return booking;
   const { state, starts_at: startsAt, moved_from, choice } = performance;
-  const hasChoice = !!choice && !!booking.tickets;
+  // The choice is the buyer's.
+  const hasChoice = !!choice && !!booking.tickets && !booking.received;
   if (state === 'cancelled' || state === 'postponed') return { ...booking, startsAt, change: state, hasChoice };
   return { ...booking, startsAt, change: moved_from ? 'moved' : undefined };
 }
@@ -95,6 +104,7 @@ export function groupBookings(
   kept: Kept[],
   now: number,
   performances: Performance[] = [],
+  received: Received[] = [],
 ): [Group, Booking[]][] {
   const stored = kept.flatMap(({ order, token, showtime, title, startsAt, zone, gift }): Booking[] =>
     !order || orders.some(({ id }) => id === order)
@@ -118,7 +128,12 @@ export function groupBookings(
   );
   const loaded = orders.flatMap((order) => fromOrder(order, kept.find((item) => item.order === order.id)?.token));
   const bookings = [
-    ...new Map([...stored, ...loaded].map((booking) => [booking.key, withChange(booking, performances)])).values(),
+    ...new Map(
+      [...stored, ...loaded, ...received.map(fromReceived)].map((booking) => [
+        booking.key,
+        withChange(booking, performances),
+      ]),
+    ).values(),
   ];
   bookings.sort((a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt));
   return GROUPS.flatMap((group): [Group, Booking[]][] => {
