@@ -128,6 +128,12 @@ async function addsNights(demo) {
   await page.goto(`${demo.url}/admin/door`);
   await link(page, /17 May/).waitFor();
   assert.equal(await link(page, /18 May/).count(), 0);
+
+  const phone = await visitor(PHONE);
+  await phone.goto(`${demo.url}/e/${event}?date=2031-05-17`);
+  await phone.getByRole('heading', { name: 'Night of Saturday to Sunday' }).waitFor();
+  await phone.locator('.slot', { hasText: /Sun 0?1:00/ }).scrollIntoViewIfNeeded();
+  await look(phone, 'slots-night');
   assert.deepEqual(page.complaints, []);
 }
 

@@ -4,7 +4,19 @@ import { clerk, look } from './clerk.mjs';
 import { api } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
-import { addToBasket, fillIn, findBest, live, pay, PHONE, showPlan, state, visitor } from './visitor.mjs';
+import {
+  addToBasket,
+  chooseFromList,
+  fillIn,
+  findBest,
+  live,
+  pay,
+  PHONE,
+  showParty,
+  showPlan,
+  state,
+  visitor,
+} from './visitor.mjs';
 import { originOf, pageWith } from './website.mjs';
 
 const button = (page, name) => page.getByRole('button', { name });
@@ -70,6 +82,7 @@ async function keepsTheNeed(demo) {
   await findBest(page);
   await button(page, 'Show wheelchair spaces').waitFor();
   await button(page, /^€40/).tap();
+  await page.getByRole('button', { name: /^€40/, pressed: true }).waitFor();
   await page.reload();
   await page.goBack();
   assert.ok(await need(page).isChecked());
@@ -84,9 +97,7 @@ async function keepsTheNeed(demo) {
   await findBest(next);
   await next.getByRole('heading', { name: 'No wheelchair spaces left on this date' }).waitFor();
   await button(next, 'Find seats without one').tap();
-  await addToBasket(next);
-  await next.getByRole('dialog', { name: 'Continue without a wheelchair space?' }).waitFor();
-  await button(next, 'Go back').tap();
+  await next.locator('[data-total]', { hasText: '€' }).waitFor();
   await next.getByRole('link', { name: 'Go to basket' }).tap();
   await button(next, 'Go to basket without adding').tap();
   await fillIn(next);
@@ -98,6 +109,7 @@ async function keepsTheNeed(demo) {
   await button(next, /Friday.*No wheelchair spaces left/).tap();
   await button(next, 'Find best seats').tap();
   await button(next, 'Find seats without one').tap();
+  await button(next, 'Continue').waitFor();
   await next.reload();
   await button(next, 'Continue').tap();
   await next.getByText('You’re giving up your wheelchair space').waitFor();
@@ -157,9 +169,8 @@ async function sellsToCompanions(demo) {
   await need(page).click();
   await button(page, /^€20/).click();
   await button(page, 'Find best 2 seats').click();
-  await button(page, 'Find seats without one').click();
-  await button(page, 'Add to basket').click();
-  await page.getByText('Continue without a wheelchair space?').waitFor();
+  await button(page, 'Find seats without one').waitFor();
+  await button(page, 'We don’t need one').waitFor();
   await checkAllViews(page, 'widget-wheelchair');
   await button(page, 'Show wheelchair spaces').click();
   await button(page, 'Find best 2 seats').click();
@@ -169,8 +180,61 @@ async function sellsToCompanions(demo) {
   assert.deepEqual(page.complaints, []);
 }
 
+async function asksOnce(demo) {
+  const { call, dates } = await theatre(demo);
+  for (const date of dates) await call('POST', `/showtimes/${date}/holds`, { places: ['Stalls-1'] });
+  const page = await visitor(PHONE);
+  await page.goto(`${demo.url}/s/${dates[0]}`);
+  await live(page);
+  await need(page).tap();
+  await findBest(page);
+  await button(page, 'Find seats without one').tap();
+  await addToBasket(page);
+  await page.locator('[data-hold]').waitFor();
+
+  await page.goto(`${demo.url}/s/${dates[1]}`);
+  await chooseFromList(page, 1);
+  await addToBasket(page);
+  await page.getByRole('dialog', { name: 'Continue without a wheelchair space?' }).waitFor();
+  await look(page, 'wheelchair-question');
+  await button(page, 'We don’t need one').tap();
+  await page.locator('[data-hold]').nth(1).waitFor();
+  await page.goto(`${demo.url}/s/${dates[0]}`);
+  await showParty(page);
+  assert.ok(!(await need(page).isChecked()));
+  assert.deepEqual(page.complaints, []);
+}
+
+async function seatsCompanionsAtTheDesk(demo) {
+  const { owner, call, dates } = await theatre(demo, [
+    { id: 'companion', name: 'Companion', price: euro(0), companion: true },
+  ]);
+  const desk = await clerk(demo, `/admin/desk/${dates[0]}`, owner);
+  const notice = desk.getByText('Companion ticket without a wheelchair space');
+  async function ask(band) {
+    await desk.getByLabel(`${band}, Adult`).fill('1');
+    await desk.getByLabel(`${band}, Companion`).fill('1');
+    await desk.keyboard.press('Enter');
+  }
+  await desk.getByRole('rowheader', { name: /Stalls.*8/ }).waitFor();
+  await ask('Stalls');
+  await desk.locator('.held', { hasText: /wheelchair space/i }).waitFor({ state: 'attached' });
+  assert.equal(await notice.count(), 0);
+
+  await call('POST', `/showtimes/${dates[1]}/holds`, { places: ['Stalls-1'] });
+  await desk.keyboard.press('Escape');
+  await desk.goto(`${demo.url}/admin/desk/${dates[1]}`);
+  await ask('Stalls');
+  await notice.waitFor();
+  await look(desk, 'desk-companion');
+  assert.deepEqual(desk.complaints, []);
+}
+
 export const wheelchair = (demo) => ({
   'wheelchair: the need survives a price, the next show and an exchange': () => keepsTheNeed(demo),
   'wheelchair: a companion has their own price, also in the widget, and the door names both seats': () =>
     sellsToCompanions(demo),
+  'wheelchair: a party is asked once for each show, and can say that it needs no space': () => asksOnce(demo),
+  'wheelchair: the desk finds a space for a companion, or says that there is none': () =>
+    seatsCompanionsAtTheDesk(demo),
 });

@@ -75,10 +75,10 @@ export function withinSpaces(types: PartyType[], party: Party, spaces: number): 
   return withinSpaces(types, moved(party, extra.name, usual.name), spaces);
 }
 
-/** Makes one of the party the companion, if it has none yet and that costs less. */
-export function withCompanion(types: PartyType[], party: Party): Party {
+/** Makes one of the party the companion, if a space has none yet and that costs less. */
+export function withCompanion(types: PartyType[], party: Party, spaces = 1): Party {
   const offer = types.find(({ companion, left }) => companion && left !== 0);
-  if (!offer || companionsIn(types, party) || partySize(party) < 2) return party;
+  if (!offer || companionsIn(types, party) + 1 > Math.min(spaces, partySize(party) / 2)) return party;
   const dearer = types.find(({ name, to }) => party[name] && to.amount > offer.to.amount);
   return dearer ? moved(party, dearer.name, offer.name) : party;
 }

@@ -4,11 +4,17 @@
   import { day } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
+  import { partsOf } from './nights';
   import { dayLines, hasEarlier, type Picked, SlotPicker } from './slot-picker';
   import { type Days, type Slot, WEEK } from './slots';
   import './slots.css';
 
-  type Props = { event: string; loaded: Days; onday: (day: string) => void; tile: Snippet<[Slot]> };
+  type Props = {
+    event: string;
+    loaded: Days;
+    onday: (day: string) => void;
+    tile: Snippet<[slot: Slot, shownDay: string]>;
+  };
   let { event, loaded, onday, tile }: Props = $props();
   let isShown = true;
   const picker = untrack(() => new SlotPicker(event, loaded, show));
@@ -50,6 +56,9 @@
   <h3 aria-live="polite">{day(picked.day, 'UTC')}</h3>
   {#if picked.slots && !picked.slots.length}<p role="status">{say('slots.none')}</p>{/if}
   <div class="slots" aria-busy={!picked.slots && !picked.problem}>
-    {#each picked.slots ?? [] as slot (slot.id)}{@render tile(slot)}{/each}
+    {#each partsOf(picked.day, picked.slots ?? [], picked.night) as { title, slots } (title)}
+      {#if title}<h4>{title}</h4>{/if}
+      {#each slots as slot (slot.id)}{@render tile(slot, picked.day)}{/each}
+    {/each}
   </div>
 </div>

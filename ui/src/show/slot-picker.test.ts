@@ -1,7 +1,9 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { visit } from '../api/storage';
+import { loadWords } from '../i18n/words.svelte';
+import { partsOf } from './nights';
 import { hasEarlier, SlotPicker } from './slot-picker';
-import { dayOf, readDays, readNextWithRoom, type Slot } from './slots';
+import { dayOf, readDays, readNextWithRoom, type Slot, timeOf } from './slots';
 
 type Query = { from: string; limit: number; cursor?: string };
 const node = vi.hoisted(() => ({ slots: [] as Slot[], limits: [] as number[] }));
@@ -34,13 +36,13 @@ async function open(day = ''): Promise<SlotPicker> {
 }
 const shown = ({ state }: SlotPicker) => state.days.map((day) => Number(day.slice(8)));
 
-test('the first day takes one request, and every other button one slot', async () => {
+test('the first day takes one request, its night another, and every other button one slot', async () => {
   const picker = await open();
   expect([picker.state.slots?.length, shown(picker)]).toEqual([96, [1, 2, 4, 5, 6, 7, 8]]);
-  expect(node.limits.filter((limit) => limit > 1)).toEqual([100]);
+  expect(node.limits.filter((limit) => limit > 1)).toEqual([100, 25]);
   node.limits = [];
   await picker.choose('2099-03-06');
-  expect([picker.state.slots?.length, node.limits]).toEqual([96, [100]]);
+  expect([picker.state.slots?.length, node.limits]).toEqual([96, [100, 25]]);
 });
 
 test('a day from the address is opened, and the earlier ones can still be reached', async () => {
@@ -62,4 +64,25 @@ test('a sold-out day is passed over, and a closed one has no times', async () =>
 test('the next time with room is a later one that takes the whole party', async () => {
   for (const at of [3, 40]) Object.assign(node.slots[at] ?? {}, { places: { free: 4 } });
   expect(await readNextWithRoom(node.slots[5] as Slot, 4)).toBe(node.slots[40]);
+});
+
+async function partsOn(day: string, times: string[]): Promise<string[]> {
+  await loadWords('en');
+  node.slots = node.slots.filter((slot) => times.includes(timeOf(slot)));
+  const picker = await open();
+  await picker.choose(day);
+  const { slots = [], night } = picker.state;
+  return partsOf(day, slots, night).map((part) => `${part.title}: ${part.slots.map(timeOf).join(' ')}`);
+}
+
+test('an evening goes on after midnight, and the night before is set apart', async () => {
+  expect(await partsOn('2099-03-07', ['00:00', '01:00', '22:00', '23:30'])).toEqual([
+    'Night of Friday to Saturday: 00:00 01:00',
+    'Saturday: 22:00 23:30',
+    'Night of Saturday to Sunday: 00:00 01:00',
+  ]);
+});
+
+test('an early morning does not belong to the evening before', async () => {
+  expect(await partsOn('2099-03-07', ['05:00', '23:00'])).toEqual([': 05:00 23:00']);
 });

@@ -2,13 +2,16 @@
 import { cluster } from '../api/clock';
 import { type Problem, problemOf } from '../api/problem';
 import { date, dayKey } from '../i18n/format';
+import { endsLate, nightAfter } from './nights';
 import { zone } from './sale';
-import { type Days, daysLater, readDays, readFirstDay, sells, type Slot, WEEK } from './slots';
+import { type Days, daysLater, readDays, readEarlyHours, readFirstDay, sells, type Slot, WEEK } from './slots';
 
 export type Picked = {
   day: string;
   /** Undefined while they load. */
   slots: Slot[] | undefined;
+  /** The slots after midnight that continue the day's evening. */
+  night: Slot[];
   /** Up to a week of days that have slots, and the first such day after them. */
   days: string[];
   next?: string;
@@ -47,7 +50,8 @@ export class SlotPicker {
     const today = dayKey(new Date(cluster.now()).toISOString(), slot ? zone(slot) : 'UTC');
     const open = days.find(([, slots]) => slots.some((one) => sells(one, cluster.now())));
     const day = from > today ? from : ((from === today ? undefined : open) ?? days[0])?.[0] || today;
-    this.state = { day, slots: this.slots.get(day) ?? [], days: [], firstDay: '', isListing: true };
+    this.state = { day, slots: this.slots.get(day) ?? [], night: [], days: [], firstDay: '', isListing: true };
+    this.addNight(day).catch((error: unknown) => this.set({ problem: problemOf(error) }));
     // A day of this week is shown among the same days as when it was chosen.
     void this.list(day < daysLater(today, WEEK) ? '' : day);
   }
@@ -64,6 +68,13 @@ export class SlotPicker {
       after = daysLater(day, 1);
     }
     this.following.set(after, next);
+  }
+
+  private async addNight(day: string): Promise<void> {
+    const [evening, after] = [this.slots.get(day) ?? [], daysLater(day, 1)];
+    if (!endsLate(evening)) return;
+    const next = await (this.slots.get(after) ?? readEarlyHours(this.event, after));
+    if (day === this.state.day) this.set({ night: nightAfter(evening, next) });
   }
 
   private async firstFrom(day: string): Promise<string | undefined> {
@@ -93,11 +104,13 @@ export class SlotPicker {
     const { days, firstDay, problem } = this.state;
     if (day < (firstDay || '2000')) return;
     if (days[0]) this.weekStarts.add(days[0]);
-    this.set({ day, slots: this.slots.get(day), problem: undefined });
+    this.set({ day, slots: this.slots.get(day), night: [], problem: undefined });
     try {
       if (!this.slots.has(day)) this.learn(await readDays(this.event, day));
       if (day !== this.state.day) return;
       this.set({ slots: this.slots.get(day) ?? [] });
+      await this.addNight(day);
+      if (day !== this.state.day) return;
       if (!days.includes(day)) await this.list(day);
       else if (problem) await this.list(days[0] ?? day);
     } catch (error) {

@@ -20,6 +20,8 @@ const SEARCHED_MAX = 300;
 const AHEAD_MS = 14 * 3_600_000;
 
 export const dayOf = (slot: Slot): string => slot.local_starts_at.slice(0, 10);
+export const timeOf = (slot: Slot): string => slot.local_starts_at.slice(11, 16);
+export const isAtNight = (slot: Slot): boolean => timeOf(slot) < '06:00';
 export const daysLater = (day: string, n: number): string =>
   new Date(Date.parse(day) + n * 86_400_000).toISOString().slice(0, 10);
 /** The day in an address, if it is one. */
@@ -78,6 +80,12 @@ export async function readDays(event: string, day = ''): Promise<Days> {
 export async function readFirstDay(event: string, day: string): Promise<string | undefined> {
   const [first] = (await read(event, day, 1, (slots) => slots.length > 0)).found;
   return first && dayOf(first);
+}
+
+/** A day's slots before 06:00. */
+export async function readEarlyHours(event: string, day: string): Promise<Slot[]> {
+  const isEarly = (slot: Slot) => dayOf(slot) === day && isAtNight(slot);
+  return (await read(event, day, 25, (slots) => !slots.every(isEarly))).found.filter(isEarly);
 }
 
 /** The next time after `slot` that has room for so many people. */

@@ -200,7 +200,7 @@ export class Basket {
       if (!ready) return;
       if (!isPending) void this.checkOut(showtime);
       else if (held && !lines.length) this.thenFocus([held], releaseHold)();
-      else this.ask(choice, choice.lacksSpace ? 'space' : 'replace');
+      else this.ask(choice, choice.lacksSpace && !choice.goesWithout ? 'space' : 'replace');
     };
     const label = isPending && held ? 'basket.update' : !isPending && all.length ? 'basket.checkout' : 'basket.add';
     const holdTime = lasting(showtime.hold_ttl_seconds ?? 300);

@@ -57,6 +57,8 @@ export class Choice {
   wheelchair = false;
   /** Whether the party needs a wheelchair space, whatever is shown. */
   needsSpace = false;
+  /** Whether the buyer has agreed to see this performance without a space, and so is not asked again. */
+  goesWithout = false;
   /** Whether the need is only known from a tap on the filter, which a second tap takes back. */
   private isNeedGuessed = false;
   /** What the visitor is being asked before the places are held. */
@@ -151,6 +153,7 @@ export class Choice {
   /** Notes the need for the rest of the visit, and gives the companion's price to one of the party or takes it back. */
   setNeed(isNeeded: boolean): void {
     saveNeed(isNeeded);
+    this.goesWithout = false;
     [this.needsSpace, this.isNeedGuessed, this.wheelchair] = [isNeeded, false, isNeeded && freeSpaces(this.house).length > 0];
     if (places(this.lines) > partySize(this.party)) this.countParty();
     this.party = isNeeded ? withCompanion(this.types, this.party) : withinSpaces(this.types, this.party, 0);

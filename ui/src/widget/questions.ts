@@ -17,6 +17,18 @@ export const otherTimes = ({ showtime, held }: Choice): Held[] =>
 
 const showSpaces = (choice: Choice) => answer(word('pick.space.show'), () => choice.showSpaces());
 
+/** The two answers that go on without a space: for this performance, or for the rest of the visit. */
+const without = (choice: Choice, text: string, goOn: () => void) => [
+  answer(text, () => {
+    choice.goesWithout = true;
+    goOn();
+  }),
+  answer(word('pick.space.needless'), () => {
+    choice.setNeed(false);
+    goOn();
+  }),
+];
+
 export function noSpaceNote(choice: Choice): Child {
   const why = shortage(choice.house, [...choice.tiers]);
   return note(
@@ -24,7 +36,7 @@ export function noSpaceNote(choice: Choice): Child {
     word(`pick.space.none.${why}`),
     '',
     (why === 'price' || why === 'party') && showSpaces(choice),
-    answer(word('pick.space.without'), () => choice.chooseBest(0)),
+    ...without(choice, word('pick.space.without'), () => choice.chooseBest(0)),
   );
 }
 
@@ -34,7 +46,7 @@ export const spaceQuestion = (choice: Choice, goOn: () => void, cancel: () => vo
     word('pick.space.ask'),
     word('pick.space.ask.more'),
     freeSpaces(choice.house).length ? showSpaces(choice) : answer(word('pick.space.back'), cancel),
-    answer(word('pick.space.anyway'), goOn),
+    ...without(choice, word('pick.space.anyway'), goOn),
   );
 
 export function replaceQuestion(choice: Choice, hold: (replaced: Held[]) => void): Child {

@@ -3,6 +3,7 @@ import { answering } from '../api/client';
 import { cluster } from '../api/clock';
 import { day, time } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
+import { partsOf, weekdayMark } from '../show/nights';
 import { zone } from '../show/sale';
 import { dayLines, hasEarlier, type SlotPicker } from '../show/slot-picker';
 import { leftIn, pathOf, type Slot } from '../show/slots';
@@ -12,11 +13,11 @@ import { problemNote } from './parts';
 import { word } from './words';
 
 export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, open: (id: string) => void): Child {
-  const { days, day: chosen, slots, next, firstDay, problem } = picker.state;
+  const { days, day: chosen, slots, night, next, firstDay, problem } = picker.state;
   const tile = (slot: Slot) => {
     const path = pathOf(slot, cluster.now());
     const content = [
-      h('strong', {}, exact(time(slot.starts_at, zone(slot)))),
+      h('strong', {}, exact(weekdayMark(slot) + time(slot.starts_at, zone(slot)))),
       h('span.small', {}, isHolding(slot.id) ? word('basket.in') : leftIn(slot, cluster.now())),
     ];
     return opens(slot)
@@ -44,7 +45,14 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
     problem && problemNote(problem),
     h('h3', { 'aria-live': 'polite' }, day(chosen, 'UTC')),
     slots?.length
-      ? h('div.slots', {}, ...slots.map(tile))
+      ? h(
+          'div.slots',
+          {},
+          ...partsOf(chosen, slots, night).flatMap((part) => [
+            !!part.title && h('h4', {}, part.title),
+            ...part.slots.map(tile),
+          ]),
+        )
       : h('p', { role: 'status' }, slots ? say('slots.none') : word('loading')),
   );
 }

@@ -15,6 +15,7 @@
   import Refusal from '../Refusal.svelte';
   import { sumOf } from './basket';
   import Bill from './Bill.svelte';
+  import { unaccompanied } from './companions';
   import { setBuyer, setCustomer } from './customer';
   import Held from './Held.svelte';
   import { GROUP_MAX, lifting } from './overrides';
@@ -34,6 +35,7 @@
   const { hold, payment, ready } = $derived(sale);
   const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
   const leftOut = $derived(countLeftOut(sale.items));
+  const loneCompanions = $derived(hold ? unaccompanied(sale.offers, hold) : 0);
   const canFind = $derived(!sale.hasOtherCurrency && (sale.tickets > 0 || (!!sale.held && !sale.reservation)));
   const isOverLimit = $derived(['too-many-for-buyer', 'too-many-places'].includes(sale.refused?.code ?? ''));
 
@@ -71,6 +73,7 @@
   <Step number={3} at={step} title={word('desk.pay')} />
   {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
+  {#if loneCompanions}<div class="note warn" role="alert"><p><strong>{word('desk.companion', { n: loneCompanions })}</strong><br />{word('desk.companion.more')}</p></div>{/if}
   {#if sale.expired}
     {@const { title, showtime: { starts_at }, zone } = sale.expired}
     <div class="note warn" role="alert"><p>{word('desk.expired', { title, when: `${dayShort(starts_at, zone)}, ${time(starts_at, zone)}` })}</p></div>

@@ -76,8 +76,9 @@ export function estimate(tickets: readonly { type: TicketType; quantity: number 
 }
 
 /** The body of the request for one hold. The server finds the best seats for one price only, which is the one with the most
-    tickets; `pick` finds them for the others. Nothing if it cannot find enough. */
-export function asked(offers: readonly Offer[], typed: Typed, chosen: readonly Chosen[], pick: (offer: Offer, quantity: number) => string[]) {
+    tickets; `pick` finds them for the others. Nothing if it cannot find enough. `spaces` says how many of an offer's
+    open tickets need a wheelchair space, and `pick` returns those first. */
+export function asked(offers: readonly Offer[], typed: Typed, chosen: readonly Chosen[], pick: (offer: Offer, quantity: number, spaces: number) => string[], spaces: (offer: Offer) => number = () => 0) {
   const place = (id: string, type: TicketType | undefined) => (type?.id ? { id, ticket_type: type.id } : id);
   const rows = offers.map((offer) => {
     const counts = countsOf(offer, typed, chosen);
@@ -96,7 +97,8 @@ export function asked(offers: readonly Offer[], typed: Typed, chosen: readonly C
   const places = rows.flatMap((row) => row.places);
   const [most, ...others] = rows.filter((row) => row.open.length).sort((a, b) => b.open.length - a.open.length);
   for (const { offer, open } of others) {
-    const found = pick(offer, open.length);
+    const found = pick(offer, open.length, Math.min(open.length, spaces(offer)));
+    open.sort((a, b) => Number(!!a.companion) - Number(!!b.companion));
     if (found.length < open.length) return undefined;
     places.push(...found.map((id, n) => place(id, open[n])));
   }
@@ -105,5 +107,6 @@ export function asked(offers: readonly Offer[], typed: Typed, chosen: readonly C
     const quantity = most.open.filter((one) => one === type).length;
     return type.id && quantity ? [{ id: type.id, quantity }] : [];
   });
-  return { places, areas, best_available: { quantity: most.open.length, tier: most.offer.tier, ...(types.length ? { ticket_types: types } : {}) } };
+  const accessible = Math.min(most.open.length, spaces(most.offer));
+  return { places, areas, best_available: { quantity: most.open.length, tier: most.offer.tier, ...(accessible ? { accessible } : {}), ...(types.length ? { ticket_types: types } : {}) } };
 }

@@ -2,6 +2,7 @@
 import { areTogether, bestSeats } from '../../seats/best';
 import { COMPANION, type House, WHEELCHAIR } from '../../seats/house';
 import { type Chosen, estimate, moved, type Offer, sumOf } from './basket';
+import { spacesFor } from './companions';
 
 export type Alternative = { offer: Offer; counts: number[]; seats: number[]; amount: number };
 
@@ -12,9 +13,9 @@ const PARTY_MAX = 12;
 export const chosenAt = (house: House, seat: number): Chosen => ({ seat, id: house.ids[seat] ?? '', tier: house.tiers[house.tier[seat] ?? -1]?.id ?? '' });
 
 /** The best seats of an offer, leaving out some that are spoken for but may still look free. */
-export function bestOf(house: House, offer: Offer, quantity: number, besides: ReadonlySet<number>): number[] {
+export function bestOf(house: House, offer: Offer, quantity: number, besides: ReadonlySet<number>, chairs = 0): number[] {
   const without: House = Object.assign(Object.create(house), { isFree: (seat: number) => !besides.has(seat) && house.isFree(seat) });
-  return bestSeats(without, { quantity, chairs: 0, tiers: new Set([house.tiers.findIndex((tier) => tier.id === offer.tier)]) }, 0);
+  return bestSeats(without, { quantity, chairs, tiers: new Set([house.tiers.findIndex((tier) => tier.id === offer.tier)]) }, 0);
 }
 
 /** Seats for a party that has grown to `quantity`: those it has and their neighbours. Without such neighbours the server
@@ -36,7 +37,7 @@ export function alternatives(house: House, offers: readonly Offer[], from: Offer
   if (quantity > PARTY_MAX) return [];
   const found: Alternative[] = [];
   for (const offer of [from, ...offers.filter((other) => other.key !== from.key && !other.area)]) {
-    const seats = found.length < ALTERNATIVES && offer.free >= quantity ? bestOf(house, offer, quantity, held) : [];
+    const seats = found.length < ALTERNATIVES && offer.free >= quantity ? bestOf(house, offer, quantity, held, spacesFor(from, counts)) : [];
     if (!seats.length || !areTogether(house, seats)) continue;
     const there = moved(counts, from, offer);
     found.push({ offer, counts: there, seats, amount: estimate(offer.types.map((type, n) => ({ type, quantity: there[n] ?? 0 }))) });

@@ -5,6 +5,7 @@ import { now } from '../../api/now.svelte';
 import { type Problem, problemOf, Refused } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import type { House } from '../../seats/house';
+import { freeSpaces } from '../../seats/need';
 import { callerOf, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
 import { Once } from '../paying/once';
@@ -12,6 +13,7 @@ import { Payment } from '../paying/payment.svelte';
 import type { OwnTill } from '../paying/till.svelte';
 import { usesOtherRegister } from '../session.svelte';
 import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
+import { isSpaceAt, spacesFor } from './companions';
 import { type Alternative, bestOf, chosenAt, withNeighbours } from './finding';
 import { dropItem, extendItems, keepBuyer, keepItem, type OpenedBlock, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
 import { lifting, needed, type Override } from './overrides';
@@ -252,11 +254,18 @@ export class Sale {
     const { held } = this;
     try {
       await this.#releasing;
-      const body = this.#body();
-      const request = held
-        ? client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: held.id } }, body })
-        : client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.desk.showtime.id } }, body });
-      const hold = await given(request);
+      const send = async (withSpaces: boolean) => {
+        const body = this.#body(withSpaces);
+        return given(held
+          ? client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: held.id } }, body })
+          : client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.desk.showtime.id } }, body }));
+      };
+      const wantsSpaces = this.offers.some((offer) => spacesFor(offer, this.counts(offer)));
+      // If no wheelchair space suits, companions get ordinary seats, and the clerk is told before payment.
+      const hold = await send(wantsSpaces).catch((error: unknown) => {
+        if (wantsSpaces && problemOf(error).code === 'not-enough-places') return send(false);
+        throw error;
+      });
       // The time in the answer to a change may be that of an earlier attempt.
       if (!held) skew.learn(hold.now ?? new Date(now()).toISOString());
       this.#take({ ...hold, token: hold.token ?? held?.token ?? null });
@@ -271,14 +280,26 @@ export class Sale {
     if (this.#gone) this.#leave();
   }
 
-  #body(): Schemas['HoldBody'] {
+  /** How many more wheelchair spaces the companions of an offer need besides these seats, as far as there are any. */
+  #spacesMissing(offer: Offer, seats: Chosen[]): number {
+    const { house } = this.desk;
+    const free = freeSpaces(house, [house.tiers.findIndex(({ id }) => id === offer.tier)]);
+    const own = seatsOf(offer, this.#heldSeats).map(({ seat }) => seat).filter((seat) => isSpaceAt(house, seat));
+    const wanted = Math.min(spacesFor(offer, this.counts(offer)), new Set([...free, ...own]).size);
+    return Math.max(0, wanted - seatsOf(offer, seats).filter(({ seat }) => isSpaceAt(house, seat)).length);
+  }
+
+  #body(withSpaces: boolean): Schemas['HoldBody'] {
     const { house } = this.desk;
     const mayMove = !this.reservation && !this.chosen.length;
     const seats = this.offers.flatMap((offer) => {
       const wanted = seatsOf(offer, this.#wantedSeats);
+      if (withSpaces && this.#spacesMissing(offer, wanted)) return mayMove ? [] : wanted;
       return this.held ? withNeighbours(house, offer, wanted, sumOf(this.counts(offer)), mayMove) : wanted;
     });
-    const wanted = asked(this.offers, this.typed, seats, (offer, quantity) => bestOf(house, offer, quantity, this.mine).map((seat) => house.ids[seat] ?? ''));
+    const spacesFirst = (a: number, b: number) => Number(isSpaceAt(house, b)) - Number(isSpaceAt(house, a));
+    const pick = (offer: Offer, quantity: number, spaces: number) => bestOf(house, offer, quantity, this.mine, spaces).sort(spacesFirst).map((seat) => house.ids[seat] ?? '');
+    const wanted = asked(this.offers, this.typed, seats, pick, (offer) => (withSpaces ? this.#spacesMissing(offer, seats) : 0));
     if (!wanted) throw new Refused({ code: 'not-enough-places', status: 409 });
     const [voucher, overrides] = [this.voucher.trim(), [...this.#ticked, ...(this.usesBlock ? ['blocked' as const] : [])]];
     return { ...wanted, ...(voucher === (this.held?.voucher ?? '') ? {} : { voucher }), ...(overrides.length ? { overrides } : {}) };

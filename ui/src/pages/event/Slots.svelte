@@ -3,9 +3,10 @@
   import { now } from '../../api/now.svelte';
   import { time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { weekdayMark } from '../../show/nights';
   import { zone } from '../../show/sale';
   import SlotDays from '../../show/SlotDays.svelte';
-  import { dayOf, type Days, leftIn, pathOf, sells } from '../../show/slots';
+  import { type Days, leftIn, pathOf, sells } from '../../show/slots';
   import { keepInAddress } from './address';
 
   let { event, loaded }: { event: string; loaded: Days } = $props();
@@ -13,9 +14,9 @@
 </script>
 
 <SlotDays {event} {loaded} onday={keepDay}>
-  {#snippet tile(slot)}
-    <a class="slot" class:bookable={sells(slot, now())} href={pathOf(slot, now())} onclick={() => keepDay(dayOf(slot))}>
-      <strong><Exact text={time(slot.starts_at, zone(slot))} /></strong>
+  {#snippet tile(slot, shownDay)}
+    <a class="slot" class:bookable={sells(slot, now())} href={pathOf(slot, now())} onclick={() => keepDay(shownDay)}>
+      <strong><Exact text={weekdayMark(slot) + time(slot.starts_at, zone(slot))} /></strong>
       <span class="small">{leftIn(slot, now())}</span>
     </a>
   {/snippet}

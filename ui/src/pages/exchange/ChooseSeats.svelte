@@ -12,7 +12,7 @@
   import SeatMap from '../../seats/SeatMap.svelte';
   import type { Show } from '../../show/show';
   import Areas from '../seats/Areas.svelte';
-  import { chooseArea, findBest, frame, setFilter, toggleSeat } from '../seats/finding';
+  import { chooseArea, findBest, findWithoutSpace, frame, setFilter, toggleSeat } from '../seats/finding';
   import List from '../seats/List.svelte';
   import NoSpace from '../seats/NoSpace.svelte';
   import Prices from '../seats/Prices.svelte';
@@ -58,16 +58,22 @@
     if (chosen.refusal?.code === 'queue-required') go(queueLink(change, showtime.id));
     if (chosen.refusal?.code === 'seats-taken') chosen.dropTaken();
   }
+  function oldBands(): number[] {
+    const old = booking.showtime.price_tiers.filter(({ id }) => booking.tickets.some(({ tier }) => tier === id));
+    return house.tiers.flatMap(({ id, name }, n) => (old.some((one) => one.id === id || one.name === name) ? n : []));
+  }
   /** Keeps to the tickets' price band, or the cheapest of several, unless the buyer has picked another. */
   function proposeBest(): void {
-    const old = booking.showtime.price_tiers.filter(({ id }) => booking.tickets.some(({ tier }) => tier === id));
-    const same = house.tiers.flatMap(({ id, name }, n) =>
-      old.some((one) => one.id === id || one.name === name) ? n : [],
-    );
     // A wheelchair space counts for more than the price band.
-    const band = same.filter((tier) => !selection.spaces || freeSpaces(house, [tier]).length).at(-1);
+    const band = oldBands()
+      .filter((tier) => !selection.spaces || freeSpaces(house, [tier]).length)
+      .at(-1);
     if (selection.filter === undefined && house.tiers.length > 1) setFilter(selection, band, false);
     findBest(selection);
+  }
+  function proposeWithoutSpace(): void {
+    if (!selection.tiers.length && house.tiers.length > 1) setFilter(selection, oldBands().at(-1), false);
+    findWithoutSpace(selection);
   }
   function pickArea(index: number): void {
     const area = selection.areas.find((one) => one.index === index);
@@ -114,7 +120,7 @@
       {/if}
     {:else}<Areas {selection} canChoose />{/if}
     {#if lost.length}<p class="note warn" role="alert">{say('lost.title', { n: lost.length })}</p>{/if}
-    {#if refusal?.code === 'no-wheelchair'}<NoSpace {selection} />
+    {#if refusal?.code === 'no-wheelchair'}<NoSpace {selection} onwithout={proposeWithoutSpace} />
     {:else if refusal}<ProblemBox problem={explained(refusal, !!showtime.timed_entry)} />{/if}
     <div class="row bar">
       <p class="small" role="status">

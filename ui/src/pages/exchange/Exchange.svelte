@@ -7,6 +7,7 @@
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { seatNotes } from '../../show/rows';
   import Back from './Back.svelte';
   import { announce, type Booking } from './booking';
   import Dates from './Dates.svelte';
@@ -16,7 +17,7 @@
   import { orderLink, queryValue, stepLink } from './links';
   import { describe } from './places';
   import Retype from './Retype.svelte';
-  import { spacesAmong } from './spaces';
+  import { attributesOf, spacesAmong } from './spaces';
   import Target from './Target.svelte';
   import { tell } from './words';
 
@@ -114,6 +115,7 @@
                 <legend class="vh">{tell('change.which')}</legend>
                 {#each valid as ticket (ticket.id)}
                   {@const isRefused = !options[ticket.id]?.exchange}
+                  {@const notes = seatNotes({ attributes: attributesOf(order, ticket) })}
                   <label class="check small">
                     <input
                       type="checkbox"
@@ -122,6 +124,7 @@
                     />
                     <span>
                       <Exact text={describe([ticket])} /><br />
+                      {#if notes}<strong>{notes}</strong><br />{/if}
                       <span class="dim">{isRefused ? refusalOf(ticket.id) : inLanguage(typeOf(ticket) ?? '')}</span>
                     </span>
                   </label>

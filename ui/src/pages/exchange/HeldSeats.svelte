@@ -22,7 +22,7 @@
   import { stepLink } from './links';
   import { describe, holdBody, type Place, placesIn } from './places';
   import Review from './Review.svelte';
-  import { keepsSpace } from './spaces';
+  import { companionsAmong, keepsSpace } from './spaces';
   import Types from './Types.svelte';
   import { explained, tell } from './words';
 
@@ -44,6 +44,10 @@
   const noted = $derived(hold.places.filter(seatNotes));
   const isTimed = $derived(!!show.showtime.timed_entry);
   const lacksSpace = $derived(selection.chosenSpaces < booking.spaces);
+  const hasSpace = $derived(hold.places.some(isSpace) || keepsSpace(booking, hold.showtime));
+  const losesCompanion = $derived(
+    companionsAmong(show.showtime, places) < companionsAmong(booking.showtime, booking.tickets),
+  );
   const seatsLink = $derived(stepLink({ change: booking.showtime.id, to: hold.showtime, view: 'seats' }));
   /** Set while the buyer is asked about the wheelchair space. It takes whether they go on. */
   let answer: ((goesOn: boolean) => void) | undefined = $state.raw();
@@ -90,6 +94,7 @@
       <strong>{tell(selection.chosenSpaces ? 'change.space.fewer' : 'change.space.lost')}</strong>
     </p>
   {/if}
+  {#if losesCompanion && !hasSpace}<p class="note warn small">{tell('change.companion.lost')}</p>{/if}
   {#if house.count || house.areas.length > 1}
     <a class="button quiet small" href={seatsLink}>
       {tell(house.count ? 'change.other' : 'change.other.tickets')}
@@ -98,13 +103,7 @@
   {#if selection.types.length > 1 || hidden.length}
     <details>
       <summary class="small">{tell('change.types')}</summary>
-      <Types
-        showtime={show.showtime}
-        {places}
-        hasSpace={hold.places.some(isSpace) || keepsSpace(booking, hold.showtime)}
-        {hidden}
-        onchange={holdAgain}
-      />
+      <Types showtime={show.showtime} {places} {hasSpace} {hidden} onchange={holdAgain} />
     </details>
   {/if}
   {#if work.problem}<ProblemBox problem={explained(work.problem, isTimed)} />{/if}

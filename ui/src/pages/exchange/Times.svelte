@@ -8,6 +8,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { weekdayMark } from '../../show/nights';
   import { zone } from '../../show/sale';
   import SlotDays from '../../show/SlotDays.svelte';
   import { asDay, dayOf, hasRoom, leftIn, readDates, type Slot } from '../../show/slots';
@@ -57,7 +58,7 @@
             disabled={!canMove}
             onclick={() => onchoose(slot.id, () => proposedFor(slot))}
           >
-            <strong><Exact text={time(slot.starts_at, zone(slot))} /></strong>
+            <strong><Exact text={weekdayMark(slot) + time(slot.starts_at, zone(slot))} /></strong>
             <span class="small">
               {isBooked ? tell('change.time.yours') : busy === slot.id ? say('holding') : leftIn(slot, now())}
             </span>

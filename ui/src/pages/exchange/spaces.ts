@@ -2,6 +2,7 @@
 import type { Schemas } from '../../api/client';
 import { isSpace } from '../../seats/need';
 import type { Booking } from './booking';
+import type { Place } from './places';
 
 export function attributesOf({ items }: Schemas['Order'], ticket: Schemas['Ticket']): string[] {
   const places = items.flatMap((item) => (item.showtime === ticket.showtime ? item.places : []));
@@ -21,3 +22,10 @@ export function keepsSpace({ order, tickets }: Booking, showtime: string): boole
     ) > 0
   );
 }
+
+export const companionsAmong = ({ price_tiers }: Schemas['Showtime'], places: Place[]): number =>
+  places.filter(({ tier, ticket_type }) =>
+    price_tiers
+      .find(({ id }) => id === tier)
+      ?.ticket_types?.some(({ id, companion }) => companion && id === ticket_type),
+  ).length;

@@ -5,8 +5,14 @@
   import type { Selection } from './selection.svelte';
   import { tell } from './words';
 
-  type Props = { selection: Selection; onspaces: () => void; onwithout: () => void; oncancel: () => void };
-  let { selection, onspaces, onwithout, oncancel }: Props = $props();
+  type Props = {
+    selection: Selection;
+    onspaces: () => void;
+    onwithout: () => void;
+    onneedless?: () => void;
+    oncancel: () => void;
+  };
+  let { selection, onspaces, onwithout, onneedless, oncancel }: Props = $props();
   const isFewer = $derived(selection.chosenSpaces > 0);
   const hasFree = $derived(freeSpaces(selection.house).some((seat) => !selection.seats.has(seat)));
   const reason = $derived(hasFree ? '' : `${tell(`pick.space.none.${hasSpaces(selection.house) ? 'date' : 'plan'}`)}.`);
@@ -22,4 +28,8 @@
   onno={hasFree ? onspaces : oncancel}
   onyes={onwithout}
   {oncancel}
-/>
+>
+  {#if onneedless}<button class="button quiet" type="button" onclick={onneedless}>
+      {tell('pick.space.needless')}
+    </button>{/if}
+</Ask>

@@ -2,13 +2,19 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { shortage } from '../../seats/need';
-  import { findWithoutSpace, showSpaces } from './finding';
+  import { dropNeed, findBest, findWithoutSpace, showSpaces } from './finding';
   import type { Selection } from './selection.svelte';
   import { tell } from './words';
 
   /** `children` is offered when the performance has no space left. */
-  let { selection, children }: { selection: Selection; children?: Snippet } = $props();
+  type Props = { selection: Selection; canDropNeed?: boolean; onwithout?: () => void; children?: Snippet };
+  let { selection, canDropNeed = false, onwithout = () => findWithoutSpace(selection), children }: Props = $props();
   const why = $derived((void selection.live.version, shortage(selection.house, selection.tiers)));
+  function needNone(): void {
+    const chosen = selection;
+    dropNeed(chosen);
+    findBest(chosen);
+  }
 </script>
 
 <div class="note warn" role="alert" data-no-space>
@@ -19,9 +25,12 @@
         {tell('pick.space.show')}
       </button>
     {:else if why === 'date'}{@render children?.()}{/if}
-    <button class="button small" type="button" onclick={() => findWithoutSpace(selection)}>
+    <button class="button small" type="button" onclick={() => onwithout()}>
       {tell('pick.space.without')}
     </button>
+    {#if canDropNeed}<button class="button small" type="button" onclick={needNone}>
+        {tell('pick.space.needless')}
+      </button>{/if}
   </div>
 </div>
 

@@ -126,7 +126,7 @@
         {:else}<p>{say('orphan.more')}</p>{/if}
       </div>
     {:else if refusal.code === 'no-wheelchair'}
-      <NoSpace {selection}><WaitlistLink {showtime} /></NoSpace>
+      <NoSpace {selection} canDropNeed><WaitlistLink {showtime} /></NoSpace>
     {:else if refusal.code === 'too-many-places' && hold && isOffer(hold.id) && selection.size > ticketCount(hold)}
       <div class="note warn" role="alert"><h2>{tell('pick.offer.limit')}</h2></div>
     {:else if refusal.code === 'too-many-places'}

@@ -40,6 +40,8 @@
 
   type Later = typeof import('./later');
   let later: Later | undefined = $state.raw();
+  /** All actions wait for one import. Separate ones finish late and in any order, so a tap could undo the next. */
+  let loading: Promise<Later> | undefined;
   let section = $state(0);
   let question: HTMLElement | undefined = $state();
   let prices: HTMLElement | undefined = $state();
@@ -80,10 +82,11 @@
   /** Runs an action once its code has loaded and the page knows what is available. */
   async function whenReady(action: (code: Later) => unknown): Promise<void> {
     try {
-      later = await import('./later');
+      later = await (loading ??= import('./later'));
       await live.known;
       await action(later);
     } catch (error) {
+      if (!later) loading = undefined;
       selection.refusal = problemOf(error);
     }
   }

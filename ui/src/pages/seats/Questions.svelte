@@ -8,7 +8,7 @@
   import { timesBeside } from '../../show/times';
   import Ask from '../waitlist/Ask.svelte';
   import AskSpace from './AskSpace.svelte';
-  import { showSpaces } from './finding';
+  import { dropNeed, showSpaces } from './finding';
   import { otherTimes } from './other-times';
   import { addToBasket } from './requests';
   import type { Selection } from './selection.svelte';
@@ -22,11 +22,19 @@
   const close = () => (asking = undefined);
 
   export function add(): void {
-    if (selection.lacksSpace) asking = 'space';
+    if (selection.lacksSpace && !selection.goesWithout) asking = 'space';
     else checkOffer();
   }
   export function leave(): void {
     asking = 'leave';
+  }
+  function goWithout(): void {
+    selection.goesWithout = true;
+    checkOffer();
+  }
+  function needNone(): void {
+    dropNeed(selection);
+    checkOffer();
   }
   function checkOffer(): void {
     if (hold && isOffer(hold.id) && places(lines) < ticketCount(hold)) asking = 'offer';
@@ -67,7 +75,7 @@
     oncancel={close}
   />
 {:else if asking === 'space'}
-  <AskSpace {selection} onspaces={backToSpaces} onwithout={checkOffer} oncancel={close} />
+  <AskSpace {selection} onspaces={backToSpaces} onwithout={goWithout} onneedless={needNone} oncancel={close} />
 {:else if asking === 'offer'}
   <Ask
     title={tell('pick.offer.ask')}

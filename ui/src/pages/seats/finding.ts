@@ -2,9 +2,9 @@
 import { say } from '../../i18n/words.svelte';
 import { areTogether, bestSeats } from '../../seats/best';
 import type { Line } from '../../seats/cart';
-import { type Area, WHEELCHAIR } from '../../seats/house';
+import { type Area, COMPANION, WHEELCHAIR } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
-import { type Place, placesOf } from '../../seats/party';
+import { type Place, placesOf, withCompanion } from '../../seats/party';
 import type { Filter, Selection } from './selection.svelte';
 import { tell } from './words';
 
@@ -58,8 +58,15 @@ export function showSpaces(selection: Selection): void {
   setFilter(selection, 'wheelchair', false);
 }
 
-/** Proposes ordinary seats this once. The party keeps its need, so it is asked before they are held. */
+/** The answer "We don't need one". The chosen places stay, even those that the page proposed. */
+export function dropNeed(selection: Selection): void {
+  selection.proposeAgain = undefined;
+  setNeed(selection, false);
+}
+
+/** Proposes ordinary seats for this performance. The party keeps its need for others. */
 export function findWithoutSpace(selection: Selection): void {
+  selection.goesWithout = true;
   if (selection.filter === 'wheelchair') {
     selection.filter = undefined;
     selection.live.count();
@@ -102,14 +109,36 @@ export function chooseArea(selection: Selection, area: Area): void {
   else selection.refusal = { code: 'not-enough-places', status: 409 };
 }
 
+/** The seat that a tap on one more replaces. A party that needs spaces keeps them, unless a pair taps another. */
+function seatToGiveUp({ house, spaces, size }: Selection, seated: Place[], tapped: number): Place | undefined {
+  const lacks = (kinds: number) => (place: Place) => !((house.attributes[place.seat ?? -1] ?? 0) & kinds);
+  if (!spaces) return seated[0];
+  if (size <= 2 && !lacks(WHEELCHAIR)({ seat: tapped }))
+    return seated.find((one) => !lacks(WHEELCHAIR)(one)) ?? seated[0];
+  return seated.find(lacks(WHEELCHAIR | COMPANION)) ?? seated.find(lacks(WHEELCHAIR)) ?? seated[0];
+}
+
+/** Each further space that is chosen allows another companion. */
+function chooseByHand(selection: Selection, places: Place[], said = ''): void {
+  const { house, types, party, spaces, chosenSpaces } = selection;
+  const count = places.filter(({ seat = -1 }) => (house.attributes[seat] ?? 0) & WHEELCHAIR).length;
+  if (spaces && count > Math.max(spaces, chosenSpaces)) selection.party = withCompanion(types, party, count);
+  selection.choose(places, said);
+}
+
 export function toggleSeat(selection: Selection, seat: number): void {
   if (selection.busy || (selection.mine.has(seat) && !selection.seats.has(seat))) return;
   const chosen = placesOf(selection.lines);
   if (selection.seats.has(seat)) return selection.choose(chosen.filter((place) => place.seat !== seat));
-  if (selection.missing) return selection.choose([...chosen, { seat }]);
-  // Everybody has a place: the seat replaces all standing places, or else the seat that was chosen first.
+  if (selection.missing) return chooseByHand(selection, [...chosen, { seat }]);
+  // Everybody has a place: the seat replaces all standing places, or else one seat.
   const seated = chosen.filter((place) => place.seat !== undefined);
   const isSwap = seated.length === selection.size;
   const full = selection.size < selection.most ? tell('pick.moved') : say('max.reached', { n: selection.most });
-  selection.choose([...seated.slice(isSwap ? 1 : 0), { seat }], isSwap && selection.size > 1 ? full : '');
+  const givenUp = isSwap && seatToGiveUp(selection, seated, seat);
+  chooseByHand(
+    selection,
+    [...seated.filter((place) => place !== givenUp), { seat }],
+    isSwap && selection.size > 1 ? full : '',
+  );
 }

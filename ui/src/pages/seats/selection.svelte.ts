@@ -40,6 +40,7 @@ type Saved = {
   /** The id of the tier that the filter shows. */
   tier?: string;
   wheelchair?: boolean;
+  goesWithout?: boolean;
   unanswered?: Unanswered;
 };
 
@@ -56,6 +57,8 @@ export class Selection {
   spaces = $state(0);
   /** Whether the need is only known from a tap on the filter, which a second tap takes back. */
   isNeedGuessed = false;
+  /** Whether the buyer has agreed to see this performance without a space, and so is not asked again. */
+  goesWithout = $state(false);
   asList = $state(false);
   voucher = $state('');
   /** On a phone: whether "Who's coming?" has been answered. */
@@ -131,7 +134,7 @@ export class Selection {
     const known = saved.people ?? (isTimed ? savedSelection(event).people : undefined);
     const coming = (known ?? lastParty() ?? ['', '']).slice(0, this.most);
     const party = partyOf(this.types, chosen ? coming : withinQuotas(this.types, coming));
-    this.spaces = spaces;
+    [this.spaces, this.goesWithout] = [spaces, !!saved.goesWithout];
     this.party = withinSpaces(this.types, spaces && !known ? withCompanion(this.types, party) : party, spaces);
     this.atPlan = !!atPlan || !!this.hold || this.unpaid.length > 0;
     this.asList = !!asList;
@@ -159,6 +162,7 @@ export class Selection {
       tier: typeof filter === 'number' ? this.house.tiers[filter]?.id : undefined,
       // Without a need there was no reason to show the spaces, so one that arises later shows them.
       wheelchair: this.spaces ? filter === 'wheelchair' : undefined,
+      goesWithout: this.goesWithout,
       unanswered,
     });
     // The same people will come if they try another time.
@@ -174,7 +178,7 @@ export class Selection {
   setNeed(isNeeded: boolean): void {
     const { types, party, proposeAgain, lines } = this;
     saveNeed(isNeeded);
-    [this.spaces, this.isNeedGuessed] = [Number(isNeeded), false];
+    [this.spaces, this.isNeedGuessed, this.goesWithout] = [Number(isNeeded), false, false];
     this.party = isNeeded ? withCompanion(types, party) : withinSpaces(types, party, 0);
     this.choose(proposeAgain ? [] : placesOf(lines));
   }

@@ -168,3 +168,12 @@ test('the companion sits nearest to the space, and pays in full without one', ()
   for (const seat of [0, 2]) toggleSeat(selection, seat);
   expect(totalLine(selection)).toBe('€150.00');
 });
+
+test('a second wheelchair space is kept beside the first, and has its own companion', () => {
+  const selection = open();
+  selection.house.attributes[5] = selection.house.attributes[0] ?? 0;
+  selection.setCount('Adult', 4);
+  setNeed(selection, true);
+  for (const seat of [0, 2, 3, 1, 5, 4]) toggleSeat(selection, seat);
+  expect(chosen(selection).sort()).toEqual(['0 Adult', '1 Carer', '4 Carer', '5 Adult']);
+});

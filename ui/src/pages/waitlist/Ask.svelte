@@ -1,6 +1,8 @@
 <!-- Asks before something is lost that nobody can bring back. -->
 <script lang="ts">
-  let { title, more, does, not, onyes, onno, oncancel }: { title: string; more: string; does: string; not: string; onyes: () => void; onno: () => void; oncancel?: () => void } = $props();
+  import type { Snippet } from 'svelte';
+
+  let { title, more, does, not, onyes, onno, oncancel, children }: { title: string; more: string; does: string; not: string; onyes: () => void; onno: () => void; oncancel?: () => void; children?: Snippet } = $props();
   function open(dialog: HTMLDialogElement): { destroy: () => void } {
     const opener = document.activeElement as HTMLElement | null;
     dialog.showModal();
@@ -12,5 +14,5 @@
 <dialog class="sheet" aria-labelledby="ask" use:open oncancel={oncancel ?? onno}>
   <h2 id="ask">{title}</h2>
   <p>{more}</p>
-  <p class="row"><button class="button main" type="button" onclick={onno}>{not}</button><button class="button" type="button" onclick={onyes}>{does}</button></p>
+  <p class="row"><button class="button main" type="button" onclick={onno}>{not}</button><button class="button" type="button" onclick={onyes}>{does}</button>{@render children?.()}</p>
 </dialog>

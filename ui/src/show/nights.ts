@@ -1,0 +1,44 @@
+// Time slots after midnight. They are set apart and named by both days, so that nobody books the wrong night.
+import { date } from '../i18n/format';
+import { language } from '../i18n/words.svelte';
+import { dayOf, daysLater, isAtNight, type Slot, timeOf } from './slots';
+
+/** `title` is empty if the day has only this part. */
+export type Part = { title: string; slots: Slot[] };
+
+const NIGHT_OF: Record<string, (from: string, to: string) => string> = {
+  en: (from, to) => `Night of ${from} to ${to}`,
+  de: (from, to) => `Nacht von ${from} auf ${to}`,
+  tr: (from, to) => `${from} gecesi (${to} sabahına karşı)`,
+};
+/** As at the door, a longer gap ends an evening. */
+const GAP_MAX_MS = 2 * 3_600_000;
+
+const weekday = (day: string) => date(day, 'UTC', { weekday: 'long' });
+const nightBefore = (day: string) => NIGHT_OF[language()]?.(weekday(daysLater(day, -1)), weekday(day)) ?? '';
+
+/** Whether a day's slots end late enough for the evening to go on after midnight. */
+export const endsLate = (slots: Slot[]): boolean => slots.some((slot) => timeOf(slot) >= '22:00');
+
+/** Those of the next day's slots that an evening leads up to. */
+export function nightAfter(evening: Slot[], next: Slot[]): Slot[] {
+  const reached = new Map(evening.map(({ venue, starts_at }) => [venue, Date.parse(starts_at)]));
+  return next.filter((slot) => {
+    const at = Date.parse(slot.starts_at);
+    return isAtNight(slot) && at - (reached.get(slot.venue) ?? 0) <= GAP_MAX_MS && reached.set(slot.venue, at);
+  });
+}
+
+/** The end of the night before, the day itself, and the night after it. An early morning is no night. */
+export function partsOf(day: string, slots: Slot[], night: Slot[]): Part[] {
+  const early = slots.some((slot) => timeOf(slot) < '02:00') ? slots.filter(isAtNight) : [];
+  return [
+    { title: nightBefore(day), slots: early },
+    { title: early.length ? weekday(day) : '', slots: slots.slice(early.length) },
+    { title: nightBefore(daysLater(day, 1)), slots: night },
+  ].filter((part) => part.slots.length);
+}
+
+/** What stands before a time in the early hours, such as "Sun ". */
+export const weekdayMark = (slot: Slot): string =>
+  isAtNight(slot) ? `${date(dayOf(slot), 'UTC', { weekday: 'short' })} ` : '';
