@@ -135,7 +135,7 @@ pub fn picture(bytes: &[u8]) {
     if u64::from(width) * u64::from(height) > 250_000 {
         return;
     }
-    let Ok(output) = pictures::process(bytes, raft::FILE_BYTES_MAX) else { return };
+    let Ok(output) = pictures::process(bytes, pictures::Shape::POSTER, raft::FILE_BYTES_MAX) else { return };
     let mut previous_width = 0;
     for file in output.files {
         assert!(file.width > previous_width && u32::from(file.width) <= width.max(height), "of growing width");

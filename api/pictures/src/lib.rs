@@ -35,10 +35,6 @@ pub use qr_png::render_qr_png;
 const WIDTHS: [u32; 4] = [320, 640, 1_280, 1_920];
 /// Largest accepted pixel count, which covers high-end phone cameras.
 const PIXELS_MAX: u64 = 40_000_000;
-/// Smallest accepted width and height, in pixels.
-const SIDE_MIN: u32 = 64;
-/// Largest accepted ratio of the longer side to the shorter one.
-const RATIO_MAX: u32 = 4;
 /// Memory limit for decoding: 40 million pixels of up to six bytes each.
 const DECODE_BYTES_MAX: u64 = 256 << 20;
 /// JPEG qualities to try, best first. A noisy picture may exceed the size limit at the best quality.
@@ -54,16 +50,31 @@ pub enum Error {
     #[error("the picture is {width} × {height} pixels; the limit is {PIXELS_MAX} pixels in total")]
     TooManyPixels { width: u32, height: u32 },
     #[error(
-        "the picture is {width} × {height} pixels; each side must have at least {SIDE_MIN}, and neither can be more \
-         than {RATIO_MAX} times as long as the other"
+        "the picture is {width} × {height} pixels; each side must have at least {side_min}, and neither can be more \
+         than {ratio_max} times as long as the other"
     )]
-    UnusableDimensions { width: u32, height: u32 },
+    UnusableDimensions { width: u32, height: u32, side_min: u32, ratio_max: u32 },
     #[error("the picture is too large even when compressed")]
     FileTooLarge,
     #[error("cannot write the picture: {0}")]
     Encode(#[source] ImageError),
     #[error("cannot write the picture as WebP: {0:?}")]
     EncodeWebp(webp::WebPEncodingError),
+}
+
+/// The shapes of picture that are accepted.
+#[derive(Debug, Clone, Copy)]
+pub struct Shape {
+    /// In pixels.
+    side_min: u32,
+    /// Of the longer side to the shorter one.
+    ratio_max: u32,
+}
+
+impl Shape {
+    pub const POSTER: Self = Self { side_min: 64, ratio_max: 4 };
+    /// A name on one line is much wider than any poster.
+    pub const LOGO: Self = Self { side_min: 24, ratio_max: 12 };
 }
 
 /// A picture scaled to one width.
@@ -88,11 +99,12 @@ pub struct ProcessedPicture {
 
 /// Converts an upload to JPEG files of at most `file_bytes_max` bytes each. Fails if the upload is not a JPEG, PNG or
 /// WebP, has unusable dimensions, or cannot be compressed enough.
-pub fn process(bytes: &[u8], file_bytes_max: usize) -> Result<ProcessedPicture, Error> {
+pub fn process(bytes: &[u8], shape: Shape, file_bytes_max: usize) -> Result<ProcessedPicture, Error> {
     let upright = decode(bytes)?;
     let (width, height) = upright.dimensions();
-    if width.min(height) < SIDE_MIN || width.max(height) > width.min(height) * RATIO_MAX {
-        return Err(Error::UnusableDimensions { width, height });
+    let Shape { side_min, ratio_max } = shape;
+    if width.min(height) < side_min || width.max(height) > width.min(height) * ratio_max {
+        return Err(Error::UnusableDimensions { width, height, side_min, ratio_max });
     }
     let mut widths: Vec<u32> = WIDTHS.into_iter().filter(|w| *w < width).collect();
     if widths.len() < WIDTHS.len() {
@@ -218,7 +230,7 @@ mod tests {
     }
 
     fn process_upload(bytes: &[u8]) -> Result<ProcessedPicture, Error> {
-        process(bytes, FILE_BYTES_MAX)
+        process(bytes, Shape::POSTER, FILE_BYTES_MAX)
     }
 
     fn gradient(width: u32, height: u32) -> RgbImage {

@@ -70,6 +70,7 @@ pub fn icon(bytes: &[u8], side: u16) -> Result<Vec<u8>, Error> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Shape;
 
     /// A red bar on an invisible black ground.
     fn logo() -> Vec<u8> {
@@ -90,6 +91,16 @@ mod tests {
     }
 
     #[test]
+    fn a_logo_can_be_much_wider_than_a_poster() {
+        for (width, height, is_accepted) in [(600, 140, true), (288, 24, true), (3_000, 250, true), (289, 24, false)] {
+            let file = encode_png(&RgbaImage::from_pixel(width, height, Rgba([1, 2, 3, 4]))).unwrap();
+            assert!(crate::process(&file, Shape::POSTER, 1 << 20).is_err());
+            assert_eq!(crate::process(&file, Shape::LOGO, 1 << 20).is_ok(), is_accepted, "{width} × {height}");
+            icon(&file, 64).unwrap();
+        }
+    }
+
+    #[test]
     fn an_icon_is_square_and_only_transparent_if_its_picture_is() {
         let corner_and_centre = |file: &[u8]| {
             let picture = image::load_from_memory(&icon(file, 180).unwrap()).unwrap().into_rgba8();
@@ -97,7 +108,7 @@ mod tests {
             [picture.get_pixel(0, 0).0, picture.get_pixel(90, 90).0]
         };
         assert_eq!(corner_and_centre(&logo()), [[0; 4], [200, 0, 0, 255]]);
-        let [corner, centre] = corner_and_centre(&crate::process(&logo(), 1 << 20).unwrap().files[1].jpeg);
+        let [corner, centre] = corner_and_centre(&crate::process(&logo(), Shape::LOGO, 1 << 20).unwrap().files[1].jpeg);
         assert!(corner == [255; 4] && centre[0] > 190 && centre[1] < 10, "{corner:?} {centre:?}");
     }
 }

@@ -46,15 +46,24 @@ impl OrderContext<'_> {
         own.filter_map(|gift| self.balance_card(gift, message)).collect()
     }
 
-    /// The receipt's rows for the vouchers that the buyer has entered: what each has paid, and what is left on it.
+    /// The receipt's rows for the vouchers that the buyer has entered: what each has paid, who has paid the rest, and
+    /// what is left to spend. After an exchange they would no longer add up to the total.
     pub(super) fn gift_rows(&self, message: &Message) -> Vec<(String, String)> {
-        let (texts, mut rows) = (&self.texts.credit, Vec::new());
-        for tender in self.order.gifts() {
-            let Some((gift, left)) = tender.gift.and_then(|id| self.gift_and_balance(id, message)) else { continue };
-            let paid = if gift.customer.is_some() { texts.paid } else { texts.gift_voucher_paid };
-            rows.push((fill(paid, &[("code", &code_ending(&gift.code))]), self.format_money(tender.amount)));
-            rows.push((texts.left.to_owned(), self.formatter.format_money(left)));
+        let (texts, mut rows, mut balances) = (&self.texts.credit, Vec::new(), Vec::new());
+        for tender in self.order.gifts().iter().filter(|_| self.order.exchanges().is_empty()) {
+            let is_credit = tender.gift.and_then(|id| self.state.gift(id)).is_some_and(|gift| gift.customer.is_some());
+            let [paid, left] =
+                if is_credit { [texts.paid, texts.left] } else { [texts.gift_voucher_paid, texts.gift_voucher_left] };
+            let named = |text| fill(text, &[("code", &code_ending(&tender.reference))]);
+            rows.push((named(paid), self.format_money(tender.amount)));
+            let balance = tender.gift.and_then(|id| self.gift_and_balance(id, message));
+            balances.extend(balance.map(|(_, balance)| (named(left), self.formatter.format_money(balance))));
         }
+        if !rows.is_empty() && self.order.due().amount > 0 {
+            let label = if self.order.transfer().is_some() { texts.rest_by_transfer } else { texts.rest_online };
+            rows.push((label.to_owned(), self.format_money(self.order.due().amount)));
+        }
+        rows.extend(balances);
         rows
     }
 }

@@ -20,7 +20,11 @@ impl OrderContext<'_> {
 
     pub(super) fn exchanged(&self, message: &Message, nth: u16) -> Option<EmailContent> {
         let (exchange, texts) = (self.order.exchanges().get(usize::from(nth))?, &self.texts.exchange);
-        let mut content = self.worded(self.tickets(message)?, texts.done, &[]);
+        // The tickets for the order's other showtimes have not changed.
+        let showtime_of = |part: u16| self.order.parts.get(usize::from(part)).map(|part| part.showtime);
+        let is_concerned =
+            |ticket: &Ticket| exchange.parts.clone().any(|new| showtime_of(new) == showtime_of(ticket.part));
+        let mut content = self.worded(self.selected_tickets(message, is_concerned)?, texts.done, &[]);
         let difference = exchange.amounts.difference();
         if difference > 0 {
             let text = if exchange.paid.is_on_invoice() { texts.added_to_invoice } else { texts.paid };

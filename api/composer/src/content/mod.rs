@@ -330,15 +330,21 @@ impl<'a> OrderContext<'a> {
             ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => None,
         };
         let tickets: Vec<&Ticket> = tickets.collect();
-        let when = notice.map_or_else(|| self.format_time(view, details.starts_at_ms), str::to_owned);
+        // A cancelled showtime keeps its date, by which the buyer knows it. A postponed one must not seem to have any.
+        let with_notice = |date: String| match notice {
+            Some(notice) if details.state == ShowtimeState::Cancelled => format!("{date}\n{notice}"),
+            Some(notice) => notice.to_owned(),
+            None => date,
+        };
+        let when = with_notice(self.format_time(view, details.starts_at_ms));
         let lines = [when, self.venue(view)].into_iter().chain(self.place_labels(view, tickets.iter().copied()));
-        let day = || self.formatter.format_short_date(details.starts_at_ms, &details.zone);
+        let day = self.formatter.format_short_date(details.starts_at_ms, &details.zone);
         let start = notice.is_none().then(|| Formatter::format_clock(details.starts_at_ms, &details.zone));
         let venue = self.state.venue(view.plan.venue).map(|venue| venue.details.name.to_string());
         let places = self.formatter.format_places(view, tickets.iter().map(|ticket| ticket.place));
         let has_seats = tickets.iter().any(|ticket| matches!(ticket.place, TicketPlace::Seat(_)));
         let facts = [
-            (labels.date, notice.map_or_else(day, str::to_owned)),
+            (labels.date, with_notice(day)),
             (if view.is_timed_entry() { labels.entry } else { labels.starts }, start.unwrap_or_default()),
             (labels.venue, venue.unwrap_or_default()),
             (if has_seats { labels.seats } else { labels.tickets }, places.join("\n")),
@@ -445,7 +451,7 @@ impl<'a> OrderContext<'a> {
     fn reseated(&self, ticket: Option<TicketId>, to: &str) -> Option<EmailContent> {
         let Some(id) = ticket else {
             let has_valid_tickets = self.order.tickets.iter().any(Ticket::is_valid);
-            return has_valid_tickets.then(|| self.buyers_tickets());
+            return has_valid_tickets.then(|| self.buyers_tickets(|_| true));
         };
         let ticket = self.order.ticket(id).filter(|ticket| ticket.is_valid() && is_held_by(ticket, to))?;
         Some(self.holder_content(ticket))

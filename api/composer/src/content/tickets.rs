@@ -12,6 +12,7 @@ use translations::fill;
 
 use super::{EmailContent, OrderContext};
 use crate::Links;
+use crate::refund_amounts::written_at_ms;
 
 /// The most QR codes in one e-mail. Nobody scrolls through more at the door, so larger orders get only the PDF.
 const CODES_MAX: usize = 10;
@@ -45,10 +46,17 @@ pub(super) fn is_buyers(ticket: &Ticket) -> bool {
 
 impl OrderContext<'_> {
     pub(super) fn tickets(&self, message: &Message) -> Option<EmailContent> {
-        if !self.order.tickets.iter().any(Ticket::is_valid) {
-            return None;
-        }
-        let mut content = self.buyers_tickets();
+        self.selected_tickets(message, |_| true)
+    }
+
+    /// The selected tickets that are valid, with the receipt of the whole order.
+    pub(super) fn selected_tickets(
+        &self,
+        message: &Message,
+        is_selected: impl Fn(&Ticket) -> bool,
+    ) -> Option<EmailContent> {
+        self.order.tickets.iter().find(|ticket| ticket.is_valid() && is_selected(ticket))?;
+        let mut content = self.buyers_tickets(&is_selected);
         content.variables.push(("total", self.format_money(self.order.total.amount).into()));
         if self.order.was_restored() {
             content.tickets.note = format!("{} {}", self.texts.ticket.restored, content.tickets.note);
@@ -56,25 +64,26 @@ impl OrderContext<'_> {
         self.texts.ticket.booked.clone_into(&mut content.banner.news);
         Some(EmailContent {
             totals: self.totals(),
-            below_total: [self.included_taxes(), self.gift_rows(message)].concat(),
-            refunds: self.refund_section(|_| true),
+            below_total: [self.included_taxes(), self.gift_rows(message), self.refunded_row(message)].concat(),
+            refunds: self.refund_section(is_selected),
             calendar: self.calendar(),
             confirms_tickets: true,
             ..content
         })
     }
 
-    /// The content with all valid tickets, and the codes of those that the buyer has not transferred.
-    pub(super) fn buyers_tickets(&self) -> EmailContent {
-        let mut tickets = self.enclose(is_buyers);
-        if self.order.tickets.iter().any(|ticket| ticket.is_valid() && ticket.holder.is_some()) {
+    /// The content with the selected tickets that are valid, and the codes of those that the buyer has not transferred.
+    pub(super) fn buyers_tickets(&self, is_selected: impl Fn(&Ticket) -> bool) -> EmailContent {
+        let is_listed = |ticket: &Ticket| ticket.is_valid() && is_selected(ticket);
+        let mut tickets = self.enclose(|ticket| is_buyers(ticket) && is_selected(ticket));
+        if self.order.tickets.iter().any(|ticket| is_listed(ticket) && ticket.holder.is_some()) {
             if !tickets.note.is_empty() {
                 tickets.note.push(' ');
             }
             tickets.note.push_str(self.texts.ticket.transferred);
         }
-        let content = self.buyer_content(self.texts.buttons.show_tickets, Ticket::is_valid);
-        EmailContent { tickets, visit: self.visit_sections(Ticket::is_valid), ..content }
+        let content = self.buyer_content(self.texts.buttons.show_tickets, is_listed);
+        EmailContent { tickets, visit: self.visit_sections(is_listed), ..content }
     }
 
     /// Encloses the selected tickets, which must be the recipient's own.
@@ -163,6 +172,13 @@ impl OrderContext<'_> {
             }
         }
         rows.into_iter().map(|(name, price, count)| (format!("{count} × {name}"), price * count)).collect()
+    }
+
+    /// The receipt still has the tickets that were refunded, so this says what has gone back for them.
+    fn refunded_row(&self, message: &Message) -> Vec<(String, String)> {
+        let refunds = self.order.refunds.iter().filter(|refund| refund.requested_at_ms <= written_at_ms(message));
+        let sum: i64 = refunds.filter(|one| !one.tickets.is_empty()).map(|one| self.order.refund_total(one.id)).sum();
+        Vec::from_iter((sum > 0).then(|| (self.texts.receipt.refunded.to_owned(), self.format_money(sum))))
     }
 
     pub(super) fn included_taxes(&self) -> Vec<(String, String)> {

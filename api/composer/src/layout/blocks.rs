@@ -72,7 +72,7 @@ fn card_link(card: &Card) -> Option<String> {
 }
 
 fn boxed_card(card: &Card) -> String {
-    let rest = card.lines.iter().map(|line| markup(line)).chain(card_link(card));
+    let rest = card.lines.iter().map(|line| lines(line)).chain(card_link(card));
     format!(
         "{TABLE} class=\"soft\" style=\"background:#f5eff0;border-radius:12px;margin:0 0 16px\"><tr><td class=\"ink\" \
          style=\"padding:16px 20px;{FONT};font-size:16px;line-height:24px;{INK}\">\

@@ -235,7 +235,8 @@ pub(crate) async fn create(
     request.must_have_media_type(&["image/jpeg", "image/png", "image/webp"])?;
     let (body, query) = (request.body.clone(), request.query::<UploadQuery>()?);
     let convert = move || {
-        let processed = pictures::process(&body, raft::FILE_BYTES_MAX)?;
+        let shape = if query.transparent { pictures::Shape::LOGO } else { pictures::Shape::POSTER };
+        let processed = pictures::process(&body, shape, raft::FILE_BYTES_MAX)?;
         Ok((processed, if query.transparent { pictures::transparent(&body)? } else { None }))
     };
     let converted: Result<_, pictures::Error> = app.catalogue.picture_pool.run(convert).await?;

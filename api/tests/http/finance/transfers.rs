@@ -222,6 +222,8 @@ async fn a_voucher_is_bought_spent_and_refunded_to_and_its_code_cannot_be_guesse
     let rest = shop.order(&second, json!({ "method": "transfer", "gift_vouchers": [code] })).await.expect(201);
     assert_eq!(rest["transfer"]["amount"]["amount"], 2 * TICKET_PRICE - 6_000);
     shop.transfer(&rest, "33,00").await;
+    let text = shop.last_email(&rest).text;
+    assert!(text.contains(": €13.50\nPaid by bank transfer: €33.00\nLeft on gift voucher …"), "{text}");
     let refunded = shop.post(&format!("/orders/{}/refunds", id(&rest)), json!({ "to_gift_voucher": true })).await;
     // The voucher gets back what it paid, and what the buyer transferred becomes their own credit.
     let refunded = refunded.expect(201);

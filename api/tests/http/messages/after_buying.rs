@@ -66,6 +66,28 @@ async fn each_show_of_an_order_has_its_own_files_and_a_refund_names_its_show() {
 }
 
 #[tokio::test]
+async fn an_exchange_is_about_its_own_show_and_a_cancelled_show_keeps_its_date() {
+    let node = Node::start().await;
+    let (play, opera) = (Fixture::build(&node).await, Fixture::build(&node).await);
+    node.staff("PATCH", &format!("/api/v1/events/{}", opera.event), &json!({"title": "Opera"})).await.expect(200);
+    let holds = [hold(&node, &play, "1-1").await, hold(&node, &play, "1-2").await, hold(&node, &opera, "1-1").await];
+    let body = json!({"holds": holds, "buyer": {"name": "Ada", "email": "ada@example.org"},
+        "payment": {"method": "box_office", "kind": "cash"}});
+    let order = node.staff("POST", "/api/v1/orders", &body).await.expect(201);
+    refund_as_credit(&node, &order, &[&order["tickets"][0]]).await;
+    let exchange = json!({"tickets": [id(&order["tickets"][2])], "holds": [hold(&node, &opera, "2-5").await]});
+    node.staff("POST", &format!("/api/v1/orders/{}/exchanges", id(&order)), &exchange).await.expect(201);
+    let email = newest_email(&node);
+    assert_eq!((&*email.subject, email.codes.len()), ("Your new tickets: Opera", 1));
+    assert_says(&email, &["Row 2, Seat 5", "Total: €139.50", "Of which refunded: €46.50"]);
+
+    let cancelled = json!({"state": "cancelled"});
+    node.staff("PATCH", &format!("/api/v1/showtimes/{}", play.showtime), &cancelled).await.expect(200);
+    refund_as_credit(&node, &order, &[&order["tickets"][1]]).await;
+    assert_says(&newest_email(&node), &["1 January 2099, 20:00\nThis date was cancelled."]);
+}
+
+#[tokio::test]
 async fn credit_is_sent_on_request_and_an_order_says_what_is_left_of_it() {
     let node = Node::start().await;
     let play = Fixture::build(&node).await;
@@ -80,7 +102,7 @@ async fn credit_is_sent_on_request_and_an_order_says_what_is_left_of_it() {
     let body = json!({"holds": [id(&held)], "buyer": {"name": "Ada", "email": "ada@example.org"}, 
         "payment": {"method": "free", "gift_vouchers": [code]}});
     let order = node.with_token(held["token"].as_str().unwrap(), "POST", "/api/v1/orders", &body).await.expect(201);
-    assert_says(&newest_email(&node), &["Paid with credit …", "Left to spend: €93.00"]);
+    assert_says(&newest_email(&node), &["Paid with credit …", "Credit left to spend: €93.00"]);
 
     let email = ask_for_tickets(&node).await;
     assert_eq!((&*email.subject, email.reply_to.as_deref()), ("Your orders", Some("box@example.org")));

@@ -49,8 +49,8 @@ async fn the_basket_offers_a_companions_price_only_beside_a_space_that_has_none(
 async fn the_email_the_calendar_and_the_door_name_the_space() {
     let node = Node::start().await;
     let hall = accessible_hall(&node).await;
-    let note = json!({"accessibility": "The lift is by the side door."});
-    node.staff("PATCH", &format!("/api/v1/events/{}", hall.event), &note).await.expect(200);
+    let access = json!({"accessibility": "The lift is by the side door."});
+    node.staff("PATCH", &format!("/api/v1/events/{}", hall.event), &access).await.expect(200);
     let order = crate::messages::mailings::sell(&node, &hall, &["1-1", "1-2", "1-3", "1-4"], "ada").await;
     let email = node.email(&newest_message(&node)).unwrap();
     for part in ["Row 1, Seat 2 (wheelchair space)", "Row 1, Seat 1 (companion seat)", "The lift is by the side door."]

@@ -7,7 +7,7 @@ use crate::catalogue::ShowtimeState;
 use crate::catalogue::prices::places::{Line, PricedPlaces};
 use crate::catalogue::prices::{PriceTier, Prices};
 use crate::command::rejection::{Rejection, Violation};
-use crate::ids::ShowtimeId;
+use crate::ids::{ShowtimeId, TicketId};
 use crate::selling::orders::{Order, OrderPart, Ticket, TicketPlace};
 use crate::state::State;
 
@@ -49,6 +49,10 @@ impl Companions {
         self
     }
 
+    fn with_parts(self, state: &State, parts: &[OrderPart]) -> Self {
+        parts.iter().fold(self, |all, part| all.with_places(state, part.showtime, &part.places))
+    }
+
     fn with_tickets<'a>(
         mut self,
         state: &State,
@@ -82,7 +86,7 @@ impl Companions {
     }
 }
 
-/// Checks a buyer's refund, return or exchange, which gives up the `old` tickets for the `new` parts.
+/// Checks a buyer's exchange or return, which gives up the `old` tickets for the `new` parts.
 pub(crate) fn check_giving_up<'a>(
     state: &State,
     order: &Order,
@@ -90,8 +94,20 @@ pub(crate) fn check_giving_up<'a>(
     new: &[OrderPart],
 ) -> Result<(), Rejection> {
     let before = Companions::of_order(state, order);
-    let rest = before.clone().without(state, order, old);
-    new.iter().fold(rest, |all, part| all.with_places(state, part.showtime, &part.places)).check(state, &before)
+    before.clone().without(state, order, old).with_parts(state, new).check(state, &before)
+}
+
+/// Checks a buyer's refund, also against the tickets that an exchange will give them once it is paid.
+pub(crate) fn check_refund(state: &State, order: &Order, tickets: &[Ticket]) -> Result<(), Rejection> {
+    check_giving_up(state, order, tickets.iter(), &[])?;
+    let Some(paid) = state.pending_exchange_order(order.id) else { return Ok(()) };
+    let is_refunded = |id: &TicketId| tickets.iter().any(|ticket| ticket.id == *id);
+    // Refunding one of its old tickets ends the exchange.
+    let Some(pending) = paid.exchange_order.as_ref().filter(|one| !one.exchange.tickets.iter().any(is_refunded)) else {
+        return Ok(());
+    };
+    let old = pending.exchange.tickets.iter().filter_map(|id| order.ticket(*id)).chain(tickets);
+    check_giving_up(state, order, old, &[&*pending.retyped, &*paid.parts].concat())
 }
 
 /// Checks that a buyer who takes returned tickets back does not get a companion's without its wheelchair space.

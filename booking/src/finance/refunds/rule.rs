@@ -75,6 +75,6 @@ pub(super) fn check_buyer_refund(
         let terms = state.refund_terms(order, ticket, now_ms).ok_or(Violation::NotRefundable)?;
         if terms.is_open(now_ms) { Ok(keeps_fees || terms.keeps_fees) } else { Err(Violation::RefundTooLate) }
     })?;
-    companions::check_giving_up(state, order, tickets.iter(), &[])?;
+    companions::check_refund(state, order, tickets)?;
     Ok(keeps_fees)
 }

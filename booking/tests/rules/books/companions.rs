@@ -197,6 +197,21 @@ fn an_exchange_keeps_the_companion_with_a_space() {
 }
 
 #[test]
+fn the_space_cannot_be_refunded_while_an_exchange_for_its_companion_is_being_paid() {
+    let mut office = BoxOffice::with_wheelchair_spaces();
+    office.reprice(TUESDAY, |prices| prices.tiers[0].types[1].price = 12_000);
+    let hold = office.hold_party(MONDAY, &[1, 3, 4], &[]).unwrap();
+    let order = office.place_order(vec![hold], Pay::Cash).unwrap();
+    let [space, friend, other] = [0, 1, 2].map(|nth| order.tickets[nth].id);
+    let (dearer, pay) = (office.hold_party(TUESDAY, &[4], &[]).unwrap(), office.pay_online());
+    let request = fixture::exchange(office.next_id(), order.id, vec![other], vec![dearer]);
+    office.exchange(ExchangeTickets { ticket_types: vec![(friend, "companion".into())], pay, ..request }).unwrap();
+    assert!(office.fixture.state.pending_exchange_order(order.id).is_some());
+    assert_eq!(office.refund_own(order.id, &[space]), refused());
+    office.refund_own(order.id, &[space, friend]).expect("this ends the exchange");
+}
+
+#[test]
 fn a_proposal_has_a_space_for_the_wheelchair_or_no_seats_at_all() {
     let mut office = BoxOffice::with_wheelchair_spaces();
     let (order, space, companion) = office.sell_pair();
