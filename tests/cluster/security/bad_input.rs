@@ -339,7 +339,9 @@ impl ResponseChecker {
             "venues/{venue}/plans" | "customer-imports" | "showtime-changes" | "showtime-changes/preview" => {
                 PLAN_TOO_LARGE
             }
-            "showtimes/{showtime}/scans/upload" | "blocks" | "events" | "events/{event}" => UPLOAD_TOO_LARGE,
+            "showtimes/{showtime}/scans/upload" | "blocks" | "events" | "events/{event}" | "description-previews" => {
+                UPLOAD_TOO_LARGE
+            }
             _ => TOO_LARGE,
         };
         // The node may respond and close the connection without reading an oversized body.
