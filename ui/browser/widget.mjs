@@ -217,7 +217,8 @@ export const widget = (demo) => ({
     await button(page, 'Pay €60.00').tap();
     await pay(page);
     await state(page, 'paid');
-    assert.equal(await page.locator('.pass').count(), 5);
+    await page.locator('[data-ticket]').nth(4).waitFor();
+    assert.equal(await page.locator('[data-ticket]').count(), 5);
   },
 
   'widget: the best places at a standing price are standing tickets, and the seller is named': async () => {
