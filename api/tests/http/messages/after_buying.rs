@@ -111,6 +111,33 @@ async fn credit_is_sent_on_request_and_an_order_says_what_is_left_of_it() {
 }
 
 #[tokio::test]
+async fn the_outbox_omits_other_organizations_orders_from_the_lost_tickets_email() {
+    let node = Node::start().await;
+    let mut sales = Vec::new();
+    for name in ["North", "South"] {
+        let created = node.staff("POST", "/api/v1/organizations", &json!({"name": name})).await.expect(201);
+        let key = created["key"].as_str().unwrap().to_owned();
+        let fixture = Fixture::build_with(&node, &key).await;
+        let body = json!({"holds": [hold(&node, &fixture, "1-1").await],
+            "buyer": {"name": "Ada", "email": "ada@example.org"}, "payment": {"method": "box_office", "kind": "cash"}});
+        let order = node.with_token(&key, "POST", "/api/v1/orders", &body).await.expect(201);
+        let order = node.cluster.state().order(id(&order).parse().unwrap()).unwrap().clone();
+        sales.push((order.organization, key, order.booking_reference().to_string()));
+    }
+    let email = ask_for_tickets(&node).await;
+    assert_says(&email, &[&sales[0].2, &sales[1].2]);
+
+    let sender = newest_message(&node).organization;
+    let (_, key, _) = sales.iter().find(|(organization, ..)| Some(*organization) == sender).unwrap();
+    let outbox = node.with_token(key, "GET", "/api/v1/mails?sort=newest", &Value::Null).await.expect(200);
+    let shown = &outbox["items"][0];
+    assert_eq!(shown["subject"], email.subject);
+    for (organization, _, reference) in &sales {
+        assert_eq!(shown.to_string().contains(reference), Some(*organization) == sender, "{reference} in {shown}");
+    }
+}
+
+#[tokio::test]
 async fn a_refund_that_goes_two_ways_names_its_sum() {
     let node = Node::start().await;
     let play = Fixture::build(&node).await;
