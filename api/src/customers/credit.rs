@@ -47,7 +47,7 @@ impl CreditJson {
         Self::spendable(state, state.issued_credit(order))
     }
 
-    /// That of the account's own orders and of its address.
+    /// The credit from the account's own orders and for its e-mail address.
     pub(crate) fn of_account(state: &State, user: &User, organization: OrganizationId) -> Vec<Self> {
         let named = state.credit_of_address(organization, &user.email).into_iter();
         let orders = state.orders_in_memory_of_user(user).filter(|order| order.organization == organization);

@@ -297,6 +297,12 @@ impl<'a> OrderContext<'a> {
         Banner { title: join_distinct(showtimes.map(|view| view.title().to_owned())), event, ..Banner::default() }
     }
 
+    /// The showtimes that have selected tickets, or all showtimes if no ticket is selected.
+    fn selected_parts(&self, is_selected: impl Fn(&Ticket) -> bool) -> Vec<(u16, &ShowtimeView)> {
+        let parts: Vec<u16> = self.order.tickets.iter().filter(|t| is_selected(t)).map(|t| t.part).collect();
+        (0_u16..).zip(&self.showtimes).filter(|(part, _)| parts.is_empty() || parts.contains(part)).collect()
+    }
+
     fn booking_reference(&self) -> (&'static str, String) {
         (self.formatter.texts.booking_reference, self.order.booking_reference().to_string())
     }
@@ -362,9 +368,7 @@ impl<'a> OrderContext<'a> {
     fn ticket_content(&self, name: &str, is_selected: impl Fn(&Ticket) -> bool) -> EmailContent {
         let tickets: Vec<&Ticket> = self.order.tickets.iter().filter(|ticket| is_selected(ticket)).collect();
         let tickets_of_part = |part: u16| tickets.iter().copied().filter(move |ticket| ticket.part == part);
-        let all = (0_u16..).zip(&self.showtimes);
-        let selected_parts: Vec<(u16, &ShowtimeView)> =
-            all.filter(|(part, _)| tickets.is_empty() || tickets_of_part(*part).next().is_some()).collect();
+        let selected_parts = self.selected_parts(&is_selected);
         let first = selected_parts.first().map(|(_, view)| *view);
         let moment = first.map(|view| self.format_time(view, view.showtime.details.starts_at_ms)).unwrap_or_default();
         let (day, time) = moment.rsplit_once(", ").unwrap_or((&moment, ""));

@@ -193,7 +193,9 @@ impl OrderContext<'_> {
         let mut content = self.base_content(EmailText { subject, text }, &[]);
         if !refund.tickets.is_empty() {
             // The order may have other showtimes too.
-            content.banner = self.buyer_content(self.texts.buttons.view_order, is_refunded).banner;
+            let parts = self.selected_parts(is_refunded);
+            content.banner = Self::banner(parts.iter().map(|(_, view)| *view));
+            content.banner.reference = Some(self.booking_reference());
             content.subject = fill(subject, &[("what", &content.banner.title)]);
         }
         content.before.extend(self.money_back(message, id));
@@ -218,7 +220,7 @@ impl OrderContext<'_> {
     pub(super) fn money_back(&self, message: &Message, id: RefundId) -> Vec<String> {
         let (texts, mut lines) = (&self.texts.refund, Vec::new());
         let parts = || self.order.refund_parts(id).filter(|part| part.requested_at_ms <= written_at_ms(message));
-        // What is only set off does not come back, so it is no part of the sum.
+        // The total excludes set-offs, because the buyer does not receive them.
         let mut returned = Vec::new();
         for tender in
             parts().flat_map(|part| self.state.refund_gift_credits(self.order.id, part.id, written_at_ms(message)))

@@ -182,7 +182,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     };
     let caller = &request.caller;
     let is_listed = |listed: &ListedShowtime| {
-        // Whoever names an unlisted event can list its showtimes anyway.
+        // A caller with an unlisted event's id can already list its showtimes.
         let is_named = filter.event.is_some() && visibility::is_public(&listed.event, &listed.showtime);
         filter.matches(listed) && (is_named || visibility::lists_showtime(caller, &listed.event, &listed.showtime))
     };

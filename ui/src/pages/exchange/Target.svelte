@@ -81,7 +81,7 @@
     const made = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas));
     if (hold) made.setHold(hold);
     made.restore({ ...savedSelection(key), people }, booking.spaces);
-    // Whoever gives up the tickets comes, whatever the limits: a refusal says more than a party that has shrunk.
+    // Keep the whole party even above the limits, so that the buyer sees an error instead of losing tickets.
     made.party = partyOf(made.types, people);
     [selection, isRestored] = [made, isChoosing];
     live.attach(house);

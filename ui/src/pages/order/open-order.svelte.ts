@@ -132,7 +132,7 @@ export class OpenOrder {
 
   readonly typeOf = ({ showtime, tier, ticket_type }: Ticket): string => this.typeName(showtime, tier, ticket_type);
 
-  /** `holderToken` is that of a ticket which somebody passed on. */
+  /** `holderToken` is the token of a transferred ticket. */
   readonly load = async (holderToken = this.holderToken): Promise<void> => {
     this.holderToken = holderToken;
     try {

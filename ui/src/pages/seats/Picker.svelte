@@ -104,7 +104,7 @@
   });
 
   const add = () => whenReady(() => tick().then(() => questions?.add()));
-  /** No link to the basket, not even that of the timer above the page, may drop chosen places without a word. */
+  /** Warns before any link to the basket, including the timer's, drops the chosen places. */
   function checkLeaving(click: MouseEvent): void {
     if ((click.target as Element).closest?.('a')?.pathname !== '/basket') return;
     if (!questions || !canChoose || !lines.length || selection.isInBasket) return;

@@ -169,7 +169,7 @@ export class Selection {
     if (this.showtime.timed_entry && key === this.showtime.id) saveSelection(this.showtime.event, { people });
   }
 
-  /** Replaces whoever was coming when that performance was last looked at. */
+  /** Overwrites the party saved for that showtime. */
   takePartyTo(showtime: string): void {
     saveSelection(showtime, { people: this.people });
   }
